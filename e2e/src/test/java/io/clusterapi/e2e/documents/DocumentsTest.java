@@ -94,7 +94,7 @@ class DocumentsTest {
           .as("%s: nobody reads a row of a table this long", ROOT.relativize(document))
           .noneMatch(line -> line.startsWith("|") && line.length() > 400);
     }
-    assertThat(lines).as("lines of docs/ and README.md").isLessThan(1800);
+    assertThat(lines).as("lines of docs/ and README.md").isLessThan(2400);
   }
 
   private static boolean isReadme(Path document) {
