@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
       Completion.class,
       NotYet.Init.class,
       NotYet.Move.class,
-      NotYet.Upgrade.class
+      Upgrade.class
     })
 public final class Clusterctl implements Runnable {
   static final int FAILED = 1;

@@ -35,17 +35,4 @@ final class NotYet {
               + " its machines.");
     }
   }
-
-  @Command(name = "upgrade", description = "Not available yet.")
-  static final class Upgrade implements Runnable {
-    @Unmatched private List<String> ignored;
-
-    @Override
-    public void run() {
-      throw new Failure(
-          "upgrade is not available yet: the services are upgraded together.",
-          "Stop the local stack with ./capi down, replace the program, and start it with ./capi up;"
-              + " its data is kept.");
-    }
-  }
 }

@@ -221,8 +221,7 @@ class ClusterctlTest extends CommandTest {
           "completion fish",
           "version -o xml",
           "init --infrastructure aws",
-          "move --to-kubeconfig x",
-          "upgrade plan"
+          "move --to-kubeconfig x"
         }) {
       int code = run(line.isEmpty() ? new String[0] : line.split(" "));
       all.append("$ clusterctl ")

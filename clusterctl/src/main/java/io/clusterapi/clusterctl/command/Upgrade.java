@@ -1,0 +1,20 @@
+package io.clusterapi.clusterctl.command;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code upgrade}. */
+@Command(
+    name = "upgrade",
+    description = "Upgrades the management plane or a cluster.",
+    subcommands = {},
+    synopsisSubcommandLabel = "COMMAND")
+final class Upgrade implements Runnable {
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+}
