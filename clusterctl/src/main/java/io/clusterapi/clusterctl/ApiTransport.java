@@ -45,6 +45,7 @@ final class ApiTransport {
       // Reads are sent concurrently; over HTTP/1.1 each would need its own TLS handshake.
       builder.version(HttpClient.Version.HTTP_2);
       builder.sslContext(Tls.context(kubeconfig));
+      kubeconfig.serverName().map(Tls::forServerName).ifPresent(builder::sslParameters);
     }
     this.client = builder.build();
   }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param clientKey PEM; empty when a token is used
  * @param token bearer token; empty when a client certificate is used
  * @param insecure whether the server's certificate is not checked
+ * @param serverName the name in the server's certificate, for a server given by its address
  */
 public record Kubeconfig(
     Path file,
@@ -36,7 +37,8 @@ public record Kubeconfig(
     Optional<String> clientCertificate,
     Optional<String> clientKey,
     Optional<String> token,
-    boolean insecure) {
+    boolean insecure,
+    Optional<String> serverName) {
 
   /** Omits key and token. */
   @Override
@@ -97,7 +99,10 @@ public record Kubeconfig(
    * @throws Failure when a file cannot be read or an entry is missing
    */
   public static Kubeconfig read(List<Path> files, Optional<String> context) {
-    List<Part> all = files.stream().map(Kubeconfig::parse).toList();
+    return merge(files.stream().map(Kubeconfig::parse).toList(), context);
+  }
+
+  private static Kubeconfig merge(List<Part> all, Optional<String> context) {
     String wanted =
         context.orElseGet(
             () ->
@@ -154,7 +159,33 @@ public record Kubeconfig(
         pem(user, "client-certificate"),
         pem(user, "client-key"),
         token(user),
-        cluster.value().path("insecure-skip-tls-verify").asBoolean(false));
+        cluster.value().path("insecure-skip-tls-verify").asBoolean(false),
+        Optional.of(cluster.value().path("tls-server-name").asText(""))
+            .filter(name -> !name.isEmpty()));
+  }
+
+  /**
+   * Reads the kubeconfig in a cluster's Secret. Others can write that Secret, so it may not name
+   * files of this machine.
+   */
+  public static Kubeconfig ofSecret(JsonNode secret) {
+    Path name = Path.of(secret.at("/metadata/name").asText());
+    JsonNode content;
+    try {
+      content =
+          new YAMLMapper().readTree(Base64.getDecoder().decode(secret.at("/data/value").asText()));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new Failure("The Secret " + name + " holds no kubeconfig.", "");
+    }
+    for (String field :
+        List.of("tokenFile", "client-key", "client-certificate", "certificate-authority")) {
+      if (content.findValue(field) != null) {
+        throw new Failure(
+            "The kubeconfig in the Secret " + name + " names a file in " + field + ".",
+            "Put the file's content into the kubeconfig.");
+      }
+    }
+    return merge(List.of(new Part(content, name)), Optional.empty());
   }
 
   /**
@@ -179,7 +210,8 @@ public record Kubeconfig(
         Optional.empty(),
         Optional.empty(),
         Optional.of(text(token, "token").strip()),
-        false);
+        false,
+        Optional.empty());
   }
 
   private static Part parse(Path file) {

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -51,6 +53,19 @@ final class Tls {
               + ".",
           "Make a new kubeconfig, for the local stack with ./capi kubeconfig.");
     }
+  }
+
+  /** Java checks the certificate against the name that the client has asked for. */
+  static SSLParameters forServerName(String name) {
+    SSLParameters parameters = new SSLParameters();
+    try {
+      parameters.setServerNames(List.of(new SNIHostName(name)));
+    } catch (IllegalArgumentException e) {
+      throw new Failure(
+          "tls-server-name of the kubeconfig is \"" + name + "\", which is no host name.",
+          "Correct the file.");
+    }
+    return parameters;
   }
 
   private static TrustManager[] trustManagers(Kubeconfig kubeconfig)

@@ -64,13 +64,17 @@ public final class FakeApi implements AutoCloseable {
           "cluster.x-k8s.io/v1beta2",
               List.of(
                   "Cluster:clusters:true",
+                  "ClusterClass:clusterclasses:true",
                   "Machine:machines:true",
                   "MachineDeployment:machinedeployments:true",
                   "MachineSet:machinesets:true"),
           "controlplane.cluster.x-k8s.io/v1beta2",
               List.of("KubeadmControlPlane:kubeadmcontrolplanes:true"),
           "infrastructure.cluster.x-k8s.io/v1beta2",
-              List.of("AWSCluster:awsclusters:true", "AWSMachine:awsmachines:true"),
+              List.of(
+                  "AWSCluster:awsclusters:true",
+                  "AWSMachine:awsmachines:true",
+                  "AWSMachineTemplate:awsmachinetemplates:true"),
           "addons.cluster.x-k8s.io/v1beta2",
               List.of("ClusterResourceSetBinding:clusterresourcesetbindings:true"));
 

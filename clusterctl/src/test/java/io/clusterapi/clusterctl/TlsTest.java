@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
@@ -97,6 +98,15 @@ class TlsTest {
             () -> ApiClient.of(kubeconfig(stranger, admin, admin.pkcs8())).serverVersion())
         .isInstanceOf(Failure.class)
         .hasMessageContaining("could not prove who it is, or does not accept our certificate");
+  }
+
+  @Test
+  void aKubeconfigInASecretMayNotNameFilesOfThisMachine() {
+    ObjectNode secret = FakeApi.JSON.createObjectNode();
+    secret.putObject("data").put("value", base64("users: [{name: u, user: {tokenFile: token}}]"));
+
+    assertThatThrownBy(() -> Kubeconfig.ofSecret(secret))
+        .hasMessageContaining("names a file in tokenFile");
   }
 
   @Test

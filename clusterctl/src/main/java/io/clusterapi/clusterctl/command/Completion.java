@@ -11,13 +11,18 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     description = "Prints a script that completes commands and options in a shell.",
-    footer = {"", "Example, for the current shell:", "  source <(clusterctl completion bash)"})
+    footer = {
+      "",
+      "It changes nothing. Examples, for the current shell:",
+      "  source <(clusterctl completion bash)",
+      "  clusterctl completion fish | source"
+    })
 final class Completion implements Runnable {
   private final Terminal terminal;
 
   @Spec private CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "bash|zsh", description = "The shell.")
+  @Parameters(index = "0", paramLabel = "bash|zsh|fish", description = "The shell.")
   private String shell;
 
   Completion(Terminal terminal) {
@@ -26,11 +31,16 @@ final class Completion implements Runnable {
 
   @Override
   public void run() {
-    if (!shell.equals("bash") && !shell.equals("zsh")) {
-      throw new Failure(
-          "There is no completion for the shell \"" + shell + "\".", "Use bash or zsh.");
-    }
-    terminal.out().print(AutoComplete.bash("clusterctl", spec.root().commandLine()));
+    String script =
+        switch (shell) {
+          case "bash", "zsh" -> AutoComplete.bash("clusterctl", spec.root().commandLine());
+          case "fish" -> FishCompletion.script(spec.root());
+          default ->
+              throw new Failure(
+                  "There is no completion for the shell \"" + shell + "\".",
+                  "Use bash, zsh or fish.");
+        };
+    terminal.out().print(script);
     terminal.out().flush();
   }
 }

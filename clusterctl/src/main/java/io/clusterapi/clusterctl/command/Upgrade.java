@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description = "Upgrades the management plane or a cluster.",
-    subcommands = {},
+    subcommands = {UpgradeCluster.class},
     synopsisSubcommandLabel = "COMMAND")
 final class Upgrade implements Runnable {
   @Spec private CommandSpec spec;

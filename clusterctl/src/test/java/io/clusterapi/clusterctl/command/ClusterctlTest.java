@@ -218,7 +218,7 @@ class ClusterctlTest extends CommandTest {
           "rollout restart demo",
           "rollout restart machine/x",
           "rollout restart md/none",
-          "completion fish",
+          "completion csh",
           "version -o xml",
           "init --infrastructure aws",
           "move --to-kubeconfig x"

@@ -1,0 +1,90 @@
+package io.clusterapi.clusterctl.clusterupgrade;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.progress.MachineGroup;
+import java.util.Map;
+import java.util.Optional;
+
+/** Chooses the machine image of each group for each version. */
+record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
+  /** Empty when the provider or the class finds the image. */
+  Optional<PinnedImage> of(MachineGroup group, String version) {
+    return pinned(group)
+        .map(
+            image ->
+                version.equals(group.version())
+                        && (group.isOfTopology() || given(group, version).isEmpty())
+                    ? image
+                    : new PinnedImage(image.path(), choose(group, image, version)));
+  }
+
+  /** Refuses images that no group would get, and those that a topology could not set. */
+  void check() {
+    for (String key : request.images().keySet()) {
+      if (facts.groups().stream()
+          .filter(group -> !key.contains(":") || key.startsWith(group.name() + ":"))
+          .allMatch(group -> pinned(group).isEmpty())) {
+        throw new Failure(
+            "--image %s fits no machine template that names an image.".formatted(key),
+            "Check the group's name, or leave the option out.");
+      }
+    }
+    for (MachineGroup group : facts.groups()) {
+      if (group.isOfTopology() && !facts.declared().equals(request.to())) {
+        of(group, facts.declared()).ifPresent(image -> requireVariable(group, image));
+      }
+    }
+  }
+
+  private void requireVariable(MachineGroup group, PinnedImage image) {
+    if (TopologyImages.replace(facts.topology(), Map.of(image.value(), ""))
+        .equals(facts.topology())) {
+      throw new Failure(
+          "The ClusterClass gives %s a fixed image:\n  %s: %s"
+              .formatted(group.id(), image.field(), image.value()),
+          "Add a patch that sets the field from a variable or from the version.");
+    }
+  }
+
+  private Optional<PinnedImage> pinned(MachineGroup group) {
+    return PinnedImage.of(facts.templates().get(group.id()))
+        .filter(image -> !group.isOfTopology() || !image.followsVersionIn(facts.clusterClass()));
+  }
+
+  private String choose(MachineGroup group, PinnedImage image, String version) {
+    return given(group, version)
+        .or(() -> image.renamed(group.version(), version))
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "The template of %s names an image:\n  %s: %s"
+                        .formatted(group.id(), image.field(), image.value()),
+                    "Name the one for %s with --image %s=IMAGE.".formatted(version, version)));
+  }
+
+  private Optional<String> given(MachineGroup group, String version) {
+    return own(group, version).or(() -> common(group, version));
+  }
+
+  private Optional<String> own(MachineGroup group, String version) {
+    return Optional.ofNullable(request.images().get(group.name() + ":" + version));
+  }
+
+  /** One image must not take the place of different ones, such as one with drivers for GPUs. */
+  private Optional<String> common(MachineGroup group, String version) {
+    if (!request.images().containsKey(version)) {
+      return Optional.empty();
+    }
+    for (MachineGroup other : facts.groups()) {
+      if (other.version().equals(group.version())
+          && own(other, version).isEmpty()
+          && pinned(other).isPresent()
+          && !pinned(other).equals(pinned(group))) {
+        throw new Failure(
+            "%s and %s have different images.".formatted(group.name(), other.name()),
+            "Name one for each: --image %s:%s=IMAGE".formatted(other.name(), version));
+      }
+    }
+    return Optional.of(request.images().get(version));
+  }
+}

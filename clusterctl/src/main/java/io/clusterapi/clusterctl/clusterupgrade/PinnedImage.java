@@ -1,0 +1,96 @@
+package io.clusterapi.clusterctl.clusterupgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.progress.MachineGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.semver4j.Semver;
+
+/**
+ * A machine image that a template names, and that so does not follow the Machine's version. The
+ * image holds kubeadm and the kubelet: with the old one, new Machines would run the old version.
+ *
+ * @param path its place in the template's machine spec, as a JSON pointer
+ */
+record PinnedImage(String path, String value) {
+  private static final String SPEC = "/spec/template/spec";
+  private static final Map<String, List<String>> PATHS =
+      Map.of(
+          "AWSMachineTemplate", List.of("/ami/id", "/imageLookupFormat"),
+          "AzureMachineTemplate",
+              List.of(
+                  "/image/id",
+                  "/image/computeGallery/version",
+                  "/image/sharedGallery/version",
+                  "/image/marketplace/version"),
+          "VSphereMachineTemplate", List.of("/template"),
+          "MaasMachineTemplate", List.of("/image"));
+  private static final Pattern BUILTIN_VERSION = Pattern.compile("builtin\\.[\\w.]+\\.version");
+
+  /** Empty when the provider looks the image up by the version. */
+  static Optional<PinnedImage> of(JsonNode template) {
+    return PATHS.getOrDefault(template.path("kind").asText(), List.of()).stream()
+        .map(path -> new PinnedImage(path, template.at(SPEC + path).asText()))
+        .filter(image -> !image.value.isEmpty() && !image.value.contains(".K8sVersion"))
+        .findFirst();
+  }
+
+  /** The field as users write it. */
+  String field() {
+    return (SPEC + path).substring(1).replace('/', '.');
+  }
+
+  /** The same name with another version; empty when the name does not hold the first. */
+  Optional<String> renamed(String from, String to) {
+    for (String separator : List.of(".", "-", "_")) {
+      Matcher version =
+          Pattern.compile(
+                  "(?<!\\d)" + Pattern.quote(from.substring(1).replace(".", separator)) + "(?!\\d)")
+              .matcher(value);
+      if (version.find()) {
+        return Optional.of(version.replaceAll(to.substring(1).replace(".", separator)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether a patch of the class writes this field and reads a version. */
+  boolean followsVersionIn(JsonNode clusterClass) {
+    for (JsonNode patch : clusterClass.at("/spec/patches")) {
+      for (JsonNode operation : patch.findParents("op")) {
+        if ((SPEC + path + "/").startsWith(operation.path("path").asText() + "/")
+            && BUILTIN_VERSION.matcher(patch.path("enabledIf").asText() + operation).find()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * A copy of the template with this image, since templates cannot change. Its name follows from
+   * its content, so a second try finds the copy of the first.
+   */
+  ObjectNode copyOf(ObjectNode template, String version) {
+    ObjectNode copy = template.deepCopy().retain("apiVersion", "kind", "metadata", "spec");
+    int last = path.lastIndexOf('/');
+    copy.withObject(SPEC + path.substring(0, last)).put(path.substring(last + 1), value);
+    String stem = MachineGroup.nameOf(template).replaceFirst("-v\\d+-\\d+-[0-9a-f]{8}$", "");
+    Semver parsed = UpgradeRequest.parse(version);
+    copy.withObjectProperty("metadata")
+        .retain("namespace", "labels", "ownerReferences")
+        .put(
+            "name",
+            "%s-v%d-%d-%08x"
+                .formatted(
+                    stem,
+                    parsed.getMajor(),
+                    parsed.getMinor(),
+                    copy.path("spec").toString().hashCode()));
+    return copy;
+  }
+}

@@ -1,0 +1,93 @@
+package io.clusterapi.clusterctl.clusterupgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.progress.MachineGroup;
+import java.util.List;
+
+/** Finds the reasons why an upgrade must not begin, or could not end. */
+final class Refusals {
+  /** How many minor versions a kubelet may be behind its API server. */
+  private static final int SKEW = 3;
+
+  private static final String PAUSED = "cluster.x-k8s.io/paused";
+  private static final List<String> HOLDS =
+      List.of(
+          "topology.cluster.x-k8s.io/defer-upgrade",
+          "topology.cluster.x-k8s.io/hold-upgrade-sequence");
+
+  private Refusals() {}
+
+  static void check(UpgradeFacts facts, String to) {
+    ObjectNode cluster = facts.objects().cluster();
+    String id = "Cluster " + MachineGroup.nameOf(cluster);
+    requireActive(id, cluster);
+    if (facts.objects().controlPlane().isEmpty()) {
+      throw new Failure(
+          id + " has no control plane in spec.controlPlaneRef.",
+          "Only a KubeadmControlPlane can replace the control plane's Machines.");
+    }
+    requireForward(id, facts.declared(), to);
+    for (MachineGroup group : facts.groups()) {
+      requireActive(group.id(), group.object());
+      requireForward(group.id(), group.version(), to);
+      if (!group.version().equals(to)
+          && group.object().at("/spec/rollout/strategy/type").asText().equals("OnDelete")) {
+        throw new Failure(
+            group.id() + " has spec.rollout.strategy.type OnDelete.",
+            "It would replace no Machine. Set the type to RollingUpdate.");
+      }
+    }
+    facts.topology().at("/workers/machineDeployments").forEach(Refusals::requireNotHeld);
+    facts.otherMachines().forEach(machine -> requireWithinSkew(machine, to));
+  }
+
+  private static void requireActive(String id, JsonNode object) {
+    if (object.path("metadata").has("deletionTimestamp")) {
+      throw new Failure(id + " is being deleted.", "");
+    }
+    if (object.at("/spec/paused").asBoolean()) {
+      throw new Failure(id + " is paused.", "Set its spec.paused to false.");
+    }
+    if (object.at("/metadata/annotations").has(PAUSED)) {
+      throw new Failure(id + " is paused.", "Remove its annotation " + PAUSED + ".");
+    }
+  }
+
+  private static void requireForward(String id, String from, String to) {
+    if (UpgradeRequest.isNewer(from, to)) {
+      throw new Failure(
+          "%s has %s, which is newer than %s.".formatted(id, from, to),
+          "Kubernetes supports no downgrade. Choose %s or newer with --to.".formatted(from));
+    }
+    if (UpgradeRequest.parse(from).getMajor() != UpgradeRequest.parse(to).getMajor()) {
+      throw new Failure(
+          "%s has %s, and %s is another major version.".formatted(id, from, to),
+          "Kubernetes has no such upgrade. Check --to.");
+    }
+  }
+
+  private static void requireNotHeld(JsonNode workers) {
+    for (String hold : HOLDS) {
+      if (workers.at("/metadata/annotations").has(hold)) {
+        throw new Failure(
+            "spec.topology holds back the upgrade of the workers %s."
+                .formatted(workers.path("name").asText()),
+            "Remove their annotation " + hold + ".");
+      }
+    }
+  }
+
+  private static void requireWithinSkew(JsonNode machine, String to) {
+    String version =
+        machine.at("/status/nodeInfo/kubeletVersion").asText(machine.at("/spec/version").asText());
+    if (!version.isEmpty() && UpgradeRequest.minor(to) - UpgradeRequest.minor(version) > SKEW) {
+      throw new Failure(
+          "Machine %s runs %s, and no MachineDeployment upgrades it."
+              .formatted(MachineGroup.nameOf(machine), version),
+          "A kubelet may be %d minor versions behind %s at most. Replace it first."
+              .formatted(SKEW, to));
+    }
+  }
+}
