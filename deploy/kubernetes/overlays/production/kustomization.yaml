@@ -5,7 +5,8 @@ kind: Kustomization
 resources: [../../base]
 components:
 - ../../components/host-api
+# Providers come first: the components of the servers give credentials to the services before them.
+- ../../components/provider-aws
 - ../../components/kafka-strimzi
 - ../../components/postgres-cloudnativepg
-- ../../components/provider-aws
 - ../../components/monitoring

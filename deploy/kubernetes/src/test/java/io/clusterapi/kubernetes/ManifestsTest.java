@@ -104,6 +104,22 @@ class ManifestsTest {
   }
 
   @Test
+  void givesAllServicesTheSameCredentialsOfTheServers() {
+    for (Rendering rendering : ALL) {
+      for (String server : List.of("kafka", "postgres")) {
+        assertThat(
+                rendering
+                    .ofKind("Deployment")
+                    .flatMap(service -> service.at("/spec/template/spec/volumes").valueStream())
+                    .filter(volume -> volume.path("name").asText().equals(server))
+                    .distinct())
+            .as(rendering.name())
+            .hasSize(1);
+      }
+    }
+  }
+
+  @Test
   void holdsNoSecret() {
     everywhere(
         (rendering, object) -> {
