@@ -10,6 +10,7 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>zjsonpatch</artifactId></dependency>
     <!-- Reads private keys in the older PEM forms some kubeconfigs carry; loaded only for those. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
 
@@ -23,6 +24,11 @@
       <resource><directory>src/main/resources</directory><filtering>false</filtering></resource>
       <!-- The version the command prints is the version it was built as. -->
       <resource><directory>src/main/version</directory><filtering>true</filtering></resource>
+      <!-- What init installs, and what tells an upgrade whether it can be undone. -->
+      <resource><directory>../deploy/kubernetes</directory><targetPath>release/manifests</targetPath>
+        <includes><include>base/**</include><include>components/**</include><include>services/**</include></includes></resource>
+      <resource><directory>../libs/control-loop/src/main/resources/db/capi</directory><targetPath>release/migrations</targetPath></resource>
+      <resource><directory>../schemas/src/main/avro</directory><targetPath>release</targetPath></resource>
     </resources>
     <plugins>
       <!-- java -jar clusterctl/target/capi-clusterctl-VERSION.jar, with its libraries beside it. -->

@@ -6,6 +6,7 @@
   <name>Kubernetes manifests</name>
   <!-- The manifests are the product; there is only a test of them to compile. -->
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-clusterctl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -204,6 +204,30 @@ public final class ApiClient {
     return new Applied(same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CONFIGURED, type, after);
   }
 
+  /**
+   * Server-side apply: takes over the manifest's fields, removes those that an earlier manifest
+   * had, and leaves the fields of others alone.
+   */
+  public Applied applyOnServer(ObjectNode manifest) {
+    String kind = manifest.path("kind").asText();
+    String namespace = manifest.at("/metadata/namespace").asText();
+    String name = manifest.at("/metadata/name").asText();
+    ResourceType type = required(manifest.path("apiVersion").asText(), kind);
+    String path = type.object(namespace, name);
+    String subject = "apply " + subject(kind, namespace, name);
+    Optional<ObjectNode> before = found(transport.get(path), subject);
+    String forced = path + "?force=true&" + FIELD_MANAGER;
+    ObjectNode after =
+        (ObjectNode)
+            checked(
+                transport.send("PATCH", forced, "application/apply-patch+yaml", manifest), subject);
+    if (before.isEmpty()) {
+      return new Applied(Applied.Outcome.CREATED, type, after);
+    }
+    boolean same = withoutStatus(before.get()).equals(withoutStatus(after.deepCopy()));
+    return new Applied(same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CONFIGURED, type, after);
+  }
+
   /** Creates the object; false when there is one of this name. */
   public boolean create(ObjectNode manifest) {
     String kind = manifest.path("kind").asText();

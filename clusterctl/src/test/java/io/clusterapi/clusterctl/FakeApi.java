@@ -20,11 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A Kubernetes API in memory with the features that the client uses. It listens on a free loopback
@@ -33,6 +36,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FakeApi implements AutoCloseable {
   static final ObjectMapper JSON = new ObjectMapper();
   private static final String END = "";
+
+  static {
+    // Otherwise each answer waits 40 ms for an acknowledgement.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+  }
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -53,6 +61,20 @@ public final class FakeApi implements AutoCloseable {
 
   /** Whether it lists all kinds in one answer. */
   public volatile boolean aggregated;
+
+  /** Sees each object before it is stored, and may give it a status. */
+  public volatile Consumer<ObjectNode> controller = object -> {};
+
+  /** Whether a deleted object goes at once, as one without finalizers does. */
+  public volatile boolean deletesAtOnce;
+
+  /** Which requests get 503 and have no effect. */
+  public volatile Predicate<String> unavailable = request -> false;
+
+  public volatile String gitVersion = "v1.35.0";
+
+  /** The served kinds by apiVersion, each as {@code Kind:plural:namespaced}. */
+  public final Map<String, List<String>> served = new ConcurrentHashMap<>(KINDS);
 
   public record Answer(int code, String body) {}
 
@@ -143,6 +165,11 @@ public final class FakeApi implements AutoCloseable {
     return objects.get(key);
   }
 
+  /** All objects by their paths. */
+  public synchronized Map<String, ObjectNode> all() {
+    return new TreeMap<>(objects);
+  }
+
   /** Ends all watches, like a restarting server. */
   public void breakWatches() {
     watchers.forEach(queue -> queue.add(END));
@@ -150,6 +177,7 @@ public final class FakeApi implements AutoCloseable {
   }
 
   private synchronized void store(String key, ObjectNode object, String type) {
+    controller.accept(object);
     object
         .withObjectProperty("metadata")
         .put("resourceVersion", Integer.toString(revision.incrementAndGet()));
@@ -163,8 +191,8 @@ public final class FakeApi implements AutoCloseable {
     watchers.forEach(queue -> queue.add(line));
   }
 
-  private static String plural(String apiVersion, String kind) {
-    return KINDS.get(apiVersion).stream()
+  private String plural(String apiVersion, String kind) {
+    return served.get(apiVersion).stream()
         .map(entry -> entry.split(":"))
         .filter(entry -> entry[0].equals(kind))
         .findFirst()
@@ -179,7 +207,7 @@ public final class FakeApi implements AutoCloseable {
       if (!"Bearer secret-token".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
         answer(exchange, 401, status("Unauthorized", "Unauthorized"));
       } else if (path.equals("/readyz") || path.equals("/version")) {
-        answer(exchange, 200, JSON.createObjectNode().put("gitVersion", "v1.35.0"));
+        answer(exchange, 200, JSON.createObjectNode().put("gitVersion", gitVersion));
       } else if (path.equals("/apis")) {
         answer(
             exchange,
@@ -189,6 +217,8 @@ public final class FakeApi implements AutoCloseable {
         group(exchange, path.substring("/apis/".length()));
       } else if (path.matches("/api/[^/]+|/apis/[^/]+/[^/]+")) {
         kinds(exchange, path.replaceFirst("/apis?/", ""));
+      } else if (unavailable.test(exchange.getRequestMethod() + " " + path)) {
+        answer(exchange, 503, status("ServiceUnavailable", "service unavailable"));
       } else if (next != null) {
         Answer given = next;
         next = null;
@@ -203,10 +233,10 @@ public final class FakeApi implements AutoCloseable {
     }
   }
 
-  private static ObjectNode groups() {
+  private ObjectNode groups() {
     ObjectNode list = JSON.createObjectNode().put("kind", "APIGroupDiscoveryList");
     ArrayNode groups = list.putArray("items");
-    KINDS.forEach(
+    served.forEach(
         (apiVersion, kinds) -> {
           if (apiVersion.contains("/")) {
             ObjectNode group = groups.addObject();
@@ -229,7 +259,7 @@ public final class FakeApi implements AutoCloseable {
   private void group(HttpExchange exchange, String group) throws IOException {
     ObjectNode body = JSON.createObjectNode();
     ArrayNode versions = body.putArray("versions");
-    for (String apiVersion : KINDS.keySet()) {
+    for (String apiVersion : served.keySet()) {
       if (apiVersion.startsWith(group + "/")) {
         versions.addObject().put("groupVersion", apiVersion);
         body.putObject("preferredVersion").put("groupVersion", apiVersion);
@@ -241,7 +271,7 @@ public final class FakeApi implements AutoCloseable {
   private void kinds(HttpExchange exchange, String apiVersion) throws IOException {
     ObjectNode body = JSON.createObjectNode();
     ArrayNode resources = body.putArray("resources");
-    for (String kind : KINDS.getOrDefault(apiVersion, List.of())) {
+    for (String kind : served.getOrDefault(apiVersion, List.of())) {
       String[] parts = kind.split(":");
       resources
           .addObject()
@@ -303,7 +333,10 @@ public final class FakeApi implements AutoCloseable {
         }
       }
       case "PATCH" -> {
-        if (existing == null) {
+        if (existing == null && query.contains("force=true")) {
+          store(path, (ObjectNode) JSON.readTree(exchange.getRequestBody()), "ADDED");
+          answer(exchange, 201, objects.get(path));
+        } else if (existing == null) {
           answer(exchange, 404, status("NotFound", "not found"));
         } else {
           JsonNode patch = JSON.readTree(exchange.getRequestBody());
@@ -323,6 +356,9 @@ public final class FakeApi implements AutoCloseable {
       case "DELETE" -> {
         if (existing == null) {
           answer(exchange, 404, status("NotFound", "not found"));
+        } else if (deletesAtOnce) {
+          remove(path);
+          answer(exchange, 200, existing);
         } else {
           ObjectNode leaving = existing.deepCopy();
           leaving.withObjectProperty("metadata").put("deletionTimestamp", "2026-01-01T00:00:00Z");
@@ -334,9 +370,9 @@ public final class FakeApi implements AutoCloseable {
     }
   }
 
-  private static boolean isCollection(String path) {
+  private boolean isCollection(String path) {
     String last = path.substring(path.lastIndexOf('/') + 1);
-    return KINDS.values().stream()
+    return served.values().stream()
         .flatMap(List::stream)
         .anyMatch(kind -> kind.split(":")[1].equals(last));
   }

@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
       Alpha.class,
       Version.class,
       Completion.class,
-      NotYet.Init.class,
+      Config.class,
+      Init.class,
       NotYet.Move.class,
       Upgrade.class
     })
@@ -68,6 +69,7 @@ public final class Clusterctl implements Runnable {
         CommandLine.Help.defaultColorScheme(
             terminal.color() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
     line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.setExecutionStrategy(Clusterctl::execute);
     line.setParameterExceptionHandler(
         (wrong, given) -> {
           terminal.err().println("error: " + told(wrong));
@@ -88,6 +90,21 @@ public final class Clusterctl implements Runnable {
           return FAILED;
         });
     return line;
+  }
+
+  /** Refuses options before a subcommand: it would ignore them, even {@code --kubeconfig}. */
+  private static int execute(CommandLine.ParseResult parsed) {
+    for (var parent = parsed; parent.hasSubcommand(); parent = parent.subcommand()) {
+      CommandSpec child = parent.subcommand().commandSpec();
+      for (var option : parent.matchedOptions()) {
+        if (option.scopeType() == CommandLine.ScopeType.LOCAL && !option.usageHelp()) {
+          throw new CommandLine.ParameterException(
+              child.commandLine(),
+              option.longestName() + " cannot come before \"" + child.name() + "\"");
+        }
+      }
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /** Reports a defect of the program, with details for a bug report. */

@@ -1,20 +1,80 @@
 package io.clusterapi.clusterctl.command;
 
+import io.clusterapi.clusterctl.install.Remover;
+import io.clusterapi.clusterctl.install.Text;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code delete}. */
 @Command(
     name = "delete",
-    description = "Deletes a cluster and everything made for it.",
+    description = {
+      "Deletes providers, the management plane, or a cluster.",
+      "With options it deletes services that init installed, and nothing in a cloud. It refuses while they manage clusters. Stored objects and keys stay unless you include them."
+    },
     subcommands = DeleteCluster.class,
-    synopsisSubcommandLabel = "COMMAND")
+    abbreviateSynopsis = true)
 final class Delete implements Runnable {
+  private final Terminal terminal;
+
   @Spec private CommandSpec spec;
+  @Mixin private HostOptions host;
+  @Mixin private ProviderOptions providers;
+
+  @Option(names = "--all", description = "Deletes all services.")
+  private boolean all;
+
+  @Option(
+      names = "--include-crd",
+      description =
+          "With --all: also deletes the stored objects, that is the volumes of Kafka and PostgreSQL.")
+  private boolean data;
+
+  @Option(
+      names = "--include-namespace",
+      description =
+          "With --all: also deletes capi-system with its volumes, keys and all else in it.")
+  private boolean namespace;
+
+  @Option(
+      names = "--orphan-clusters",
+      description =
+          "Goes on although clusters exist, or may exist. They keep running, and nothing repairs them.")
+  private boolean orphan;
+
+  Delete(Terminal terminal) {
+    this.terminal = terminal;
+  }
 
   @Override
   public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
+    if (spec.commandLine().getParseResult().matchedOptions().isEmpty()) {
+      spec.commandLine().usage(terminal.out());
+      return;
+    }
+    ProviderOptions.Named named = providers.check();
+    if (all != named.none()) {
+      throw Text.failure(
+          all ? "--all cannot go with the names of providers." : "No option says what to delete.",
+          "Give either --all or --infrastructure NAME.");
+    }
+    if (all) {
+      new Remover(host.connect(terminal), orphan).removeAll(data, namespace);
+    } else if (named.core() || named.kubeadm()) {
+      throw Text.failure(
+          "--core, --bootstrap and --control-plane name services that all others need.",
+          "Delete them together with --all.");
+    } else if (data || namespace) {
+      throw Text.failure(
+          "%s needs --all: the providers share one namespace and one database."
+              .formatted(data ? "--include-crd" : "--include-namespace"),
+          "Leave it out to delete the provider alone.");
+    } else {
+      new Remover(host.connect(terminal), orphan)
+          .removeProviders(Version.read(), named.infrastructure());
+    }
   }
 }

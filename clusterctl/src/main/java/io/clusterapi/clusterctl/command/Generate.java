@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "generate",
     description = "Makes manifests from templates.",
-    subcommands = {GenerateCluster.class, GenerateYaml.class},
+    subcommands = {GenerateCluster.class, GenerateProvider.class, GenerateYaml.class},
     synopsisSubcommandLabel = "COMMAND")
 final class Generate implements Runnable {
   @Spec private CommandSpec spec;

@@ -9,19 +9,6 @@ import picocli.CommandLine.Unmatched;
 final class NotYet {
   private NotYet() {}
 
-  @Command(name = "init", description = "Not available: providers are part of the installation.")
-  static final class Init implements Runnable {
-    @Unmatched private List<String> ignored;
-
-    @Override
-    public void run() {
-      throw new Failure(
-          "init is not available: the providers are part of the installation and need not be"
-              + " fetched.",
-          "Start the local stack with ./capi up, then run clusterctl generate cluster NAME.");
-    }
-  }
-
   @Command(name = "move", description = "Not available yet.")
   static final class Move implements Runnable {
     @Unmatched private List<String> ignored;

@@ -8,7 +8,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description = "Upgrades the management plane or a cluster.",
-    subcommands = {UpgradeCluster.class},
+    subcommands = {
+      UpgradeStack.Plan.class,
+      UpgradeStack.Apply.class,
+      UpgradeStack.Rollback.class,
+      UpgradeCluster.class
+    },
     synopsisSubcommandLabel = "COMMAND")
 final class Upgrade implements Runnable {
   @Spec private CommandSpec spec;

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
@@ -38,6 +39,7 @@ class Foundation {
   private final Migration migration;
   private final TopicSetup topics;
   private final Consumers consumers;
+  private final boolean candidate;
   private boolean laid;
 
   Foundation(
@@ -45,7 +47,10 @@ class Foundation {
       Leadership leadership,
       Migration migration,
       TopicSetup topics,
-      Consumers consumers) {
+      Consumers consumers,
+      @ConfigProperty(name = "capi.leadership.candidate", defaultValue = "true")
+          boolean candidate) {
+    this.candidate = candidate;
     this.database = database;
     this.leadership = leadership;
     this.migration = migration;
@@ -60,7 +65,7 @@ class Foundation {
         CompletableFuture.runAsync(() -> topics.run(PATIENCE, leads::join));
     try {
       database.check();
-      laid = leadership.seek(PREDECESSOR_ENDS);
+      laid = candidate && leadership.seek(PREDECESSOR_ENDS);
       leads.complete(laid);
       if (laid) {
         prepareTables();

@@ -1,0 +1,87 @@
+package io.clusterapi.clusterctl.command;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.generate.YamlText;
+import io.clusterapi.clusterctl.install.Choices;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code config}. */
+@Command(
+    name = "config",
+    description = "Shows what this clusterctl can install.",
+    subcommands = Config.Repositories.class,
+    synopsisSubcommandLabel = "COMMAND")
+final class Config implements Runnable {
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  @Command(
+      name = "repositories",
+      description = {
+        "Lists the providers and their manifests.",
+        "All are built into clusterctl from deploy/kubernetes. Changes nothing."
+      })
+  static final class Repositories implements Runnable {
+    private static final String ROW = "%-12s %-23s %-9s %s%n";
+    private static final String SOURCE = "built-in";
+
+    private final Terminal terminal;
+
+    @Option(
+        names = {"-o", "--output"},
+        paramLabel = "text|yaml",
+        defaultValue = "text",
+        description = "Default: text.")
+    private String output;
+
+    Repositories(Terminal terminal) {
+      this.terminal = terminal;
+    }
+
+    private record Provider(String name, String type, String file) {}
+
+    @Override
+    public void run() {
+      List<Provider> providers = new ArrayList<>();
+      providers.add(new Provider("cluster-api", "CoreProvider", "base"));
+      providers.add(new Provider("kubeadm", "BootstrapProvider", "base"));
+      providers.add(new Provider("kubeadm", "ControlPlaneProvider", "base"));
+      Choices.PROVIDERS.forEach(
+          name ->
+              providers.add(
+                  new Provider(name, "InfrastructureProvider", "components/provider-" + name)));
+      switch (output) {
+        case "text" -> {
+          terminal.out().printf(ROW, "NAME", "TYPE", "URL", "FILE");
+          providers.forEach(
+              one -> terminal.out().printf(ROW, one.name(), one.type(), SOURCE, one.file()));
+        }
+        case "yaml" -> {
+          ArrayNode list = JsonNodeFactory.instance.arrayNode();
+          providers.forEach(
+              one ->
+                  list.addObject()
+                      .put("File", one.file())
+                      .put("Name", one.name())
+                      .put("ProviderType", one.type())
+                      .put("URL", SOURCE));
+          YamlText.of(List.of(list)).lines().forEach(terminal.out()::println);
+        }
+        default ->
+            throw new Failure(
+                "The output format \"" + output + "\" does not exist.", "Use -o text or yaml.");
+      }
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What the user chose for an installation. Later commands start from it.
+ *
+ * @param kafka {@code evaluation}, {@code strimzi} or {@code USER@HOST:PORT,...}
+ * @param postgres {@code evaluation}, {@code cloudnativepg} or {@code postgresql://USER@HOST/DB}
+ * @param replicas of each service; 0 for one with the evaluation servers and two otherwise
+ * @param imageRepository what precedes the names of this project's images; may be empty
+ * @param serverImageRepository the same for the images of Kafka and PostgreSQL
+ * @param imageTag of this project's images; empty for the version
+ */
+@RecordBuilder
+public record Choices(
+    List<String> providers,
+    String kafka,
+    String postgres,
+    boolean monitoring,
+    int replicas,
+    Map<String, String> settings,
+    String imageRepository,
+    String serverImageRepository,
+    String imageTag) {
+  /** The infrastructure providers that exist. */
+  public static final List<String> PROVIDERS = List.of("aws", "azure", "maas", "vsphere");
+
+  private static final String EVALUATION = "evaluation";
+  private static final String BROKER = "[\\w.\\[\\]:-]+:\\d{1,5}";
+  private static final Pattern KAFKA =
+      Pattern.compile("([^:@\\s]+)@(" + BROKER + "(?:," + BROKER + ")*)");
+  private static final Pattern POSTGRES =
+      Pattern.compile("postgres(?:ql)?://([^:@/\\s]+)@([^@/\\s]+/[^@/?\\s]+)");
+
+  /** Those of {@code init} without options. */
+  public static final Choices DEFAULT =
+      new Choices(List.of(), EVALUATION, EVALUATION, false, 0, Map.of(), "", "", "");
+
+  public Choices {
+    providers = providers.stream().distinct().sorted().toList();
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+  }
+
+  boolean evaluationServers() {
+    return kafka.equals(EVALUATION);
+  }
+
+  /** Which of {@code kafka} and {@code postgres} run outside the installation. */
+  List<String> externalServers() {
+    return Stream.of("kafka", "postgres")
+        .filter(server -> components().contains(server + "-external"))
+        .toList();
+  }
+
+  /** The kustomization that a user would write for these choices in {@code deploy/kubernetes}. */
+  public ObjectNode overlay() {
+    ObjectNode overlay = JsonNodeFactory.instance.objectNode();
+    overlay.putArray("resources").add("base");
+    components().forEach(name -> overlay.withArrayProperty("components").add("components/" + name));
+    Map<String, String> all = new TreeMap<>();
+    Matcher brokers = KAFKA.matcher(kafka);
+    if (brokers.matches()) {
+      all.put("capi.kafka.username", brokers.group(1));
+      all.put("capi.kafka.bootstrap-servers", brokers.group(2));
+    }
+    Matcher database = POSTGRES.matcher(postgres);
+    if (database.matches()) {
+      all.put("capi.postgres.username", database.group(1));
+      all.put("capi.postgres.url", "postgresql://" + database.group(2));
+    }
+    all.putAll(settings);
+    // A patch, because the generators of components win over that of the overlay.
+    ObjectNode patch = ObjectId.own("v1", "ConfigMap", Release.SETTINGS).manifest();
+    all.forEach(patch.putObject("data")::put);
+    overlay.putArray("patches").addObject().put("patch", patch.toString());
+    return overlay;
+  }
+
+  /** Providers come before the servers, whose components patch the Deployments before them. */
+  private List<String> components() {
+    List<String> components = new ArrayList<>(List.of("host-api"));
+    providers.forEach(provider -> components.add("provider-" + provider));
+    Set<String> servers = new LinkedHashSet<>();
+    servers.add(component("kafka", kafka, "strimzi", KAFKA, "USER@HOST:PORT"));
+    servers.add(
+        component(
+            "postgres", postgres, "cloudnativepg", POSTGRES, "postgresql://USER@HOST/DATABASE"));
+    if (kafka.equals(EVALUATION) != postgres.equals(EVALUATION)) {
+      throw Text.failure(
+          "--kafka is %s and --postgres is %s, but the evaluation servers come as a pair."
+              .formatted(kafka, postgres),
+          "Give both options, or neither.");
+    }
+    components.addAll(servers);
+    if (monitoring) {
+      components.add("monitoring");
+    }
+    return components;
+  }
+
+  private static String component(
+      String server, String chosen, String operator, Pattern address, String form) {
+    if (chosen.equals(EVALUATION)) {
+      return "evaluation-servers";
+    }
+    if (chosen.equals(operator)) {
+      return server + "-" + operator;
+    }
+    if (address.matcher(chosen).matches()) {
+      return server + "-external";
+    }
+    throw Text.failure(
+        "--%s is \"%s\", which names no server.".formatted(server, withoutPassword(chosen)),
+        "Use evaluation, %s or %s. The password goes into the variable %s."
+            .formatted(operator, form, passwordVariable(server)));
+  }
+
+  private static String withoutPassword(String address) {
+    return address
+        .replaceFirst(":(?!//).*@", ":***@")
+        .replaceFirst("(?i)password=.*", "password=***");
+  }
+
+  static String passwordVariable(String server) {
+    return "CAPI_" + server.toUpperCase(Locale.ROOT) + "_PASSWORD";
+  }
+
+  /** The image to run in place of one that the manifests name. */
+  String image(String named) {
+    boolean own = named.startsWith("clusterapi/");
+    String repository = own ? imageRepository : serverImageRepository;
+    String tagged =
+        own && !imageTag.isEmpty() ? named.substring(0, named.indexOf(':') + 1) + imageTag : named;
+    return repository.isEmpty() ? tagged : repository + "/" + tagged;
+  }
+}

@@ -1,0 +1,118 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Applied;
+import io.clusterapi.clusterctl.Watch;
+import io.clusterapi.clusterctl.setup.Installation;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The Kubernetes cluster in which the management plane runs.
+ *
+ * @param patience how long each wait may take
+ * @param out gets a line for each step
+ */
+public record Host(ApiClient api, Clock clock, Duration patience, Consumer<String> out) {
+
+  void say(String text) {
+    Text.wrapped(text).lines().forEach(out);
+  }
+
+  boolean serves(ObjectId id) {
+    return api.type(id.apiVersion(), id.kind()).isPresent();
+  }
+
+  Optional<ObjectNode> get(ObjectId id) {
+    return serves(id)
+        ? api.get(id.apiVersion(), id.kind(), id.namespace(), id.name())
+        : Optional.empty();
+  }
+
+  Optional<ObjectNode> patch(ObjectId id, ObjectNode patch) {
+    return api.patch(id.apiVersion(), id.kind(), id.namespace(), id.name(), patch);
+  }
+
+  void delete(ObjectId id) {
+    if (serves(id)) {
+      api.delete(id.apiVersion(), id.kind(), id.namespace(), id.name());
+    }
+  }
+
+  List<ObjectNode> pods(String selector) {
+    return api.list("v1", "Pod", Release.NAMESPACE, selector).items();
+  }
+
+  /** Applies the objects of the release that pass the test. */
+  List<Applied> apply(Release release, Predicate<ObjectId> test) {
+    return release.applied().stream()
+        .filter(object -> test.test(ObjectId.of(object)))
+        .map(api::applyOnServer)
+        .toList();
+  }
+
+  /** Makes the certificates and keys that are missing, and returns what it did. */
+  List<String> setUp(Release release) {
+    List<String> done = new ArrayList<>();
+    new Installation(api, Release.NAMESPACE, clock.instant(), done::add)
+        .ensure(release.choices().evaluationServers());
+    return done;
+  }
+
+  /**
+   * Waits until nothing is pending. It looks again whenever an object of the watched kinds changes.
+   *
+   * @param pending says what is missing, a line each
+   */
+  void await(List<ObjectId> watched, Supplier<List<String>> pending) {
+    long deadline = System.nanoTime() + patience.toNanos();
+    if (pending.get().isEmpty()) {
+      return;
+    }
+    Semaphore changed = new Semaphore(0);
+    List<Watch> watches = new ArrayList<>();
+    try {
+      watched.stream()
+          .map(id -> new ObjectId(id.apiVersion(), id.kind(), id.namespace(), ""))
+          .distinct()
+          .forEach(
+              id ->
+                  watches.add(
+                      api.watch(
+                          id.apiVersion(),
+                          id.kind(),
+                          id.namespace(),
+                          "",
+                          changed::release,
+                          event -> changed.release())));
+      while (true) {
+        changed.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        changed.drainPermits();
+        List<String> missing = pending.get();
+        if (missing.isEmpty()) {
+          return;
+        }
+        if (deadline - System.nanoTime() <= 0) {
+          throw Text.failure(
+              "Still waiting after %d s:\n  %s"
+                  .formatted(patience.toSeconds(), String.join("\n  ", missing)),
+              "Remove the cause, then run the command again.");
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw Text.failure("Interrupted while waiting.", "Run the command again to go on.");
+    } finally {
+      watches.forEach(Watch::close);
+    }
+  }
+}

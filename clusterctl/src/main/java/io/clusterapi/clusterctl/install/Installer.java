@@ -1,0 +1,133 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Applied;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Installs the management plane, or adds to an installation of the same version. */
+public final class Installer {
+  private static final String CREDENTIALS = "capi.clusterapi.io/credentials";
+
+  private final Host host;
+  private final InventoryStore store;
+
+  public Installer(Host host) {
+    this.host = host;
+    this.store = new InventoryStore(host);
+  }
+
+  /**
+   * @param options changes the choices of the installation, or the defaults where there is none
+   * @param wait whether to wait until everything is ready
+   */
+  public void install(
+      String version, UnaryOperator<Choices> options, Credentials credentials, boolean wait) {
+    Optional<Inventory> found = store.find();
+    Release release =
+        Release.render(
+            version,
+            options.apply(found.map(known -> known.choicesFor(version)).orElse(Choices.DEFAULT)));
+    Choices choices = release.choices();
+    found.ifPresent(known -> refuseConflicts(known, release));
+    Preflight.check(host, release);
+    List<ObjectNode> secrets = credentials.missingSecrets(host, choices);
+
+    host.say("Installing %s in the namespace %s".formatted(release.title(), Release.NAMESPACE));
+    host.say(
+        "  Providers:  "
+            + (choices.providers().isEmpty()
+                ? "none; add one with --infrastructure"
+                : String.join(", ", choices.providers())));
+    host.say("  Kafka:      " + choices.kafka());
+    host.say("  PostgreSQL: " + choices.postgres());
+    List<Applied> applied =
+        new ArrayList<>(host.apply(release, id -> id.kind().equals("Namespace")));
+    store.save(
+        found.map(known -> known.installing(release)).orElseGet(() -> Inventory.of(release)));
+    applied.addAll(host.apply(release, id -> !id.kind().equals("Namespace") && !id.runsPods()));
+    for (ObjectNode secret : secrets) {
+      if (host.api().create(secret)) {
+        host.say(ObjectId.of(secret) + " created");
+      }
+    }
+    restartForNewCredentials(choices, secrets);
+    List<String> setUp = host.setUp(release);
+    setUp.stream().filter(line -> !line.startsWith("APIService")).forEach(host::say);
+    applied.addAll(host.apply(release, ObjectId::runsPods));
+    summarize(applied, secrets.isEmpty() && setUp.isEmpty());
+    // Old Pods need their settings until new ones have replaced them.
+    store.prune(id -> !id.kind().equals("ConfigMap"));
+    for (String provider : Credentials.lacking(host, choices)) {
+      host.say(
+          "Note: provider-%s has no credentials of its own. See --credentials-from-env."
+              .formatted(provider));
+    }
+    if (wait) {
+      host.say("Waiting for the services");
+      new Workloads(host).awaitReady(release);
+      store.prune(id -> true);
+      host.say("The management cluster is ready. Next: clusterctl generate cluster NAME");
+    } else {
+      host.say("To wait until the services are ready: clusterctl init --wait-providers");
+    }
+  }
+
+  /** A provider that runs already reads its new Secret only when it starts. */
+  private void restartForNewCredentials(Choices choices, List<ObjectNode> secrets) {
+    ObjectNode restart = JsonNodeFactory.instance.objectNode();
+    restart
+        .withObject("/spec/template/metadata/annotations")
+        .put(CREDENTIALS, host.clock().instant().toString());
+    for (String provider : choices.providers()) {
+      if (secrets.stream().map(ObjectId::of).anyMatch(Credentials.secretOf(provider)::equals)) {
+        host.patch(ObjectId.own("apps/v1", "Deployment", "provider-" + provider), restart);
+      }
+    }
+  }
+
+  private void summarize(List<Applied> applied, boolean sameSecrets) {
+    Map<Applied.Outcome, Long> counts =
+        applied.stream()
+            .collect(Collectors.groupingBy(Applied::outcome, TreeMap::new, Collectors.counting()));
+    if (sameSecrets && counts.keySet().equals(Set.of(Applied.Outcome.UNCHANGED))) {
+      host.say("Nothing changed.");
+    } else {
+      host.say(
+          counts.entrySet().stream()
+              .map(count -> count.getValue() + " " + count.getKey().name().toLowerCase(Locale.ROOT))
+              .collect(Collectors.joining(", ", "Objects: ", "")));
+    }
+  }
+
+  private static void refuseConflicts(Inventory known, Release release) {
+    known.refuseWhileUpgrading();
+    known.refuseOlder(release);
+    Release installed = known.release();
+    if (!known.deleted() && !installed.samePrograms(release)) {
+      throw Text.failure(
+          "The cluster runs %s, and this would install another build, %s."
+              .formatted(installed.title(), release.title()),
+          "init does not upgrade. See clusterctl upgrade plan.");
+    }
+    refuseOtherServer("--kafka", installed.choices().kafka(), release.choices().kafka());
+    refuseOtherServer("--postgres", installed.choices().postgres(), release.choices().postgres());
+  }
+
+  private static void refuseOtherServer(String option, String installed, String given) {
+    if (!installed.equals(given)) {
+      throw Text.failure(
+          "%s is %s, but the installation uses %s. With another server it would forget its clusters."
+              .formatted(option, given, installed),
+          "Install in another cluster and use clusterctl move. If only the server's address has changed, give the new one with --set.");
+    }
+  }
+}

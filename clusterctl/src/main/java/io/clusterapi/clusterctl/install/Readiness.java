@@ -1,0 +1,68 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads from the status of Kubernetes objects whether they are ready, and why not. */
+final class Readiness {
+  private static final Set<String> CANNOT_START =
+      Set.of("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull");
+
+  private Readiness() {}
+
+  /** Whether all Pods of a Deployment or StatefulSet are of its current template, and ready. */
+  static boolean rolledOut(JsonNode workload) {
+    JsonNode status = workload.path("status");
+    int wanted = workload.at("/spec/replicas").asInt(1);
+    return status.path("observedGeneration").asLong()
+            >= workload.at("/metadata/generation").asLong()
+        && Stream.of("replicas", "updatedReplicas", "readyReplicas")
+            .allMatch(count -> status.path(count).asInt() == wanted);
+  }
+
+  static boolean has(JsonNode object, String condition) {
+    return object
+        .at("/status/conditions")
+        .valueStream()
+        .anyMatch(
+            one ->
+                one.path("type").asText().equals(condition)
+                    && one.path("status").asText().equals("True"));
+  }
+
+  static boolean ended(JsonNode pod) {
+    return Set.of("Failed", "Succeeded").contains(pod.at("/status/phase").asText());
+  }
+
+  static boolean failed(JsonNode pod) {
+    return ended(pod)
+        || CANNOT_START.contains(
+            pod.at("/status/containerStatuses/0/state/waiting/reason").asText());
+  }
+
+  /** Why a Pod or another object with conditions is not ready. */
+  static String why(JsonNode object) {
+    JsonNode container = object.at("/status/containerStatuses/0");
+    JsonNode end = container.at("/state/terminated");
+    if (end.isObject()) {
+      return ("exit code " + end.path("exitCode").asInt() + "\n" + end.path("message").asText())
+          .strip();
+    }
+    JsonNode waiting = container.at("/state/waiting");
+    if (waiting.isObject()) {
+      return "%s (%s)"
+          .formatted(
+              waiting.path("reason").asText(),
+              waiting.path("message").asText(container.path("image").asText()));
+    }
+    return object
+        .at("/status/conditions")
+        .valueStream()
+        .filter(condition -> !condition.path("status").asText().equals("True"))
+        .map(condition -> condition.path("message").asText())
+        .filter(message -> !message.isEmpty())
+        .findFirst()
+        .orElse("not ready");
+  }
+}

@@ -1,0 +1,171 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Owner;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Deletes providers or the whole management plane. It never deletes a cluster. */
+public final class Remover {
+  private static final Pattern IN_A_CLOUD = Pattern.compile(".*(Cluster|Machine|VM)");
+  private static final Pattern OWN_VOLUME =
+      Pattern.compile("data-(kafka|postgres|\\d+-capi-capi)-\\d+");
+  private static final String HAND_OVER =
+      "Delete the clusters first, or hand them over with clusterctl move.";
+
+  private final Host host;
+  private final InventoryStore store;
+  private final boolean orphan;
+
+  /**
+   * @param orphan whether the user accepts that clusters stay without management
+   */
+  public Remover(Host host, boolean orphan) {
+    this.host = host;
+    this.store = new InventoryStore(host);
+    this.orphan = orphan;
+  }
+
+  /** Deletes the services of the providers. Their tables and credentials stay. */
+  public void removeProviders(String version, List<String> providers) {
+    Inventory known =
+        store.find().filter(found -> !found.deleted()).orElseThrow(InventoryStore::notInstalled);
+    known.refuseWhileUpgrading();
+    Choices choices = known.release().choices();
+    Release rest =
+        Release.render(
+            version,
+            ChoicesBuilder.builder(choices)
+                .providers(
+                    choices.providers().stream().filter(name -> !providers.contains(name)).toList())
+                .build());
+    if (!rest.samePrograms(known.release())) {
+      throw Text.failure(
+          "The cluster runs %s, and this clusterctl is of another build, v%s."
+              .formatted(known.release().title(), version),
+          "Use the clusterctl of the installation, or upgrade first.");
+    }
+    for (String provider : providers) {
+      if (known.objects().stream().noneMatch(id -> id.name().equals("provider-" + provider))) {
+        throw Text.failure(
+            "--infrastructure names " + provider + ", which is not installed.",
+            "Installed providers: "
+                + (choices.providers().isEmpty() ? "none" : String.join(", ", choices.providers()))
+                + ".");
+      }
+    }
+    leavesOrphans(providers.stream().filter(choices.providers()::contains).toList(), false);
+    store.save(known.installing(rest));
+    host.apply(rest, id -> !id.runsPods());
+    host.apply(rest, ObjectId::runsPods);
+    store.prune(id -> !id.kind().equals("ConfigMap"));
+    providers.forEach(
+        provider ->
+            host.say(
+                "Deleted provider-" + provider + ". Its stored objects and credentials stay."));
+  }
+
+  /**
+   * Deletes all services.
+   *
+   * @param data whether also the volumes of Kafka and PostgreSQL
+   * @param namespace whether also the namespace with all in it
+   */
+  public void removeAll(boolean data, boolean namespace) {
+    Inventory known = store.require();
+    Choices choices = known.release().choices();
+    if (data && !choices.externalServers().isEmpty()) {
+      throw Text.failure(
+          "--include-crd cannot delete what your own servers store.",
+          "Leave it out, and drop the database and the topics capi.* yourself.");
+    }
+    if (known.phase() != Inventory.Phase.DELETED) {
+      List<String> owners =
+          Stream.concat(Stream.of("cluster", "machine"), choices.providers().stream()).toList();
+      store.save(
+          known.in(
+              leavesOrphans(owners, data || namespace)
+                  ? Inventory.Phase.ORPHANED
+                  : Inventory.Phase.DELETED));
+    }
+    // Cut off first, so that the host cannot pass the deletion of the namespace on to clusters.
+    known.objects().stream().filter(id -> id.kind().equals("APIService")).forEach(host::delete);
+    new Workloads(host).stop(known.objects());
+    known.objects().stream().filter(id -> !id.holdsData()).forEach(host::delete);
+    host.say("Deleted the services of " + known.release().title() + ".");
+    if (namespace) {
+      host.delete(new ObjectId("v1", "Namespace", "", Release.NAMESPACE));
+      host.say("Deleting the namespace capi-system with its volumes and keys.");
+    } else if (data) {
+      known.objects().stream()
+          .filter(id -> id.holdsData() && !id.kind().equals("Namespace"))
+          .forEach(host::delete);
+      host.api().list("v1", "PersistentVolumeClaim", Release.NAMESPACE).items().stream()
+          .map(ObjectId::of)
+          .filter(id -> OWN_VOLUME.matcher(id.name()).matches())
+          .forEach(host::delete);
+      host.delete(InventoryStore.ID);
+      host.say("Deleted the stored objects. The Secrets stay in capi-system.");
+    } else {
+      host.say("Stored objects and keys stay. clusterctl init takes them up again.");
+    }
+  }
+
+  /**
+   * Whether something in a cloud may lose its management. Refuses that unless the user accepts it.
+   *
+   * @param forGood whether the stored objects would go too
+   */
+  private boolean leavesOrphans(List<String> owners, boolean forGood) {
+    List<String> managed;
+    try {
+      managed = managedBy(owners);
+    } catch (Failure failure) {
+      if (!orphan) {
+        throw Text.failure(
+            "Cannot tell whether clusters exist: " + failure.getMessage(),
+            "Nothing was deleted. Bring the services back with clusterctl init, or accept the risk with --orphan-clusters."
+                + (forGood ? " That destroys the records and keys of any clusters." : ""));
+      }
+      host.say("Warning: cannot tell whether clusters exist. Any that do stay unmanaged.");
+      return true;
+    }
+    if (managed.isEmpty()) {
+      return false;
+    }
+    if (forGood) {
+      throw Text.failure(
+          "This would destroy the records and keys of " + Text.some(managed) + ".", HAND_OVER);
+    }
+    if (!orphan) {
+      throw Text.failure(
+          "Nothing would manage " + Text.some(managed) + ".",
+          HAND_OVER + "\nTo leave them running unmanaged, add --orphan-clusters.");
+    }
+    host.say("Warning: nothing manages " + Text.some(managed) + " from now on.");
+    return true;
+  }
+
+  /** The objects of the first kind that has any. */
+  private List<String> managedBy(List<String> owners) {
+    for (String owner : owners) {
+      for (Kind kind : Kinds.ownedBy(Owner.valueOf(owner.toUpperCase(Locale.ROOT)))) {
+        if (IN_A_CLOUD.matcher(kind.kind()).matches()) {
+          List<ObjectNode> found = host.api().list(kind.apiVersion(), kind.kind(), "").items();
+          if (!found.isEmpty()) {
+            return found.stream()
+                .map(ObjectId::of)
+                .map(id -> id.kind() + " " + id.namespace() + "/" + id.name())
+                .toList();
+          }
+        }
+      }
+    }
+    return List.of();
+  }
+}

@@ -1,0 +1,178 @@
+package io.clusterapi.clusterctl.install;
+
+import io.clusterapi.clusterctl.Failure;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the services by those of another release. All old services stop before a new one leads,
+ * because an old service sets aside events of a newer schema.
+ */
+public final class Upgrader {
+  private static final String TRY =
+      "1. Try each new service beside the old one, without letting it lead";
+  private static final String STOP =
+      "2. Stop all services; clusters keep running, the management API pauses";
+  private static final String START = "3. Start the new services, which migrate their tables";
+  private static final String PRUNE = "4. Remove the objects that only the old version needs";
+  private static final String RESTORE =
+      "To go back, scale the Deployments in capi-system to 0, restore PostgreSQL and Kafka from before the upgrade, and run:\n  clusterctl upgrade rollback --data-restored";
+
+  private final Host host;
+  private final InventoryStore store;
+  private final Workloads workloads;
+
+  public Upgrader(Host host) {
+    this.host = host;
+    this.store = new InventoryStore(host);
+    this.workloads = new Workloads(host);
+  }
+
+  /** Says what {@link #apply} would do. */
+  public void plan(String version, UnaryOperator<Choices> options) {
+    target(version, options)
+        .ifPresent(
+            next -> {
+              host.say("Steps:");
+              Stream.of(TRY, STOP, START, PRUNE).forEach(step -> host.say("  " + step));
+              host.say(
+                  store.current().settled().format().equals(next.format())
+                      ? "\nIf a step fails, the old version comes back."
+                      : "\nIf step 1 or 2 fails, the old version comes back. From step 3 on it cannot read the data: back up PostgreSQL and Kafka first.");
+              host.say("To upgrade, run clusterctl upgrade apply with the same options.");
+            });
+  }
+
+  /** Upgrades, or finishes an upgrade. After a failure it goes back where the data allows it. */
+  public void apply(String version, UnaryOperator<Choices> options) {
+    Optional<Release> target = target(version, options);
+    if (target.isEmpty()) {
+      return;
+    }
+    Release next = target.get();
+    store.save(store.current().upgradingTo(next));
+    host.say("\n" + TRY);
+    orGoBack(
+        () -> {
+          prepare(next);
+          next.ofKind("Deployment").forEach(workloads::trial);
+        });
+    store.save(store.current().stopping());
+    host.say(STOP);
+    orGoBack(() -> workloads.stop(store.current().objects()));
+    store.save(store.current().in(Inventory.Phase.SWITCHING).writtenBy(next));
+    host.say(START);
+    orGoBack(() -> start(next));
+    host.say(PRUNE);
+    store.prune(id -> true);
+    store.save(store.current().in(Inventory.Phase.INSTALLED));
+    host.say("The management plane runs " + next.title() + ".");
+  }
+
+  /**
+   * Goes back to the release before the last upgrade, finished or not.
+   *
+   * @param dataRestored whether the user has restored the data from before the upgrade
+   */
+  public void rollBack(boolean dataRestored) {
+    Inventory known = installed();
+    if (known.previous() == null) {
+      throw Text.failure(
+          "There is no version to go back to from " + known.release().title() + ".",
+          "A rollback undoes the last upgrade, unless init or delete has changed the installation since.");
+    }
+    if (!dataRestored && !canGoBack()) {
+      throw Text.failure(unreadable(), RESTORE);
+    }
+    goBack();
+  }
+
+  private Inventory installed() {
+    return store.find().filter(known -> !known.deleted()).orElseThrow(InventoryStore::notInstalled);
+  }
+
+  /** Prints the changes, and returns the release to go to; empty when it is installed. */
+  private Optional<Release> target(String version, UnaryOperator<Choices> options) {
+    Inventory known = installed();
+    Release next = Release.render(version, options.apply(known.choicesFor(version)));
+    known.refuseOlder(next);
+    if (known.upgrading()) {
+      host.say("An earlier upgrade has not ended.");
+    } else if (next.equals(known.release())) {
+      host.say(
+          "The management plane runs %s, the newest that this clusterctl has."
+              .formatted(next.title()));
+      return Optional.empty();
+    }
+    Preflight.check(host, next);
+    ReleaseChanges.between(known.settled(), next).stream().map(Text::wrapped).forEach(host.out());
+    return Optional.of(next);
+  }
+
+  private void prepare(Release release) {
+    host.apply(release, id -> !id.runsPods());
+    host.setUp(release);
+  }
+
+  private void start(Release release) {
+    workloads.awaitRollout(
+        host.apply(release, id -> id.kind().equals("StatefulSet")).stream()
+            .map(server -> ObjectId.of(server.object()))
+            .toList());
+    host.apply(release, id -> id.kind().equals("Deployment"));
+    workloads.awaitReady(release);
+  }
+
+  private void orGoBack(Runnable step) {
+    try {
+      step.run();
+    } catch (Failure failure) {
+      throw Text.failure(failure.getMessage(), recover());
+    }
+  }
+
+  /** Goes back if it can, and returns what the user should know and do. */
+  private String recover() {
+    if (!canGoBack()) {
+      return unreadable()
+          + "\nRemove the cause and run clusterctl upgrade apply again.\n"
+          + RESTORE;
+    }
+    try {
+      goBack();
+      return "The upgrade is undone. Remove the cause and run it again.";
+    } catch (Failure failure) {
+      return "Going back failed too: "
+          + failure.getMessage()
+          + "\nRun clusterctl upgrade apply or clusterctl upgrade rollback to go on.";
+    }
+  }
+
+  private boolean canGoBack() {
+    return store.current().data().equals(store.current().previous().format());
+  }
+
+  private String unreadable() {
+    return "%s may have written tables or events that %s cannot read."
+        .formatted(store.current().release().title(), store.current().previous().title());
+  }
+
+  private void goBack() {
+    Release old = store.current().previous();
+    host.say("Going back to " + old.title());
+    store.save(store.current().goingBack().writtenBy(old));
+    Inventory.Phase reached = store.current().phase();
+    workloads.endTrial();
+    if (reached == Inventory.Phase.SWITCHING) {
+      workloads.stop(store.current().objects());
+    }
+    prepare(old);
+    if (reached != Inventory.Phase.TRYING) {
+      start(old);
+    }
+    store.save(store.current().installing(old));
+    store.prune(id -> true);
+    host.say("The management plane runs " + old.title() + ".");
+  }
+}

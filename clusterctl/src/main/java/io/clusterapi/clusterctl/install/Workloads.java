@@ -1,0 +1,116 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/** Tries, stops and awaits the Pods of an installation. */
+record Workloads(Host host) {
+  private static final String NAME = "app.kubernetes.io/name";
+  private static final String SERVICES = "app.kubernetes.io/component=service";
+  private static final String TRIAL = "capi-trial";
+  private static final ObjectId TRIAL_POD = ObjectId.own("v1", "Pod", TRIAL);
+
+  /** Waits until the servers and services are ready, and the cluster reaches the gateway. */
+  void awaitReady(Release release) {
+    awaitRollout(release.ids().stream().filter(ObjectId::runsPods).toList());
+    List<ObjectId> groups = release.ofKind("APIService").stream().map(ObjectId::of).toList();
+    host.await(
+        groups,
+        () ->
+            groups.stream()
+                .map(this::read)
+                .filter(group -> !Readiness.has(group, "Available"))
+                .map(group -> ObjectId.of(group) + ": " + Readiness.why(group))
+                .limit(1)
+                .toList());
+  }
+
+  void awaitRollout(List<ObjectId> workloads) {
+    host.await(
+        workloads,
+        () ->
+            workloads.stream()
+                .filter(id -> !Readiness.rolledOut(read(id)))
+                .map(id -> id + ": " + why(id))
+                .toList());
+  }
+
+  private String why(ObjectId workload) {
+    return Readiness.why(
+        host.pods(NAME + "=" + workload.name()).stream()
+            .filter(pod -> !Readiness.has(pod, "Ready"))
+            .findFirst()
+            .orElseGet(() -> read(workload)));
+  }
+
+  private ObjectNode read(ObjectId id) {
+    return host.get(id)
+        .orElseThrow(() -> Text.failure(id + " was deleted meanwhile.", "Run the command again."));
+  }
+
+  /** Scales the services among the objects to zero, and waits until their processes have ended. */
+  void stop(List<ObjectId> objects) {
+    endTrial();
+    ObjectNode none = JsonNodeFactory.instance.objectNode();
+    none.putObject("spec").put("replicas", 0);
+    List<ObjectId> services =
+        objects.stream()
+            .filter(id -> id.kind().equals("Deployment"))
+            .filter(id -> host.patch(id, none).isPresent())
+            .toList();
+    awaitRollout(services);
+    // A Deployment does not count Pods that are shutting down.
+    host.await(
+        List.of(TRIAL_POD),
+        () ->
+            host.pods(SERVICES).stream()
+                .filter(pod -> !Readiness.ended(pod))
+                .map(pod -> ObjectId.of(pod) + " still runs")
+                .toList());
+  }
+
+  /**
+   * Runs one Pod of a service until it is ready. The Pod gets no requests and never leads, so it
+   * migrates nothing. That tests the image, the settings and the way to the servers.
+   */
+  void trial(ObjectNode deployment) {
+    String service = ObjectId.of(deployment).name();
+    endTrial();
+    host.api().create(trialPod(deployment));
+    host.await(
+        List.of(TRIAL_POD),
+        () -> {
+          ObjectNode pod = read(TRIAL_POD);
+          if (Readiness.failed(pod)) {
+            throw Text.failure("The new " + service + " does not start: " + Readiness.why(pod), "");
+          }
+          return Readiness.has(pod, "Ready")
+              ? List.of()
+              : List.of("the new " + service + ": " + Readiness.why(pod));
+        });
+  }
+
+  void endTrial() {
+    host.delete(TRIAL_POD);
+    host.await(
+        List.of(TRIAL_POD),
+        () -> host.get(TRIAL_POD).stream().map(pod -> TRIAL_POD + " still runs").toList());
+  }
+
+  private static ObjectNode trialPod(ObjectNode deployment) {
+    ObjectNode template = deployment.at("/spec/template").deepCopy();
+    ObjectNode pod = TRIAL_POD.manifest();
+    pod.withObjectProperty("metadata")
+        .set("labels", template.withObject("/metadata/labels").put(NAME, TRIAL));
+    ObjectNode spec = template.withObjectProperty("spec").put("restartPolicy", "Never");
+    spec.remove("topologySpreadConstraints");
+    spec.withObject("/containers/0")
+        .put("terminationMessagePolicy", "FallbackToLogsOnError")
+        .withArrayProperty("env")
+        .addObject()
+        .put("name", "capi.leadership.candidate")
+        .put("value", "false");
+    return pod.set("spec", spec);
+  }
+}

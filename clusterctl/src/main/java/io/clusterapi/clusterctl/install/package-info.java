@@ -1,0 +1,2 @@
+/** Installs, upgrades and deletes the management plane on a Kubernetes cluster. */
+package io.clusterapi.clusterctl.install;
