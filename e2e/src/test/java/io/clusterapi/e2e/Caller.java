@@ -3,41 +3,61 @@ package io.clusterapi.e2e;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.InputStream;
+import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Asks an API server for its Namespaces ten times a second, and counts the failures in a row. */
+/** Calls a server ten times a second, and counts the failures in a row. */
 final class Caller implements AutoCloseable {
-  private final KubernetesClient client;
+  private final Callable<?> request;
+  private final Runnable disconnect;
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
   private final List<String> failures = new ArrayList<>();
   private int calls;
   private int inARow;
   private int most;
 
-  private Caller(KubernetesClient client) {
-    this.client = client;
+  private Caller(Callable<?> request, Runnable disconnect) {
+    this.request = request;
+    this.disconnect = disconnect;
+    executor.scheduleWithFixedDelay(this::call, 0, 100, TimeUnit.MILLISECONDS);
   }
 
+  /** Reads a page. */
+  static Caller start(URI page) {
+    return new Caller(
+        () -> {
+          var connection = page.toURL().openConnection();
+          connection.setConnectTimeout(5_000);
+          connection.setReadTimeout(5_000);
+          try (InputStream body = connection.getInputStream()) {
+            return body.readAllBytes();
+          }
+        },
+        () -> {});
+  }
+
+  /** Asks an API server for its Namespaces. */
   static Caller start(String kubeconfig) {
     Config config = Config.fromKubeconfig(kubeconfig);
     // Each call is tried once: what the library would repeat is to be seen here.
     config.setRequestRetryBackoffLimit(0);
     config.setRequestTimeout(5_000);
-    Caller caller = new Caller(new KubernetesClientBuilder().withConfig(config).build());
-    caller.executor.scheduleWithFixedDelay(caller::call, 0, 100, TimeUnit.MILLISECONDS);
-    return caller;
+    KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
+    return new Caller(() -> client.namespaces().list(), client::close);
   }
 
   private void call() {
     String failure = "";
     try {
-      client.namespaces().list();
-    } catch (RuntimeException e) {
+      request.call();
+    } catch (Exception e) {
       failure = Instant.now() + " " + e;
     }
     count(failure);
@@ -68,6 +88,6 @@ final class Caller implements AutoCloseable {
   @Override
   public void close() {
     executor.shutdownNow();
-    client.close();
+    disconnect.run();
   }
 }

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -31,18 +32,24 @@ public final class Stack implements AutoCloseable {
   }
 
   static Stack start() {
-    Path state =
-        Path.of("target", "stack-" + ProcessHandle.current().pid()).toAbsolutePath().normalize();
+    return start(
+        Path.of("target", "stack-" + ProcessHandle.current().pid()),
+        Component.infrastructures(),
+        Map.of());
+  }
+
+  /** Starts a stack for a test that needs another simulator than the shared one. */
+  public static Stack start(
+      Path state, List<String> infrastructures, Map<String, String> simulatorSettings) {
+    Map<String, String> simulator = new HashMap<>(simulatorSettings);
+    simulator.put("capi.simulator.load-balancer.addresses", addresses());
     Options options = Options.onFreePorts(Settings.root(), state);
-    for (String infrastructure : Component.infrastructures()) {
+    for (String infrastructure : infrastructures) {
       options = options.withInfrastructure(infrastructure);
     }
     return new Stack(
         LocalStack.start(
-            options
-                .withServiceSettings(Settings.services())
-                .withSimulatorSettings(
-                    Map.of("capi.simulator.load-balancer.addresses", addresses()))));
+            options.withServiceSettings(Settings.services()).withSimulatorSettings(simulator)));
   }
 
   // A developer's stack has 127.64.0.0/10; another run of the suite most likely another block.
