@@ -69,3 +69,10 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} lost audit events."
         description: "Kafka was away."
+    - alert: CapiMoveOpen
+      expr: capi_move_namespaces > 0
+      for: 15m
+      labels: {severity: critical}
+      annotations:
+        summary: "{{ $labels.pod }} does not manage the clusters of a move that has not ended."
+        description: "Run the same clusterctl move again, or add --abort."

@@ -228,6 +228,15 @@ public final class ApiClient {
     return new Applied(same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CONFIGURED, type, after);
   }
 
+  /**
+   * Posts to a path that is no collection of objects.
+   *
+   * @param subject the action, for the message of a failure
+   */
+  public JsonNode post(String path, JsonNode body, String subject) {
+    return checked(transport.send("POST", path, "application/json", body), subject);
+  }
+
   /** Creates the object; false when there is one of this name. */
   public boolean create(ObjectNode manifest) {
     String kind = manifest.path("kind").asText();

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
       Completion.class,
       Config.class,
       Init.class,
-      NotYet.Move.class,
+      MoveCommand.class,
       Upgrade.class
     })
 public final class Clusterctl implements Runnable {

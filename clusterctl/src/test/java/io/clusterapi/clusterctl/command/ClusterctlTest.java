@@ -220,7 +220,6 @@ class ClusterctlTest extends CommandTest {
           "rollout restart md/none",
           "completion csh",
           "version -o xml",
-          "move --to-kubeconfig x"
         }) {
       int code = run(line.isEmpty() ? new String[0] : line.split(" "));
       all.append("$ clusterctl ")

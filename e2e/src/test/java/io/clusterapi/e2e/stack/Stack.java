@@ -23,8 +23,10 @@ public final class Stack implements AutoCloseable {
   private final ApiClient api;
   private final RawApi http;
   private final EventTap events;
+  private final int clouds;
 
-  private Stack(LocalStack local) {
+  private Stack(LocalStack local, int clouds) {
+    this.clouds = clouds;
     this.local = local;
     this.api = ApiClient.of(local.kubeconfig());
     this.http = new RawApi(local);
@@ -49,7 +51,34 @@ public final class Stack implements AutoCloseable {
     }
     return new Stack(
         LocalStack.start(
-            options.withServiceSettings(Settings.services()).withSimulatorSettings(simulator)));
+            options.withServiceSettings(Settings.services()).withSimulatorSettings(simulator)),
+        options.ports().get(Component.SIMULATOR));
+  }
+
+  /** Starts another management plane that works in the clouds of this one. The caller closes it. */
+  public Stack secondPlane() {
+    String simulator = local.address(Component.SIMULATOR).toString();
+    Map<String, String> settings = new HashMap<>(Settings.services());
+    for (String key :
+        List.of(
+            "aws.endpoint",
+            "vsphere.endpoint",
+            "azure.endpoint",
+            "azure.authority-host",
+            "azure.metadata-endpoint")) {
+      settings.put("capi." + key, simulator);
+    }
+    settings.put("capi.maas.endpoint", simulator + "/MAAS");
+    settings.put("capi.workload.dns-servers", local.options().simulatedDns());
+    Path state = Path.of("target", "second-" + ProcessHandle.current().pid()).toAbsolutePath();
+    // Only a stack with a simulator gives its services simulated credentials.
+    LocalStack second =
+        LocalStack.start(
+            Options.onFreePorts(Settings.root(), state)
+                .withComponents(local.options().components())
+                .withServiceSettings(settings));
+    second.stop(Component.SIMULATOR);
+    return new Stack(second, clouds);
   }
 
   // A developer's stack has 127.64.0.0/10; another run of the suite most likely another block.
@@ -79,7 +108,7 @@ public final class Stack implements AutoCloseable {
 
   /** What the simulated clouds were asked for. */
   public CloudLedger ledger() {
-    return new CloudLedger(local.port(Component.SIMULATOR));
+    return new CloudLedger(clouds);
   }
 
   public String kafkaAddress() {

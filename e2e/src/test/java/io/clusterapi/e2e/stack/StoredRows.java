@@ -8,6 +8,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +60,29 @@ public final class StoredRows {
       throw new AssertionError("the services' tables are not where they were looked for: " + rows);
     }
     return rows;
+  }
+
+  /** The first column of a query's rows in each service's schema, which {@code %s} stands for. */
+  public static List<String> inEachSchema(LocalStack local, String query) throws SQLException {
+    try (Connection connection = connect(local);
+        Statement statement = connection.createStatement()) {
+      List<String> values = new ArrayList<>();
+      for (String schema :
+          column(statement, "select schemaname from pg_tables where tablename = 'journal'")) {
+        values.addAll(column(statement, query.formatted(schema)));
+      }
+      return values;
+    }
+  }
+
+  private static List<String> column(Statement statement, String query) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (ResultSet found = statement.executeQuery(query)) {
+      while (found.next()) {
+        values.add(found.getString(1));
+      }
+    }
+    return values;
   }
 
   private static Connection connect(LocalStack local) throws SQLException {

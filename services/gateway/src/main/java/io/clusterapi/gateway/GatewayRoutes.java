@@ -7,6 +7,7 @@ import io.clusterapi.gateway.access.OidcSettings;
 import io.clusterapi.gateway.access.Roles;
 import io.clusterapi.gateway.http.EventLists;
 import io.clusterapi.gateway.http.Gateway;
+import io.clusterapi.gateway.http.MoveSteps;
 import io.clusterapi.gateway.http.OwnerConnections;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.messaging.AuditTrail;
@@ -54,6 +55,7 @@ public class GatewayRoutes {
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(
+                new MoveSteps(parts.owners(), parts.client(), HostLink.identityNamespaces(config)),
                 vertx,
                 authentication,
                 new Authorization(

@@ -4,10 +4,12 @@ import io.clusterapi.gateway.http.HostObjects;
 import io.clusterapi.gateway.http.OwnerConnections;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.source.HostSources;
+import io.clusterapi.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
+import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
@@ -37,12 +39,20 @@ public class HostLink implements HostObjects {
                         parts.client(),
                         parts.forwarding(),
                         parts.owners(),
-                        identities(config, "aws", "capa-system"),
-                        identities(config, "vsphere", "capv-system"),
+                        identityNamespaces(config).get(Owner.AWS),
+                        identityNamespaces(config).get(Owner.VSPHERE),
                         namespaces::isTerminating));
   }
 
   /** Where the Secrets of a provider's identities are, as the provider itself reads it. */
+  static Map<Owner, String> identityNamespaces(Config config) {
+    return Map.of(
+        Owner.AWS,
+        identities(config, "aws", "capa-system"),
+        Owner.VSPHERE,
+        identities(config, "vsphere", "capv-system"));
+  }
+
   private static String identities(Config config, String provider, String otherwise) {
     return config
         .getOptionalValue("capi." + provider + ".identity-namespace", String.class)

@@ -6,8 +6,11 @@ import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 
@@ -53,6 +56,20 @@ class Channels {
   List<String> groups() {
     return List.of(
         group(STATES, definition.name()), group(COMMANDS, definition.name() + "-commands"));
+  }
+
+  /** The topics of each consumer group. */
+  Map<String, Set<Topic>> topics() {
+    List<String> groups = groups();
+    Map<String, Set<Topic>> topics = new HashMap<>();
+    topics
+        .computeIfAbsent(groups.get(0), group -> new HashSet<>())
+        .addAll(definition.subscriptions());
+    topics
+        .computeIfAbsent(groups.get(1), group -> new HashSet<>())
+        .addAll(definition.commandTopics());
+    topics.values().removeIf(Set::isEmpty);
+    return topics;
   }
 
   private String group(String channel, String standard) {

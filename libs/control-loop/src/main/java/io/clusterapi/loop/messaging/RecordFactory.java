@@ -174,9 +174,7 @@ final class RecordFactory {
             entry.at(),
             null),
         infrastructure(entry),
-        entry.change() == JournalEntry.Change.DELETED
-            ? Optional.of(entry.resource().uid())
-            : Optional.empty());
+        entry.isDeletion() ? Optional.of(entry.resource().uid()) : Optional.empty());
   }
 
   // Only Clusters and Machines have this field.

@@ -57,6 +57,12 @@ public record JournalEntry(
     return resource != null;
   }
 
+  /** Whether an object is gone. One that moved to another management plane is not. */
+  public boolean isDeletion() {
+    return change == Change.DELETED
+        && acts.stream().noneMatch(act -> act.reason().equals(MoveReason.MovedAway.name()));
+  }
+
   /** Packs the object as text. It is published by now, and is seldom read again. */
   public void pack() {
     if (resource != null) {

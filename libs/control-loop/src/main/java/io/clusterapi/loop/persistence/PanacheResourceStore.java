@@ -25,6 +25,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class PanacheResourceStore implements ResourceStore {
   private final Commits commits;
+  private final Fence fence;
   private final Journal journal;
   private final SecretSeal seal;
   private final Sessions sessions;
@@ -34,6 +35,7 @@ public class PanacheResourceStore implements ResourceStore {
 
   public PanacheResourceStore(
       Commits commits,
+      Fence fence,
       Journal journal,
       SecretSeal seal,
       Sessions sessions,
@@ -41,6 +43,7 @@ public class PanacheResourceStore implements ResourceStore {
       Clock clock,
       ServiceDefinition definition) {
     this.commits = commits;
+    this.fence = fence;
     this.journal = journal;
     this.seal = seal;
     this.sessions = sessions;
@@ -216,7 +219,9 @@ public class PanacheResourceStore implements ResourceStore {
   }
 
   private Uni<StoredResource> commit(Transition.ResourceWrite write) {
-    return commits.commit(Transition.of(write)).map(entries -> entries.get(0).resource());
+    return fence
+        .admit(write.namespace(), commits.commit(Transition.of(write)))
+        .map(entries -> entries.get(0).resource());
   }
 
   private StoredResource stored(ResourceEntity row) {

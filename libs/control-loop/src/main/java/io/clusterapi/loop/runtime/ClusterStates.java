@@ -9,6 +9,7 @@ import io.clusterapi.model.Kinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -145,6 +146,14 @@ class ClusterStates {
   /** A shared cluster in memory. One that was not loaded at the start is empty. */
   ClusterState shared(String namespace) {
     return shared.computeIfAbsent(ClusterKey.shared(namespace), ClusterState::new);
+  }
+
+  Set<ClusterKey> inMemory() {
+    Set<ClusterKey> keys = new HashSet<>(shared.keySet());
+    synchronized (loaded) {
+      keys.addAll(loaded.keySet());
+    }
+    return keys;
   }
 
   private ClusterState held(ClusterKey key) {

@@ -47,6 +47,7 @@ class ControlLoop {
   private final WorkQueue queue;
   private final Reconciler run;
   private final OperationRunner operations;
+  private final Standstill standstill;
   private final Vertx vertx;
   private volatile boolean ready;
 
@@ -63,6 +64,7 @@ class ControlLoop {
       WorkQueue queue,
       Reconciler run,
       OperationRunner operations,
+      Standstill standstill,
       Vertx vertx,
       MeterRegistry metrics) {
     this.definition = definition;
@@ -77,6 +79,7 @@ class ControlLoop {
     this.queue = queue;
     this.run = run;
     this.operations = operations;
+    this.standstill = standstill;
     this.vertx = vertx;
     Gauge.builder("capi.leading", () -> leadership.isServing() ? 1 : 0)
         .description("1 in the process that leads its service, 0 in one that waits")
@@ -108,6 +111,7 @@ class ControlLoop {
   private void lead() {
     long[] positions = journal.positions().await().atMost(PATIENCE);
     journalStart.at(positions[0]);
+    standstill.restore();
     Set<ClusterKey> keys = rows.keys().await().atMost(PATIENCE);
     seniority.stood(keys);
     for (ClusterKey key : keys) {

@@ -8,6 +8,7 @@ import io.clusterapi.loop.plan.OperationState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** An event that causes a reconciliation of a cluster. */
@@ -38,4 +39,7 @@ sealed interface Input {
 
   /** Plan everything: after a start, or after a fault. */
   record Replan() implements Input {}
+
+  /** Read the cluster from the tables again, and tell when all earlier inputs are committed. */
+  record Reload(CompletableFuture<Void> done) implements Input {}
 }

@@ -5,6 +5,7 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
@@ -24,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -46,6 +49,11 @@ class OperationRunner {
   private final Clock clock;
   private final Seniority seniority;
   private final Leadership leadership;
+  private final Fence fence;
+
+  /** The tries under way, also of forgotten operations, each with its namespace. */
+  private final Map<CompletableFuture<Void>, String> underWay = new ConcurrentHashMap<>();
+
   private final Map<String, Tried> known = new HashMap<>();
   private final OperationQueue<Tried> waiting;
   private boolean stopped;
@@ -59,6 +67,7 @@ class OperationRunner {
     boolean forgotten;
     boolean active;
     long timer = -1;
+    CompletableFuture<Void> reported;
 
     Tried(ClusterKey clusterKey, OperationIntent intent, int attempt, Outcomes outcomes) {
       this.clusterKey = clusterKey;
@@ -72,6 +81,7 @@ class OperationRunner {
    * @param atOnce {@code capi.operations.at-once}: operations tried at the same time
    */
   OperationRunner(
+      Fence fence,
       @All List<OperationHandler> handlers,
       Vertx vertx,
       Clock clock,
@@ -84,6 +94,7 @@ class OperationRunner {
     this.clock = clock;
     this.seniority = seniority;
     this.leadership = leadership;
+    this.fence = fence;
     this.waiting = new OperationQueue<>(atOnce, this::atOnceOf);
     Gauge.builder("capi.operations.in.flight", () -> size())
         .description("Operations begun and not ended")
@@ -97,7 +108,7 @@ class OperationRunner {
    */
   synchronized void start(
       ClusterKey clusterKey, OperationIntent intent, int attempt, Outcomes outcomes) {
-    if (stopped || known.containsKey(intent.id())) {
+    if (stopped || known.containsKey(intent.id()) || fence.stopsActs(clusterKey.namespace())) {
       return;
     }
     Tried tried = new Tried(clusterKey, intent, attempt, outcomes);
@@ -118,6 +129,22 @@ class OperationRunner {
     }
   }
 
+  /** Completes when the tries behind the fence have ended and their outcomes are reported. */
+  synchronized CompletableFuture<Void> drain() {
+    return CompletableFuture.allOf(
+        underWay.entrySet().stream()
+            .filter(one -> fence.stopsActs(one.getValue()))
+            .map(Map.Entry::getKey)
+            .toArray(CompletableFuture[]::new));
+  }
+
+  /** Drops the retries behind the fence. The side that gets the clusters starts them again. */
+  synchronized void forgetFenced() {
+    List.copyOf(known.values()).stream()
+        .filter(tried -> fence.stopsActs(tried.clusterKey.namespace()))
+        .forEach(tried -> forget(tried.intent.id()));
+  }
+
   synchronized void stop() {
     stopped = true;
     waiting.clear();
@@ -130,6 +157,13 @@ class OperationRunner {
   private synchronized void next() {
     for (Optional<Tried> next = waiting.poll(); next.isPresent(); next = waiting.poll()) {
       Tried tried = next.get();
+      if (fence.stopsActs(tried.clusterKey.namespace())) {
+        waiting.ended(tried.intent.type());
+        forget(tried.intent.id());
+        continue;
+      }
+      tried.reported = new CompletableFuture<>();
+      underWay.put(tried.reported, tried.clusterKey.namespace());
       tried.active = true;
       tried.attempt++;
       // On a worker: the first call of a client library loads thousands of classes (EC2: 2-4 s of
@@ -155,7 +189,23 @@ class OperationRunner {
     } catch (RuntimeException e) {
       run = Uni.createFrom().failure(e);
     }
-    run.subscribe().with(result -> succeeded(tried, result), failure -> failed(tried, failure));
+    CompletableFuture<Void> reported = tried.reported;
+    run.onItemOrFailure()
+        .invoke(
+            (result, failure) -> {
+              if (failure == null) {
+                succeeded(tried, result);
+              } else {
+                failed(tried, failure);
+              }
+            })
+        .subscribe()
+        .with(result -> over(reported), failure -> over(reported));
+  }
+
+  private void over(CompletableFuture<Void> reported) {
+    underWay.remove(reported);
+    reported.complete(null);
   }
 
   private OperationHandler handler(String type) {

@@ -153,6 +153,11 @@ final class PlanningRound {
     }
   }
 
+  /** Deletes what these owners left behind, and runs no planner. */
+  void collect(Set<String> goneOwners) {
+    goneOwners.forEach(this::collectOrphans);
+  }
+
   private void doesNotSettle(List<Change> last) {
     faults.add(
         new Fault(

@@ -152,7 +152,7 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
     // This arrived while the cluster was read, so the object may have been planned and deleted
     // since.
     if (fresh || state.wasReadWith(entry)) {
-      if (entry.change() == JournalEntry.Change.DELETED) {
+      if (entry.isDeletion()) {
         goneOwners.add(uid);
       }
     } else if (entry.change() == JournalEntry.Change.DELETED
@@ -162,7 +162,7 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
       if (!cameBack) {
         state.remove(uid);
       }
-      if (entry.change() == JournalEntry.Change.DELETED) {
+      if (entry.isDeletion()) {
         goneOwners.add(uid);
       }
     } else {
@@ -224,6 +224,13 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
             .filter(owner -> Boolean.TRUE.equals(owner.getController()))
             .map(OwnerReference::getUid)
             .findFirst();
+  }
+
+  static List<Input.Reload> reloads(List<Input> inputs) {
+    return inputs.stream()
+        .filter(Input.Reload.class::isInstance)
+        .map(Input.Reload.class::cast)
+        .toList();
   }
 
   static List<Input.Commanded> commands(List<Input> inputs) {

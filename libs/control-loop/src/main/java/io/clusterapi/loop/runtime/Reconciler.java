@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.Inbox;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.Refusals;
@@ -49,6 +50,7 @@ class Reconciler {
   private final SharedReaders readers;
   private final Commits commits;
   private final Inbox inbox;
+  private final Fence fence;
   private final OperationRunner operations;
   private final Wakes wakes;
   private final List<WatchRequestListener> watchRequestListeners;
@@ -67,6 +69,7 @@ class Reconciler {
    */
   Reconciler(
       ServiceDefinition definition,
+      Fence fence,
       ClusterStates clusters,
       SharedReaders readers,
       Commits commits,
@@ -83,6 +86,7 @@ class Reconciler {
     this.readers = readers;
     this.commits = commits;
     this.inbox = inbox;
+    this.fence = fence;
     this.operations = operations;
     this.wakes = wakes;
     this.watchRequestListeners = watchRequestListeners;
@@ -157,7 +161,11 @@ class Reconciler {
                     .onItem()
                     .transformToUniAndConcatenate(failure -> prepare(attempts, failure, queue)))
         .onTermination()
-        .invoke(() -> clusters.done(key));
+        .invoke(() -> clusters.done(key))
+        .invoke(
+            () ->
+                ReconcileInputs.reloads(attempts.inputs)
+                    .forEach(reload -> reload.done().complete(null)));
   }
 
   private Uni<Void> attempt(Attempts attempts, WorkQueue queue) {
@@ -173,7 +181,8 @@ class Reconciler {
             snapshot -> {
               if (!fresh) {
                 attempts.take(queue);
-                if (ReconcileInputs.bringsFromElsewhere(snapshot, attempts.inputs, clusters)) {
+                if (ReconcileInputs.bringsFromElsewhere(snapshot, attempts.inputs, clusters)
+                    || !ReconcileInputs.reloads(attempts.inputs).isEmpty()) {
                   attempts.anew = true;
                   return attempt(attempts, queue);
                 }
@@ -305,7 +314,13 @@ class Reconciler {
         command.answer().fail(e);
       }
     }
-    round.run(taken.changes(), List.copyOf(attempts.goneOwners), taken.uids(), taken.everything());
+    if (fence.stopsPlanning(namespace)) {
+      // Commands and deletions arrive only once. Everything else is planned after the move.
+      round.collect(attempts.goneOwners);
+    } else {
+      round.run(
+          taken.changes(), List.copyOf(attempts.goneOwners), taken.uids(), taken.everything());
+    }
     round
         .faults()
         .forEach(

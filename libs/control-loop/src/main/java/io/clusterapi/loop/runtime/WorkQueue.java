@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -111,6 +112,11 @@ public class WorkQueue {
   /** Plans every object of a cluster, as background work. */
   void replan(ClusterKey clusterKey) {
     submit(clusterKey, new Input.Replan(), false);
+  }
+
+  /** The clusters that are being reconciled or wait for it. */
+  synchronized Set<ClusterKey> busy() {
+    return Set.copyOf(queue.keySet());
   }
 
   void submit(ClusterKey clusterKey, Input input) {

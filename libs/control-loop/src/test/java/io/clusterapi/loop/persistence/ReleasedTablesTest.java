@@ -42,6 +42,8 @@ class ReleasedTablesTest {
         EmbeddedPostgres.start(
             PostgresSettings.in(folder.resolve(".local/data/postgres"))
                 .with(next -> next.password(password).durable(false)));
+    // DriverManager may have found its drivers in the class loader of a Quarkus test.
+    Class.forName("org.postgresql.Driver");
     try (Connection connection =
         DriverManager.getConnection(
             postgres.reactiveUrl().replace("postgresql:", "jdbc:postgresql:"), "capi", password)) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.SystemMetadata;
@@ -46,6 +47,7 @@ class LeavingTest {
       new WorkQueue(
           new Reconciler(
               service,
+              new Fence(),
               clusters,
               readers,
               null,

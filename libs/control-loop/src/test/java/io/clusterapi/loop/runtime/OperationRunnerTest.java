@@ -7,15 +7,18 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState.Phase;
+import io.clusterapi.model.move.Move;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +57,7 @@ class OperationRunnerTest {
   void aFailureIsToldBeforeTheNextTryCanEnd() throws Exception {
     OperationRunner runner =
         new OperationRunner(
+            new Fence(),
             List.of(new SecondTime()),
             vertx,
             Clock.systemUTC(),
@@ -81,6 +85,52 @@ class OperationRunnerTest {
         });
     assertThat(both.await(20, TimeUnit.SECONDS)).isTrue();
     assertThat(told).containsExactly(Phase.RETRYING, Phase.SUCCEEDED);
+  }
+
+  @Test
+  void aFenceWaitsForTheTryUnderWayAndLetsNoOtherBegin() throws Exception {
+    CompletableFuture<OperationResult> answer = new CompletableFuture<>();
+    OperationHandler slow =
+        new OperationHandler() {
+          @Override
+          public String type() {
+            return "Make";
+          }
+
+          @Override
+          public Uni<OperationResult> run(OperationTry attempt) {
+            return Uni.createFrom().completionStage(answer);
+          }
+        };
+    Fence fence = new Fence();
+    OperationRunner runner =
+        new OperationRunner(
+            fence,
+            List.of(slow),
+            vertx,
+            Clock.systemUTC(),
+            new Seniority(),
+            new AlwaysLeading(),
+            new SimpleMeterRegistry(),
+            1);
+    List<String> ended = new CopyOnWriteArrayList<>();
+    for (String id : List.of("under-way", "waiting")) {
+      runner.start(
+          new ClusterKey("team", "c1"),
+          new OperationIntent(id, "u", "Make", "token", "{}"),
+          0,
+          (key, operation, result) -> ended.add(operation.id()));
+    }
+
+    fence.raise(
+        new Move("m", Move.Side.SOURCE, "peer", "peer", List.of("team"), Move.Phase.HELD, false));
+    CompletableFuture<Void> drained = runner.drain();
+    assertThat(drained).isNotDone();
+    answer.complete(OperationResult.done());
+    drained.get(20, TimeUnit.SECONDS);
+    runner.drain().get(20, TimeUnit.SECONDS);
+
+    assertThat(ended).containsExactly("under-way");
   }
 
   private static void await(CountDownLatch latch) {

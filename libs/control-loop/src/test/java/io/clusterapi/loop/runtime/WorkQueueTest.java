@@ -6,6 +6,7 @@ import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.Owner;
@@ -62,6 +63,7 @@ class WorkQueueTest {
     HeldReconciler() {
       super(
           service,
+          new Fence(),
           clusters,
           readers,
           null,

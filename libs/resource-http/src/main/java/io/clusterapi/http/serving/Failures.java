@@ -2,6 +2,8 @@ package io.clusterapi.http.serving;
 
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.move.MoveRefused;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.conversion.ConversionRefused;
@@ -37,6 +39,13 @@ final class Failures {
     }
     if (cause instanceof ResourceStore.Conflict) {
       return ApiFailure.of(409, "Conflict", cause.getMessage());
+    }
+    if (cause instanceof Fence.Moving) {
+      // Not 503: a client that tried again by itself would create the object that has just left.
+      return ApiFailure.of(423, "Moving", cause.getMessage());
+    }
+    if (cause instanceof MoveRefused) {
+      return ApiFailure.of(409, "MoveRefused", cause.getMessage());
     }
     if (cause instanceof ResourceStore.Expired) {
       return ApiFailure.expired(cause.getMessage());

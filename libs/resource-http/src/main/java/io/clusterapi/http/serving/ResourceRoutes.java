@@ -11,6 +11,7 @@ import io.clusterapi.loop.persistence.EventLog;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.move.MoveParticipant;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
@@ -78,7 +79,7 @@ public class ResourceRoutes {
     this.rules = rules;
   }
 
-  void mount(@Observes Router router) {
+  void mount(@Observes Router router, MoveParticipant participant) {
     ServiceInfo.mount(router, service.name(), version);
     ResourceApi api =
         new ResourceApi(
@@ -91,15 +92,24 @@ public class ResourceRoutes {
             InternalToken.read(tokenFile),
             maxBody,
             Clock.systemUTC());
+    MoveApi moves = new MoveApi(vertx, participant, InternalToken.read(tokenFile), maxBody);
     LeaderForwarding forwarding =
         new LeaderForwarding(
             vertx,
             leadership,
             tls.client(vertx, CONNECTIONS, MOST_CONNECTIONS),
-            api::handle,
+            request -> {
+              if (request.path().startsWith(MoveApi.PATH)) {
+                moves.handle(request);
+              } else {
+                api.handle(request);
+              }
+            },
             LeaderForwarding.PATIENCE);
     for (String path :
-        new String[] {"/api/*", "/apis/*", "/openapi/v3/*", ResourceApi.NAMESPACES_PATH}) {
+        new String[] {
+          "/api/*", "/apis/*", "/openapi/v3/*", ResourceApi.NAMESPACES_PATH, MoveApi.PATH + "*"
+        }) {
       router
           .route(path)
           .handler(

@@ -52,6 +52,7 @@ public final class Gateway {
   private final InstallationReader installation;
   private final Impersonation impersonation;
   private final EventLists events;
+  private final MoveSteps moves;
   private final AccessLog accessLog;
   private final Optional<HostObjects> host;
   private final long maxBody;
@@ -68,6 +69,7 @@ public final class Gateway {
    * @param maxBody most bytes of a request body
    */
   public record Parts(
+      MoveSteps moves,
       Vertx vertx,
       Authentication authentication,
       Authorization authorization,
@@ -94,6 +96,7 @@ public final class Gateway {
     this.namespaces = new NamespaceGuard(parts.namespaces(), parts.client());
     this.installation = parts.installation();
     this.events = parts.events();
+    this.moves = parts.moves();
     this.accessLog = parts.accessLog();
     this.host = parts.host();
     this.maxBody = parts.maxBody();
@@ -188,6 +191,10 @@ public final class Gateway {
       review(request, user, path);
       return;
     }
+    if (MoveSteps.isStep(path)) {
+      move(context, user, path);
+      return;
+    }
     Optional<Kind> kind =
         Kinds.find(path.group(), path.resource())
             .filter(found -> found.plural().equals(path.resource()))
@@ -210,6 +217,25 @@ public final class Gateway {
             object(context, user, path, query, kind.get(), right);
           }
         });
+  }
+
+  private void move(RoutingContext context, User user, ApiPath path) {
+    HttpServerRequest request = context.request();
+    List<Right> rights = MoveSteps.rights(path);
+    context.addEndHandler(done -> log(user, rights.get(0), request.response().getStatusCode()));
+    next(
+        context,
+        Future.all(rights.stream().map(right -> authorization.check(user, right)).toList()),
+        allowed ->
+            moves
+                .answer(request, user, path, maxBody)
+                .onSuccess(
+                    reply ->
+                        write(
+                            request,
+                            Representation.JSON,
+                            new Answered(reply.code(), reply.body(), List.of())))
+                .onFailure(failure -> fail(request, failure)));
   }
 
   /** Logs the request. If another user acted as this one, that is a second event. */

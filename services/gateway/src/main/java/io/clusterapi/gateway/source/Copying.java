@@ -125,7 +125,7 @@ final class Copying {
     if (reply.ok()) {
       return Future.succeededFuture(Optional.of(State.of(reply.body())));
     }
-    if (reply.code() >= 500 || reply.code() == 409 || reply.code() == 429) {
+    if (reply.code() >= 500 || reply.code() == 409 || reply.code() == 423 || reply.code() == 429) {
       return again(reply);
     }
     LOG.warnf("cannot copy %s: %s", source, reply.message());

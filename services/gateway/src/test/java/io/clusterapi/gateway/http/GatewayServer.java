@@ -143,6 +143,7 @@ final class GatewayServer implements AutoCloseable {
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(
+                new MoveSteps(known, client, Map.of()),
                 vertx,
                 authentication,
                 new Authorization(

@@ -8,6 +8,7 @@ import io.clusterapi.gateway.access.TestIssuer;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.MoveParticipant;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -82,6 +83,16 @@ class GatewayTest {
     assertThat(send("GET", CONFIG_MAPS + "/a", VIEWER, null).code()).isEqualTo(200);
     await()
         .untilAsserted(() -> assertThat(gateway.audited).contains("edith create configmaps 201"));
+  }
+
+  @Test
+  void onlyWhoMayReadAndWriteAllSecretsMovesClusters() {
+    assertThat(send("POST", MoveParticipant.PATH + "/controlplane/read", EDITOR, "{}").code())
+        .isEqualTo(403);
+    assertThat(
+            send("POST", MoveParticipant.PATH, "admin-token-00001", "{}").body().path("services"))
+        .hasSize(2);
+    await().untilAsserted(() -> assertThat(gateway.audited).contains("edith create moves 403"));
   }
 
   @Test

@@ -1,0 +1,185 @@
+package io.clusterapi.clusterctl.move;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.Move;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.semver4j.Semver;
+
+/** Compares a plan with what the target has, and copies what it lacks. */
+final class Arrival {
+  /** Marks a copy of a host cluster's Secret. The target would drop it for lack of the original. */
+  private static final String COPY_OF = "capi.clusterapi.io/copy-of";
+
+  private static final Set<String> SHARED_KINDS =
+      Set.of("Secret", "ConfigMap", "ClusterClass", "ClusterResourceSet", "MachineDrainRule");
+
+  private final Store source;
+  private final Plane target;
+  private final MovePlan plan;
+  private final List<MoveEntry> missing = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
+
+  private Arrival(Store source, Plane target, MovePlan plan) {
+    this.source = source;
+    this.target = target;
+    this.plan = plan;
+  }
+
+  /**
+   * @throws Refusal when the target cannot take the clusters
+   */
+  static Arrival checked(Store source, Plane target, MovePlan plan) {
+    Arrival arrival = new Arrival(source, target, plan);
+    arrival.checkInstallation();
+    Refusal.ifAny(arrival.problems);
+    arrival.compare();
+    Refusal.ifAny(arrival.problems);
+    return arrival;
+  }
+
+  /** What the user should know about objects that the target has already. */
+  List<String> notes() {
+    return notes;
+  }
+
+  /** Copies, and checks that the target has everything. */
+  void copy(Move move) {
+    plan.namespaceObjects().forEach(target::ensureNamespace);
+    for (List<MoveEntry> page : Pages.of(missing)) {
+      target.write(move, source.read(page).stream().map(Arrival::asOriginal).toList());
+    }
+    target.settle(move);
+    Refusal.ifAny(
+        checked(source, target, plan).missing.stream()
+            .map(entry -> entry.key() + " has not arrived.\nRun the command again.")
+            .toList());
+  }
+
+  private void checkInstallation() {
+    Semver from = Semver.coerce(source.version());
+    Semver to = Semver.coerce(target.version());
+    if (from != null && to != null && to.isLowerThan(from)) {
+      problems.add(
+          "The target has version %s, the source %s.\nUpgrade the target with clusterctl upgrade apply."
+              .formatted(to, from));
+    }
+    plan.all().stream()
+        .map(MoveEntry::service)
+        .distinct()
+        .filter(owner -> !target.runs(owner))
+        .forEach(
+            owner ->
+                problems.add(
+                    "The target does not run %s.\nAdd it with clusterctl init --infrastructure %s."
+                        .formatted(RemoteService.name(owner), cloud(owner))));
+    for (MoveEntry entry : plan.copied()) {
+      String wanted = source.identityNamespaces().get(entry.service());
+      String found = target.identityNamespaces().get(entry.service());
+      if (Set.of("AWSClusterStaticIdentity", "VSphereClusterIdentity").contains(entry.kind())
+          && !Objects.equals(wanted, found)) {
+        problems.add(
+            "%s has its Secret in %s.\nSet capi.%s.identity-namespace of the target to that; it is %s."
+                .formatted(entry.key(), wanted, cloud(entry.service()), found));
+      }
+    }
+  }
+
+  private void compare() {
+    Map<String, MoveEntry> there = new HashMap<>();
+    target.entries().forEach(entry -> there.put(entry.key(), entry));
+    for (String namespace : plan.namespaces()) {
+      MoveEntry found = there.get(MoveEntry.key("Namespace", "", namespace));
+      if (found != null && content(target, found).path("metadata").has("deletionTimestamp")) {
+        problems.add(found.key() + " is being deleted in the target.\nWait until it is gone.");
+      }
+    }
+    Set<String> replaced = new HashSet<>();
+    for (MoveEntry entry : plan.all()) {
+      MoveEntry found = there.get(entry.key());
+      if (found == null) {
+        missing.add(entry);
+      } else if (!found.arrived() && entry.type() == MoveEntry.Type.OBJECT) {
+        replaced.add(entry.uid());
+        // One line for a cluster is enough.
+        MoveEntry cluster = there.get(MoveEntry.key("Cluster", entry.namespace(), entry.cluster()));
+        if (MovePlan.isCluster(entry)
+            || cluster == null
+            || cluster.arrived()
+            || !movesCluster(cluster)) {
+          meet(entry, found);
+        }
+      }
+    }
+    missing.removeIf(entry -> replaced.contains(entry.uid()));
+  }
+
+  private boolean movesCluster(MoveEntry cluster) {
+    return plan.moved().stream()
+        .anyMatch(entry -> MovePlan.isCluster(entry) && entry.key().equals(cluster.key()));
+  }
+
+  /** The target has an object of this name. Clusters may share it if it says the same. */
+  private void meet(MoveEntry entry, MoveEntry found) {
+    boolean shared =
+        entry.namespace().isEmpty()
+            || SHARED_KINDS.contains(entry.kind())
+            || entry.kind().endsWith("Template")
+            || entry.kind().endsWith("Identity");
+    if (!shared) {
+      problems.add(
+          entry.key()
+              + (entry.uid().equals(found.uid())
+                  ? " is in the target already, with the same UID.\nDo not delete it on either side: that deletes its machines."
+                  : " exists in the target, and is another one.\nMove it out of the target first, or choose another target."));
+    } else if (declared(source, entry).equals(declared(target, found))) {
+      notes.add("  " + entry.key() + ": the target has the same");
+    } else if (isCredential(entry) && !plan.moved().contains(entry)) {
+      notes.add("  " + entry.key() + ": the target keeps its own, which differs");
+    } else {
+      problems.add(
+          entry.key()
+              + " exists in the target with other content.\nMake the two equal, or delete the one that nothing uses.");
+    }
+  }
+
+  /** A plane may reach an account by keys of its own. Another class would replace machines. */
+  private static boolean isCredential(MoveEntry entry) {
+    return entry.kind().equals("Secret") || entry.kind().endsWith("Identity");
+  }
+
+  private static JsonNode declared(Store store, MoveEntry entry) {
+    return content(store, entry).without(List.of("metadata", "status"));
+  }
+
+  private static ObjectNode content(Store store, MoveEntry entry) {
+    return store.read(List.of(entry)).stream()
+        .map(item -> item.content().<ObjectNode>deepCopy())
+        .findFirst()
+        .orElseGet(Mapper.json()::createObjectNode);
+  }
+
+  private static MoveItem asOriginal(MoveItem item) {
+    JsonNode content = item.content().deepCopy();
+    if (content.at("/metadata/annotations") instanceof ObjectNode annotations) {
+      annotations.remove(COPY_OF);
+    }
+    return new MoveItem(item.entry(), content, item.memory());
+  }
+
+  private static String cloud(Owner provider) {
+    return provider.name().toLowerCase(Locale.ROOT);
+  }
+}

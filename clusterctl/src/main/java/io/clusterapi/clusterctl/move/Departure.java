@@ -1,0 +1,91 @@
+package io.clusterapi.clusterctl.move;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a source has to say about a move.
+ *
+ * @param problems what forbids it
+ */
+record Departure(MovePlan plan, List<String> problems) {
+  /**
+   * @param wanted the namespaces; empty for all
+   */
+  static Departure read(Plane source, List<String> wanted) {
+    List<MoveEntry> entries = source.entries();
+    List<String> namespaces =
+        wanted.isEmpty()
+            ? entries.stream()
+                .map(MoveEntry::namespace)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .sorted()
+                .toList()
+            : wanted;
+    Map<String, Set<String>> uses = new HashMap<>();
+    Map<String, JsonNode> stored = new HashMap<>();
+    List<String> problems = new ArrayList<>();
+    for (List<MoveEntry> page : Pages.of(entries.stream().filter(Departure::decides).toList())) {
+      for (MoveItem item : source.read(page)) {
+        MoveEntry entry = item.entry();
+        uses.put(entry.key(), References.of(item, source.identityNamespaces()));
+        if (entry.kind().equals(References.ZONES)) {
+          uses.computeIfAbsent(References.ZONES, all -> new HashSet<>()).add(entry.key());
+        } else if (entry.kind().equals("Namespace")) {
+          stored.put(entry.name(), item.content());
+          if (namespaces.contains(entry.name())
+              && item.content().path("metadata").has("deletionTimestamp")) {
+            problems.add(entry.key() + " is being deleted.\nWait until it is gone.");
+          }
+        } else if (MovePlan.isCluster(entry) && namespaces.contains(entry.namespace())) {
+          missingProvider(source, item).ifPresent(problems::add);
+        }
+      }
+    }
+    MovePlan plan = MovePlan.of(namespaces, entries, uses, stored);
+    plan.moved().stream()
+        .filter(MoveEntry::blocks)
+        .forEach(
+            entry ->
+                problems.add(
+                    "%s has the annotation\n%s. Remove it when the object may move."
+                        .formatted(entry.key(), MoveEntry.BLOCK_MOVE)));
+    return new Departure(plan, problems);
+  }
+
+  /** The plan, unless something forbids it. */
+  MovePlan checked() {
+    Refusal.ifAny(problems);
+    return plan;
+  }
+
+  private static boolean decides(MoveEntry entry) {
+    return entry.type() == MoveEntry.Type.OBJECT
+        && (References.KINDS.contains(entry.kind()) || entry.kind().equals("Namespace"));
+  }
+
+  /**
+   * A provider that is switched off still has its tables, and would keep the cluster's machines.
+   */
+  private static Optional<String> missingProvider(Plane source, MoveItem cluster) {
+    String kind = cluster.content().at("/spec/infrastructureRef/kind").asText();
+    return Kinds.findByArgument(kind)
+        .map(Kind::owner)
+        .filter(owner -> !source.runs(owner))
+        .map(
+            owner ->
+                "%s has spec.infrastructureRef.kind %s.\nThe source does not run %s: start it there."
+                    .formatted(cluster.entry().key(), kind, RemoteService.name(owner)));
+  }
+}

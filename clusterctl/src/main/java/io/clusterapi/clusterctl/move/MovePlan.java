@@ -1,0 +1,131 @@
+package io.clusterapi.clusterctl.move;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.MoveEntry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What leaves a management plane with some namespaces. Pure.
+ *
+ * @param moved what the source gives up
+ * @param copied what both sides have afterwards: identities, classes and Secrets that are used
+ *     across the border of the namespaces
+ * @param namespaceObjects the Namespaces of both, to create where they are missing
+ */
+record MovePlan(
+    List<String> namespaces,
+    List<MoveEntry> moved,
+    List<MoveEntry> copied,
+    List<ObjectNode> namespaceObjects) {
+  /**
+   * @param entries all that the source stores
+   * @param uses the keys of what each object uses, by its key
+   * @param stored the Namespaces that the source has, by name
+   */
+  static MovePlan of(
+      List<String> namespaces,
+      List<MoveEntry> entries,
+      Map<String, Set<String>> uses,
+      Map<String, JsonNode> stored) {
+    Set<String> moving = Set.copyOf(namespaces);
+    Map<Boolean, List<MoveEntry>> inside =
+        entries.stream()
+            .collect(Collectors.partitioningBy(entry -> moving.contains(entry.namespace())));
+    Set<String> neededThere = reached(inside.get(true), uses);
+    Set<String> neededHere = reached(inside.get(false), uses);
+    List<MoveEntry> copied =
+        entries.stream()
+            .filter(entry -> neededThere.contains(entry.key()) && neededHere.contains(entry.key()))
+            .toList();
+    // Operations stay with their owner.
+    Set<String> staying = copied.stream().map(MoveEntry::uid).collect(Collectors.toSet());
+    List<MoveEntry> moved =
+        inside.get(true).stream().filter(entry -> !staying.contains(entry.uid())).toList();
+    return new MovePlan(
+        namespaces,
+        moved,
+        copied,
+        Stream.concat(moved.stream(), copied.stream())
+            .map(MoveEntry::namespace)
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .map(name -> namespace(name, stored.get(name)))
+            .toList());
+  }
+
+  List<MoveEntry> all() {
+    return Stream.concat(copied.stream(), moved.stream()).toList();
+  }
+
+  /** For example "2 clusters (41 objects)". */
+  String amount() {
+    return "%s (%s)"
+        .formatted(
+            count(objects().filter(MovePlan::isCluster).count(), "cluster"),
+            count(objects().count(), "object"));
+  }
+
+  /** The plan for people. */
+  List<String> lines() {
+    Map<String, Long> counts =
+        objects()
+            .collect(
+                Collectors.groupingBy(
+                    entry ->
+                        entry.cluster().isEmpty()
+                            ? "shared in " + entry.namespace()
+                            : MoveEntry.key("Cluster", entry.namespace(), entry.cluster()),
+                    TreeMap::new,
+                    Collectors.counting()));
+    List<String> lines = new ArrayList<>();
+    counts.forEach((what, count) -> lines.add("  " + what + ": " + count(count, "object")));
+    copied.forEach(entry -> lines.add("  " + entry.key() + ": a copy, the source keeps it too"));
+    return lines;
+  }
+
+  static boolean isCluster(MoveEntry entry) {
+    return entry.type() == MoveEntry.Type.OBJECT && entry.kind().equals("Cluster");
+  }
+
+  private Stream<MoveEntry> objects() {
+    return moved.stream().filter(entry -> entry.type() == MoveEntry.Type.OBJECT);
+  }
+
+  private static String count(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  private static Set<String> reached(List<MoveEntry> from, Map<String, Set<String>> uses) {
+    Set<String> reached = new HashSet<>();
+    Deque<String> next = new ArrayDeque<>(from.stream().map(MoveEntry::key).toList());
+    while (!next.isEmpty()) {
+      String key = next.pop();
+      if (reached.add(key)) {
+        next.addAll(uses.getOrDefault(key, Set.of()));
+      }
+    }
+    return reached;
+  }
+
+  /** Keeps the labels, since identities allow namespaces by them. */
+  private static ObjectNode namespace(String name, JsonNode stored) {
+    ObjectNode namespace =
+        Mapper.json().createObjectNode().put("apiVersion", "v1").put("kind", "Namespace");
+    ObjectNode metadata = namespace.putObject("metadata").put("name", name);
+    if (stored != null && stored.at("/metadata/labels").isObject()) {
+      metadata.set("labels", stored.at("/metadata/labels"));
+    }
+    return namespace;
+  }
+}

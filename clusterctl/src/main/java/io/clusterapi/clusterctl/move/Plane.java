@@ -1,0 +1,232 @@
+package io.clusterapi.clusterctl.move;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.Move;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.move.MoveParticipant;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The services of one management plane, as one side of a move. cluster-svc speaks for the plane: it
+ * is the first to learn of a move and of its decision, and the last to end it.
+ */
+public final class Plane implements Store {
+  /** Who writes to another service over HTTP stops before that one, and resumes after it. */
+  private static final Comparator<Owner> STOPPING =
+      Comparator.<Owner, Boolean>comparing(owner -> owner == Owner.CONTROLPLANE)
+          .thenComparing(Comparator.naturalOrder());
+
+  private final String name;
+  private final NavigableMap<Owner, MoveParticipant> services = new TreeMap<>(STOPPING);
+  private final Map<Owner, String> identityNamespaces;
+  private final Consumer<ObjectNode> ensureNamespace;
+  private final Patience patience;
+  private final MoveParticipant.State self;
+
+  Plane(
+      String name,
+      Map<Owner, ? extends MoveParticipant> services,
+      Map<Owner, String> identityNamespaces,
+      Consumer<ObjectNode> ensureNamespace,
+      Patience patience) {
+    this.name = name;
+    this.services.putAll(services);
+    this.identityNamespaces = identityNamespaces;
+    this.ensureNamespace = ensureNamespace;
+    this.patience = patience;
+    this.self = service(Owner.CLUSTER).state("");
+  }
+
+  /** What the gateway says of its plane. */
+  record Description(List<Owner> services, Map<Owner, String> identityNamespaces) {}
+
+  /**
+   * @param timeout how long each step may take
+   */
+  public static Plane at(ApiClient api, Duration timeout) {
+    Description description = describe(api);
+    Patience patience = new Patience(timeout);
+    Map<Owner, MoveParticipant> services = new EnumMap<>(Owner.class);
+    description
+        .services()
+        .forEach(owner -> services.put(owner, new RemoteService(api, owner, patience)));
+    return new Plane(
+        api.server().toString(),
+        services,
+        description.identityNamespaces(),
+        namespace -> patience.answered(() -> ensure(api, namespace)),
+        patience);
+  }
+
+  private static Description describe(ApiClient api) {
+    try {
+      Description description =
+          Mapper.value(
+              api.post(
+                  MoveParticipant.PATH,
+                  Mapper.json().createObjectNode(),
+                  "ask " + api.server() + " for its services"),
+              Description.class);
+      if (description.services() != null) {
+        return description;
+      }
+    } catch (ApiFailure failure) {
+      if (failure.code() != 404) {
+        throw failure;
+      }
+    }
+    throw new Failure(
+        api.server() + " has no management plane that can move clusters.",
+        "Install one with clusterctl init, or upgrade it with clusterctl upgrade apply.");
+  }
+
+  /** By the ordinary API, since namespaces may be those of a host cluster. */
+  private static boolean ensure(ApiClient api, ObjectNode namespace) {
+    return api.get("v1", "Namespace", "", namespace.at("/metadata/name").asText()).isPresent()
+        || api.create(namespace);
+  }
+
+  @Override
+  public String id() {
+    return self.store();
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public String version() {
+    return self.version();
+  }
+
+  @Override
+  public Map<Owner, String> identityNamespaces() {
+    return identityNamespaces;
+  }
+
+  @Override
+  public List<MoveItem> read(List<MoveEntry> page) {
+    return service(page.get(0).service()).read(page);
+  }
+
+  boolean runs(Owner service) {
+    return services.containsKey(service);
+  }
+
+  /** The move that has not ended. */
+  Optional<Move> open() {
+    return find("");
+  }
+
+  Optional<Move> find(String id) {
+    return Optional.ofNullable(service(Owner.CLUSTER).state(id).move());
+  }
+
+  /** Everything that the services store. */
+  List<MoveEntry> entries() {
+    List<MoveEntry> entries = new ArrayList<>();
+    for (MoveParticipant service : services.values()) {
+      entries.addAll(service.list(""));
+      service.state("").namespaces().forEach(namespace -> entries.addAll(service.list(namespace)));
+    }
+    return entries;
+  }
+
+  void ensureNamespace(ObjectNode namespace) {
+    ensureNamespace.accept(namespace);
+  }
+
+  /** Returns when no service plans or acts in the move's namespaces. */
+  void hold(Move move) {
+    services.forEach(
+        (owner, service) ->
+            patience.until(at(owner) + " to end its calls", () -> service.hold(move)));
+  }
+
+  /**
+   * Returns when no event of the move's namespaces is on its way. An applied event may cause
+   * another, so it takes a round in which no service has written.
+   */
+  void settle(Move move) {
+    Map<Owner, Long> published = publish(move);
+    Map<Owner, Long> before;
+    do {
+      before = published;
+      services.forEach(
+          (owner, service) ->
+              patience.until(
+                  at(owner) + " to catch up with Kafka", () -> service.consume(move.id())));
+      published = publish(move);
+    } while (!published.equals(before));
+  }
+
+  private Map<Owner, Long> publish(Move move) {
+    Map<Owner, Long> revisions = new EnumMap<>(Owner.class);
+    services.forEach(
+        (owner, service) ->
+            patience.until(
+                at(owner) + " to publish its events to Kafka",
+                () -> {
+                  revisions.put(owner, service.publish(move.id()));
+                  return revisions.get(owner) >= 0;
+                }));
+    return revisions;
+  }
+
+  void write(Move move, List<MoveItem> page) {
+    if (!page.isEmpty()) {
+      service(page.get(0).entry().service()).write(move.id(), page);
+    }
+  }
+
+  /**
+   * Sets the next phase unless somebody has set another meanwhile. Answers the move as it is then.
+   */
+  Move advance(Move move, Move.Phase next) {
+    return move.in(service(Owner.CLUSTER).advance(move.in(next), move.phase()));
+  }
+
+  /**
+   * Carries out the decision of a move, and lets the services work again.
+   *
+   * @param givenUp what to remove if the clusters are the other side's
+   */
+  void finish(Move move, Supplier<List<MoveEntry>> givenUp) {
+    services.values().forEach(service -> service.advance(move, Move.Phase.HELD));
+    if (move.givesUp()) {
+      Pages.of(givenUp.get())
+          .forEach(page -> service(page.get(0).service()).remove(move.id(), page));
+      settle(move);
+    }
+    services.descendingMap().values().forEach(service -> service.release(move.id()));
+  }
+
+  private MoveParticipant service(Owner owner) {
+    if (!runs(owner)) {
+      throw new Failure("There is no " + at(owner) + ".", "Start it and run the command again.");
+    }
+    return services.get(owner);
+  }
+
+  private String at(Owner owner) {
+    return RemoteService.name(owner) + " at " + name;
+  }
+}

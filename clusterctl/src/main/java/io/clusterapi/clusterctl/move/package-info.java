@@ -1,0 +1,2 @@
+/** Moves clusters between management planes and archives (ADR 0032). */
+package io.clusterapi.clusterctl.move;

@@ -1,0 +1,308 @@
+package io.clusterapi.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.StoredRows;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.LedgerReader;
+import io.clusterapi.local.LocalStack;
+import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.local.cluster.Recipe;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code clusterctl move} between two management planes that share the simulated clouds. */
+@OnTheStack
+@Tag("full")
+class MoveTest {
+  private static final String NAMESPACE = "moving";
+  private static final int CLUSTERS = Settings.thorough() ? 20 : 4;
+  private static final int KILLS = Settings.thorough() ? 30 : 2;
+  private static final List<String> STEPS = List.of("Stopping", "Copying", "Starting", "Removing");
+  private static final String HERE = " where namespace = '" + NAMESPACE + "'";
+
+  private final Stack first;
+  private final Random random = Settings.random("move");
+  private final List<String> names = new ArrayList<>();
+  private final List<Bundle> bundles = new ArrayList<>();
+  @TempDir private Path folder;
+  private Stack source;
+  private Stack target;
+
+  MoveTest(Stack first) {
+    this.first = first;
+  }
+
+  @Test
+  @Timeout(value = 90, unit = TimeUnit.MINUTES)
+  void clustersChangeHandsAndTheCloudsSeeNothingOfIt() throws Exception {
+    try (Stack second = first.secondPlane()) {
+      source = first;
+      target = second;
+      List<JsonNode> foreign = ledger(true);
+      int begin = ledger(false).size();
+      moveWhileTheyAreMade();
+      assertThat(
+              ledger(false).stream()
+                  .skip(begin)
+                  .filter(MoveTest::isOurs)
+                  .filter(entry -> entry.path("action").asText().equals("create"))
+                  .filter(entry -> !entry.path("name").asText().isEmpty())
+                  .map(entry -> entry.path("type") + " " + entry.path("name") + entry.path("tags")))
+          .as("resources made")
+          .isNotEmpty()
+          .doesNotHaveDuplicates();
+      List<JsonNode> atRest = ledgerAtRest();
+      List<String> objects = objects(source);
+
+      abortAMove();
+      assertThat(objects(source)).isEqualTo(objects);
+      for (int kill = 0; kill < KILLS; kill++) {
+        killAMove(kill);
+        assertThat(objects(source)).isEqualTo(objects);
+      }
+      moveThroughAnArchive();
+      assertThat(objects(source)).isEqualTo(objects);
+      assertThat(ledgerAtRest()).as("the clouds' ledger").isEqualTo(atRest);
+
+      scaleAndDelete();
+      assertThat(ledger(true))
+          .extracting(entry -> entry.path("id"))
+          .isSubsetOf(foreign.stream().map(entry -> entry.path("id")).toList());
+    }
+  }
+
+  /** Commands, events and calls to the clouds are on their way. */
+  private void moveWhileTheyAreMade() throws Exception {
+    for (int i = 0; i < CLUSTERS; i++) {
+      String cloud = Component.infrastructures().get(i % 4);
+      names.add("mv-" + cloud + "-" + i);
+      bundles.add(
+          new Recipe(cloud, NAMESPACE, names.get(i), Recipe.KUBERNETES, 1, 1)
+              .bundle(
+                  List.of(
+                      Map.of(
+                          "CONTROL_PLANE_ENDPOINT_IP",
+                          "127.78.%d.%d".formatted(ProcessHandle.current().pid() % 250, 10 + i)))));
+      bundles.get(i).apply(source.api(), line -> {});
+    }
+    succeeds(move());
+    moved();
+  }
+
+  private void abortAMove() throws Exception {
+    Process move = move();
+    awaitStep(move, "Copying");
+    move.destroyForcibly().waitFor();
+    assertThatThrownBy(() -> cluster(names.get(0)).scaleWorkers(5))
+        .hasMessageContaining("takes no changes during the move to");
+    succeeds(move("--abort"));
+    assertEmpty(target);
+  }
+
+  /** Kills the command, and with it a process of one side: a service, Kafka or PostgreSQL. */
+  private void killAMove(int round) throws Exception {
+    Instant begun = Instant.now();
+    String step = STEPS.get(random.nextInt(STEPS.size()));
+    int millis = random.nextInt(1500);
+    LocalStack side = (round % 2 == 0 ? source : target).local();
+    List<Component> victims =
+        Stream.of(Component.values()).filter(one -> one != Component.SIMULATOR).toList();
+    Component victim = victims.get(random.nextInt(victims.size()));
+    Process move = move();
+    awaitStep(move, step);
+    boolean over = move.waitFor(millis, TimeUnit.MILLISECONDS);
+    side.kill(victim);
+    move.destroyForcibly().waitFor();
+    System.out.printf(
+        "kill %d: %s of the %s, %d ms after \"%s\"%s%n",
+        round + 1,
+        victim.id(),
+        round % 2 == 0 ? "source" : "target",
+        millis,
+        step,
+        over ? " (the move had ended)" : "");
+    side.startService(victim);
+    assertThat(acts(source) && acts(target)).as("both planes act").isFalse();
+
+    succeeds(move());
+
+    List<Long> arrivals = commits(target, begun, "notes like '%%MovedIn%%'");
+    assertThat(arrivals).isNotEmpty();
+    assertThat(commits(source, begun, "change not in ('DELETED', 'RETRACTED')"))
+        .as("the source's decisions, against the first arrival")
+        .allMatch(at -> at < arrivals.get(0));
+    moved();
+  }
+
+  private void moveThroughAnArchive() throws Exception {
+    String directory = folder.resolve("my backup").toString();
+    succeeds(clusterctl(source, List.of("--to-directory", directory, "--remove-from-source")));
+    succeeds(clusterctl(target, List.of("--from-directory", directory)));
+    moved();
+  }
+
+  /** This needs the keys of the clusters and what the providers remember of each part. */
+  private void scaleAndDelete() throws InterruptedException {
+    names.forEach(name -> cluster(name).scaleWorkers(2));
+    for (String name : names) {
+      cluster(name).awaitReady(1, 2).delete();
+    }
+    for (String name : names) {
+      cluster(name).awaitGone();
+    }
+    bundles.forEach(bundle -> bundle.delete(source.api(), Duration.ZERO, line -> {}));
+  }
+
+  private void moved() throws Exception {
+    assertEmpty(source);
+    Stack left = source;
+    source = target;
+    target = left;
+    for (String name : names) {
+      cluster(name).awaitReady(1, 1);
+    }
+  }
+
+  private TestCluster cluster(String name) {
+    return new TestCluster(source, NAMESPACE, name);
+  }
+
+  private static void assertEmpty(Stack plane) throws SQLException {
+    for (String table : List.of("resource", "view", "operation")) {
+      assertThat(rows(plane, "select cluster from %s." + table + HERE)).as(table).isEmpty();
+    }
+  }
+
+  /** Whether a service has objects of the clusters and no open move. */
+  private static boolean acts(Stack plane) throws SQLException {
+    return !rows(
+            plane,
+            "select uid from %1$s.resource"
+                + HERE
+                + " and not exists (select from %1$s.move where not ended)")
+        .isEmpty();
+  }
+
+  /** Each object with its UID, generation, age and owners. */
+  private static List<String> objects(Stack plane) throws SQLException {
+    return rows(
+        plane,
+        "select concat_ws(' ', kind, name, uid, m->'generation', m->'creationTimestamp',"
+            + " m->'ownerReferences') from %s.resource,"
+            + " lateral (select object::jsonb->'metadata' as m) as metadata"
+            + HERE);
+  }
+
+  /** When journal entries were committed, in order. */
+  private static List<Long> commits(Stack plane, Instant since, String condition)
+      throws SQLException {
+    return rows(
+            plane,
+            "select (extract(epoch from committed_at) * 1e6)::bigint from %s.journal"
+                + HERE
+                + " and committed_at > '"
+                + since
+                + "' and "
+                + condition)
+        .stream()
+        .map(Long::valueOf)
+        .toList();
+  }
+
+  private static List<String> rows(Stack plane, String query) throws SQLException {
+    return StoredRows.inEachSchema(plane.local(), query).stream().sorted().toList();
+  }
+
+  private List<JsonNode> ledger(boolean live) {
+    return LedgerReader.read(first.local().port(Component.SIMULATOR), live);
+  }
+
+  /** Providers remove bootstrap data a moment after a Machine is ready. */
+  private List<JsonNode> ledgerAtRest() {
+    Awaitility.await()
+        .atMost(Settings.patience())
+        .pollInterval(Duration.ofMillis(500))
+        .during(Duration.ofSeconds(3))
+        .until(
+            () ->
+                rows(
+                        source,
+                        "select id from %1$s.operation" + HERE + " and '%1$s' like 'provider%%'")
+                    .isEmpty());
+    return ledger(false);
+  }
+
+  private static boolean isOurs(JsonNode entry) {
+    return entry.toString().contains("mv-");
+  }
+
+  private Process move(String... more) throws IOException {
+    return clusterctl(
+        source,
+        Stream.concat(
+                Stream.of("--to-kubeconfig", target.local().kubeconfig().toString()),
+                Stream.of(more))
+            .toList());
+  }
+
+  private Process clusterctl(Stack plane, List<String> arguments) throws IOException {
+    Path jar =
+        Settings.root()
+            .resolve("clusterctl/target/capi-clusterctl-" + Clusterctl.version() + ".jar");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                jar.toString(),
+                "move",
+                "-n",
+                NAMESPACE,
+                "--kubeconfig",
+                plane.local().kubeconfig().toString()));
+    command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put("CLUSTERCTL_PASSPHRASE", "a passphrase for the test");
+    return builder.start();
+  }
+
+  private static void awaitStep(Process move, String step) throws IOException {
+    BufferedReader output = move.inputReader(StandardCharsets.UTF_8);
+    List<String> lines = new ArrayList<>();
+    for (String line = ""; !line.startsWith(step); lines.add(line)) {
+      line = output.readLine();
+      assertThat(line).as("%s after %s", step, lines).isNotNull();
+    }
+  }
+
+  private static void succeeds(Process command) throws Exception {
+    String output = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(command.waitFor()).as(output).isZero();
+  }
+}

@@ -1,0 +1,226 @@
+package io.clusterapi.loop.move;
+
+import io.clusterapi.loop.messaging.Backlog;
+import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.Fence;
+import io.clusterapi.loop.persistence.Inventory;
+import io.clusterapi.loop.persistence.MoveRows;
+import io.clusterapi.loop.persistence.Transition;
+import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.runtime.Standstill;
+import io.clusterapi.model.move.Move;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.move.MoveParticipant;
+import io.smallrye.mutiny.Uni;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/** Takes the steps of moves, one at a time, and refuses those that do not fit the stored phase. */
+@ApplicationScoped
+public class ServiceMoves implements MoveParticipant {
+  /** After this a step answers "not yet", before the gateway gives up on it. */
+  private static final Duration WAIT = Duration.ofSeconds(4);
+
+  private static final long DATABASE_SECONDS = 60;
+
+  private final MoveRows moves;
+  private final Inventory inventory;
+  private final Commits commits;
+  private final Fence fence;
+  private final Standstill standstill;
+  private final Backlog backlog;
+  private final MoveTransitions transitions;
+  private final String version;
+
+  ServiceMoves(
+      ServiceDefinition definition,
+      MoveRows moves,
+      Inventory inventory,
+      Commits commits,
+      Fence fence,
+      Standstill standstill,
+      Backlog backlog,
+      @ConfigProperty(name = "quarkus.application.version") String version) {
+    this.moves = moves;
+    this.inventory = inventory;
+    this.commits = commits;
+    this.fence = fence;
+    this.standstill = standstill;
+    this.backlog = backlog;
+    this.transitions = new MoveTransitions(definition.owner());
+    this.version = version;
+  }
+
+  @Override
+  public synchronized State state(String id) {
+    Optional<Move> open = open();
+    return new State(
+        get(moves.storeId()),
+        version,
+        get(inventory.namespaces()),
+        (id.isEmpty() ? open : get(moves.find(id))).orElse(null));
+  }
+
+  @Override
+  public synchronized boolean hold(Move move) {
+    Optional<Move> open = open();
+    if (open.isPresent()
+        && (!open.get().id().equals(move.id()) || open.get().side() != move.side())) {
+      throw new MoveRefused(open.get().title() + " is open: finish or abort it first");
+    }
+    if (get(moves.find(move.id())).isEmpty()) {
+      get(moves.insert(move.in(Move.Phase.HELD), false));
+    }
+    return standstill.begin(undecided(move.id()), WAIT);
+  }
+
+  @Override
+  public synchronized long publish(String id) {
+    Move move = known(id);
+    if (move.ended()) {
+      return 0;
+    }
+    standstill.flush();
+    return get(moves.relayed(move.namespaces()));
+  }
+
+  @Override
+  public boolean consume(String id) {
+    Move move = known(id);
+    return move.ended() || backlog.isEmpty(Set.copyOf(move.namespaces()), WAIT);
+  }
+
+  @Override
+  public List<MoveEntry> list(String namespace) {
+    List<MoveEntry> entries = get(inventory.list(namespace));
+    Map<String, String> arrivals = get(moves.arrivals(namespace));
+    return entries.stream()
+        .map(entry -> entry.uid().equals(arrivals.get(entry.key())) ? entry.asArrived() : entry)
+        .toList();
+  }
+
+  @Override
+  public List<MoveItem> read(List<MoveEntry> entries) {
+    return get(inventory.read(entries));
+  }
+
+  @Override
+  public synchronized void write(String id, List<MoveItem> items) {
+    Move move = undecided(id);
+    if (move.side() != Move.Side.TARGET || !fence.isClosed()) {
+      throw new MoveRefused("only the target of a move takes objects, once it stands still");
+    }
+    Set<String> stored =
+        read(entries(items)).stream().map(item -> item.entry().key()).collect(Collectors.toSet());
+    List<MoveItem> missing =
+        items.stream().filter(item -> !stored.contains(item.entry().key())).toList();
+    Transition arrival = transitions.arrival(move, missing);
+    get(moves.expect(entries(missing)));
+    get(commits.commit(arrival));
+  }
+
+  @Override
+  public synchronized Move.Phase advance(Move move, Move.Phase expected) {
+    if (get(moves.find(move.id())).isEmpty()) {
+      // This service has nothing of the move, so it must never claim the clusters.
+      get(moves.insert(move.in(Move.Phase.ABORTED), true));
+    } else if (!expected.decided() && move.phase() != Move.Phase.HELD) {
+      get(moves.advance(move, expected));
+    }
+    return known(move.id()).phase();
+  }
+
+  @Override
+  public synchronized void remove(String id, List<MoveEntry> entries) {
+    Move move = known(id);
+    if (move.ended()) {
+      // What the service has stored since is none of this move's.
+      return;
+    }
+    if (!move.givesUp()) {
+      throw new MoveRefused(
+          "%s is %s, so nothing is removed here".formatted(move.title(), move.phase()));
+    }
+    Map<String, Map<String, String>> arrivals = new HashMap<>();
+    for (MoveEntry entry : entries) {
+      boolean moved =
+          move.side() == Move.Side.SOURCE
+              ? move.namespaces().contains(entry.namespace())
+              : entry
+                  .uid()
+                  .equals(
+                      arrivals
+                          .computeIfAbsent(entry.namespace(), name -> get(moves.arrivals(name)))
+                          .get(entry.key()));
+      if (!moved) {
+        throw new MoveRefused(entry.key() + " is no part of " + move.title());
+      }
+    }
+    get(commits.commit(transitions.departure(move, read(entries))));
+  }
+
+  @Override
+  public synchronized void release(String id) {
+    Move move = known(id);
+    if (!move.phase().decided()) {
+      throw new MoveRefused(move.title() + " is not decided yet");
+    }
+    if (!move.ended() && move.givesUp()) {
+      refuseLeftovers(move);
+    }
+    get(moves.end(id));
+    open();
+  }
+
+  /** Both sides would manage what is left. The source may keep what other namespaces use. */
+  private void refuseLeftovers(Move move) {
+    for (String namespace : move.namespaces()) {
+      for (MoveEntry entry : list(namespace)) {
+        boolean ofCluster = !entry.cluster().isEmpty() && !entry.kind().equals("Secret");
+        if (move.side() == Move.Side.SOURCE ? ofCluster : entry.arrived()) {
+          throw new MoveRefused(
+              "%s is still here, but belongs to %s".formatted(entry.key(), move.peerName()));
+        }
+      }
+    }
+  }
+
+  /** The open move. Lifts the fence of one that has ended, also after a release that failed. */
+  private Optional<Move> open() {
+    Optional<Move> open = get(moves.open());
+    if (open.isEmpty() && fence.move().isPresent()) {
+      standstill.end();
+    }
+    return open;
+  }
+
+  private Move known(String id) {
+    return get(moves.find(id))
+        .orElseThrow(() -> new MoveRefused("there is no move " + id + " here"));
+  }
+
+  private Move undecided(String id) {
+    Move move = known(id);
+    if (move.phase().decided()) {
+      throw new MoveRefused("%s is %s already".formatted(move.title(), move.phase()));
+    }
+    return move;
+  }
+
+  private static List<MoveEntry> entries(List<MoveItem> items) {
+    return items.stream().map(MoveItem::entry).toList();
+  }
+
+  private static <T> T get(Uni<T> answer) {
+    return answer.subscribeAsCompletionStage().orTimeout(DATABASE_SECONDS, TimeUnit.SECONDS).join();
+  }
+}

@@ -1,0 +1,96 @@
+package io.clusterapi.loop.persistence;
+
+import io.clusterapi.model.move.Move;
+import io.smallrye.mutiny.Uni;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The namespaces in which this service stands still, because their clusters move (ADR 0032). */
+@ApplicationScoped
+public class Fence {
+  private final Set<CompletableFuture<?>> writes = ConcurrentHashMap.newKeySet();
+  private volatile Move move;
+  private volatile Set<String> namespaces = Set.of();
+  private volatile boolean closed;
+
+  /** A write to a namespace that moves. */
+  public static final class Moving extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Moving(String namespace, Move move) {
+      super(
+          "the namespace %s takes no changes during %s. Wait for its end; if it was interrupted, run the same clusterctl move again, or add --abort"
+              .formatted(namespace, move.title()));
+    }
+  }
+
+  /**
+   * Stops new writes and new tries of operations. Planners go on until {@link #close}.
+   *
+   * @return completes when the earlier writes have ended
+   */
+  public synchronized CompletableFuture<Void> raise(Move open) {
+    move = open;
+    namespaces = Set.copyOf(open.namespaces());
+    return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
+  }
+
+  /** Stops the planners too. */
+  public void close() {
+    closed = true;
+  }
+
+  public synchronized void lift() {
+    namespaces = Set.of();
+    closed = false;
+    move = null;
+  }
+
+  /** The move that raised the fence. */
+  public Optional<Move> move() {
+    return Optional.ofNullable(move);
+  }
+
+  public boolean isClosed() {
+    return closed;
+  }
+
+  public boolean stopsActs(String namespace) {
+    return namespaces.contains(namespace);
+  }
+
+  public boolean stopsPlanning(String namespace) {
+    return closed && stopsActs(namespace);
+  }
+
+  /** Runs a client's write, or fails with {@link Moving}. */
+  <T> Uni<T> admit(String namespace, Uni<T> write) {
+    return Uni.createFrom()
+        .completionStage(
+            () -> {
+              CompletableFuture<Void> ended = enter(namespace);
+              // The write goes on when its client leaves.
+              return write
+                  .onTermination()
+                  .invoke(
+                      () -> {
+                        writes.remove(ended);
+                        ended.complete(null);
+                      })
+                  .subscribeAsCompletionStage()
+                  .copy();
+            });
+  }
+
+  private synchronized CompletableFuture<Void> enter(String namespace) {
+    if (stopsActs(namespace)) {
+      throw new Moving(namespace, move);
+    }
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    writes.add(ended);
+    return ended;
+  }
+}

@@ -1,0 +1,139 @@
+package io.clusterapi.loop.persistence;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.schemas.Topic;
+import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.Row;
+import io.vertx.mutiny.sqlclient.Tuple;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Lists and reads what this service stores, in the form in which it moves. */
+@ApplicationScoped
+public class Inventory {
+  /** States of other services do not move: their owners publish them again on the other side. */
+  private static final String LIST =
+      """
+      select 'OBJECT' as type, '' as topic, split_part(kind, '.', 1) as kind, cluster, name, uid,
+          octet_length(object) + coalesce(octet_length(memory), 0) as bytes,
+          case when strpos(object, $3) > 0 then object end as suspect
+        from resource where namespace = $1
+      union all select 'RECORD', topic, kind, cluster, name, '', octet_length(payload), null
+        from view where namespace = $1 and topic <> all($2)
+      union all select 'OPERATION', '', type, cluster, id, owner_uid, octet_length(request), null
+        from operation where namespace = $1
+      order by cluster, type, kind, name
+      """;
+
+  private static final String READ =
+      """
+      select n, r.kind, r.revision, r.object, r.memory, v.payload, o.token, o.request
+        from unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[])
+          with ordinality as e(type, topic, kind, namespace, cluster, name, uid, n)
+        left join resource r on e.type = 'OBJECT' and r.uid = e.uid
+          and (r.namespace, r.name) = (e.namespace, e.name)
+        left join view v on e.type = 'RECORD' and (v.namespace, v.cluster, v.topic, v.kind, v.name)
+          = (e.namespace, e.cluster, e.topic, e.kind, e.name)
+        left join operation o on e.type = 'OPERATION' and (o.id, o.namespace) = (e.name, e.namespace)
+        where coalesce(r.uid, v.name, o.id) is not null order by n
+      """;
+
+  private final Pool pool;
+  private final SecretSeal seal;
+  private final ServiceDefinition definition;
+
+  Inventory(Pool pool, SecretSeal seal, ServiceDefinition definition) {
+    this.pool = pool;
+    this.seal = seal;
+    this.definition = definition;
+  }
+
+  /** The namespaces in which something is stored. */
+  public Uni<List<String>> namespaces() {
+    return query(
+        "select namespace from resource union select namespace from view"
+            + " union select namespace from operation except select '' order by 1",
+        Tuple.tuple(),
+        row -> row.getString(0));
+  }
+
+  public Uni<List<MoveEntry>> list(String namespace) {
+    String[] received = definition.subscriptions().stream().map(Topic::name).toArray(String[]::new);
+    return query(
+        LIST,
+        Tuple.of(namespace, received, MoveEntry.BLOCK_MOVE),
+        row ->
+            new MoveEntry(
+                definition.owner(),
+                MoveEntry.Type.valueOf(row.getString("type")),
+                row.getString("topic"),
+                row.getString("kind"),
+                namespace,
+                row.getString("cluster"),
+                row.getString("name"),
+                row.getString("uid"),
+                row.getInteger("bytes"),
+                blocks(row.getString("suspect")),
+                false));
+  }
+
+  /** The contents of those entries that exist. Objects have their resource version. */
+  public Uni<List<MoveItem>> read(List<MoveEntry> entries) {
+    Tuple columns = Tuple.tuple();
+    Stream.<Function<MoveEntry, String>>of(
+            entry -> entry.type().name(),
+            MoveEntry::topic,
+            MoveEntry::kind,
+            MoveEntry::namespace,
+            MoveEntry::cluster,
+            MoveEntry::name,
+            MoveEntry::uid)
+        .forEach(
+            column ->
+                columns.addArrayOfString(entries.stream().map(column).toArray(String[]::new)));
+    return query(
+        READ,
+        columns,
+        row -> {
+          MoveEntry entry = entries.get(row.getInteger("n") - 1);
+          return new MoveItem(entry, content(entry, row), row.getString("memory"));
+        });
+  }
+
+  private JsonNode content(MoveEntry entry, Row row) {
+    return switch (entry.type()) {
+      case OBJECT ->
+          ObjectShape.fillIn(
+              Journal.read(Journal.kind(row.getString("kind")), row.getString("object"), seal),
+              row.getLong("revision"));
+      case RECORD ->
+          TextNode.valueOf(Base64.getEncoder().encodeToString(row.getBuffer("payload").getBytes()));
+      case OPERATION ->
+          Mapper.json()
+              .createObjectNode()
+              .put("token", row.getString("token"))
+              .put("request", row.getString("request"));
+    };
+  }
+
+  private static boolean blocks(String object) {
+    return object != null
+        && ClusterRows.memory(object).at("/metadata/annotations").has(MoveEntry.BLOCK_MOVE);
+  }
+
+  private <T> Uni<List<T>> query(String statement, Tuple values, Function<Row, T> read) {
+    return pool.preparedQuery(statement)
+        .execute(values)
+        .map(rows -> StreamSupport.stream(rows.spliterator(), false).map(read).toList());
+  }
+}

@@ -1,0 +1,9 @@
+package io.clusterapi.loop.persistence;
+
+import io.clusterapi.planning.Reason;
+
+/** Why a move adds or removes an object. Neither says anything about what the object stands for. */
+public enum MoveReason implements Reason {
+  MovedIn,
+  MovedAway
+}

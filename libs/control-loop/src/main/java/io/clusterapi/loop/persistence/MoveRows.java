@@ -1,0 +1,134 @@
+package io.clusterapi.loop.persistence;
+
+import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.model.move.Move;
+import io.clusterapi.model.move.MoveEntry;
+import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.Row;
+import io.vertx.mutiny.sqlclient.Tuple;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
+
+/** The tables of moves. */
+@ApplicationScoped
+public class MoveRows {
+  private final Pool pool;
+  private final Leadership leadership;
+
+  MoveRows(Pool pool, Leadership leadership) {
+    this.pool = pool;
+    this.leadership = leadership;
+  }
+
+  /** Identifies the tables of this service. */
+  public Uni<String> storeId() {
+    return pool.query("select id from store")
+        .execute()
+        .map(rows -> rows.iterator().next().getString(0));
+  }
+
+  /** The move that has not ended. There is one at most. */
+  public Uni<Optional<Move>> open() {
+    return pool.query("select * from move where not ended").execute().map(MoveRows::first);
+  }
+
+  public Uni<Optional<Move>> find(String id) {
+    return pool.preparedQuery("select * from move where id = $1")
+        .execute(Tuple.of(id))
+        .map(MoveRows::first);
+  }
+
+  public Uni<Void> insert(Move move, boolean ended) {
+    return asLeader(
+        "insert into move (id, side, peer, peer_name, namespaces, phase, ended) values ($1, $2, $3, $4, $5, $6, $7)",
+        Tuple.of(
+                move.id(),
+                move.side().name(),
+                move.peer(),
+                move.peerName(),
+                move.namespaces().toArray(String[]::new),
+                move.phase().name())
+            .addBoolean(ended));
+  }
+
+  /** Compares and sets the phase. */
+  public Uni<Void> advance(Move move, Move.Phase expected) {
+    return asLeader(
+        "update move set phase = $2 where id = $1 and phase = $3",
+        Tuple.of(move.id(), move.phase().name(), expected.name()));
+  }
+
+  public Uni<Void> end(String id) {
+    return asLeader(
+        "with ended as (update move set ended = true where id = $1 and not ended returning id)"
+            + " delete from arrival where exists (select from ended)",
+        Tuple.of(id));
+  }
+
+  /** Notes what is about to be stored. */
+  public Uni<Void> expect(List<MoveEntry> entries) {
+    return asLeader(
+        "insert into arrival select * from unnest($1::text[], $2::text[], $3::text[])"
+            + " on conflict (key) do update set uid = excluded.uid",
+        Tuple.of(
+            entries.stream().map(MoveEntry::key).toArray(String[]::new),
+            entries.stream().map(MoveEntry::namespace).toArray(String[]::new),
+            entries.stream().map(MoveEntry::uid).toArray(String[]::new)));
+  }
+
+  /** The UIDs of what the open move has brought to a namespace, by key. */
+  public Uni<Map<String, String>> arrivals(String namespace) {
+    return pool.preparedQuery("select key, uid from arrival where namespace = $1")
+        .execute(Tuple.of(namespace))
+        .map(
+            rows -> {
+              Map<String, String> arrivals = new HashMap<>();
+              rows.forEach(row -> arrivals.put(row.getString(0), row.getString(1)));
+              return arrivals;
+            });
+  }
+
+  /** The last revision in these namespaces, if the relay has saved a position past it; else -1. */
+  public Uni<Long> relayed(List<String> namespaces) {
+    return pool.preparedQuery(
+            "select case when newest <= position then newest else -1 end from relay,"
+                + " (select coalesce(max(revision), 0) as newest from journal"
+                + " where namespace = any($1)) as written")
+        .execute(Tuple.tuple().addArrayOfString(namespaces.toArray(String[]::new)))
+        .map(rows -> rows.iterator().next().getLong(0));
+  }
+
+  private Uni<Void> asLeader(String statement, Tuple values) {
+    return pool.withTransaction(
+            connection ->
+                connection
+                    .preparedQuery("select 1 from leadership where term = $1 for share")
+                    .execute(Tuple.of(leadership.term()))
+                    .chain(
+                        led ->
+                            led.size() == 0
+                                ? Uni.createFrom().failure(leadership.superseded())
+                                : connection.preparedQuery(statement).execute(values)))
+        .replaceWithVoid();
+  }
+
+  private static Optional<Move> first(Iterable<Row> rows) {
+    return StreamSupport.stream(rows.spliterator(), false)
+        .findFirst()
+        .map(
+            row ->
+                new Move(
+                    row.getString("id"),
+                    Move.Side.valueOf(row.getString("side")),
+                    row.getString("peer"),
+                    row.getString("peer_name"),
+                    List.of(row.getArrayOfStrings("namespaces")),
+                    Move.Phase.valueOf(row.getString("phase")),
+                    row.getBoolean("ended")));
+  }
+}

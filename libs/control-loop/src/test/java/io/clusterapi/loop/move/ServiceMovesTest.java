@@ -1,0 +1,178 @@
+package io.clusterapi.loop.move;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.clusterapi.loop.Broker;
+import io.clusterapi.loop.ConfigMapService;
+import io.clusterapi.loop.ScriptedOperation;
+import io.clusterapi.loop.persistence.Fence;
+import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.runtime.WorkQueue;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.Move;
+import io.clusterapi.model.move.Move.Phase;
+import io.clusterapi.model.move.Move.Side;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.move.MoveParticipant;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** One service with its broker and database, as the source of a move and then as its target. */
+@QuarkusTest
+@QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
+class ServiceMovesTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Kind MAP = Kinds.of(ConfigMap.class);
+
+  @Inject MoveParticipant moves;
+  @Inject ResourceStore store;
+  @Inject WorkQueue queue;
+  @Inject ScriptedOperation operations;
+
+  private final String namespace = "n-" + UUID.randomUUID();
+
+  @Test
+  void anOperationStopsInTheSourceAndGoesOnInTheTarget() {
+    StoredResource map = create(namespace, "m", Map.of("operation", "never"));
+    String id = map.uid() + "/never";
+    await().atMost(PATIENCE).until(() -> !operations.attempts(id).isEmpty());
+    Move outgoing = held(Side.SOURCE);
+    int tries = operations.attempts(id).size();
+
+    List<MoveItem> items = giveUp(outgoing);
+    assertThat(moves.list(namespace)).isEmpty();
+    Move incoming = held(Side.TARGET);
+    moves.write(incoming.id(), items);
+    moves.write(incoming.id(), items);
+    settle(incoming);
+    assertThat(operations.attempts(id)).hasSize(tries);
+    end(incoming, Phase.COMMITTED);
+
+    await().atMost(PATIENCE).until(() -> operations.attempts(id).size() > tries);
+    assertThat(operations.attempts(id).get(tries)).as("it knows of earlier tries").isEqualTo(2);
+    assertThat(find("m").uid()).isEqualTo(map.uid());
+  }
+
+  @Test
+  void aHeldNamespaceTakesCommandsButNoWritesAndPlansNothing() {
+    Move move = held(Side.SOURCE);
+
+    assertThatThrownBy(() -> create(namespace, "m", Map.of())).isInstanceOf(Fence.Moving.class);
+    create("beside-" + namespace, "m", Map.of());
+    queue
+        .command(
+            new ClusterKey(namespace, "c"),
+            namespace,
+            snapshot ->
+                List.of(
+                    new Effect.Create(
+                        map(namespace, "sent", Map.of("copy", "x")), ConfigMapService.BECAUSE)))
+        .await()
+        .atMost(PATIENCE);
+    settle(move);
+    assertThat(find("sent").object().path("data").has("copied")).isFalse();
+
+    end(move, Phase.ABORTED);
+    await().atMost(PATIENCE).until(() -> find("sent").object().path("data").has("copied"));
+  }
+
+  @Test
+  void anAbortRemovesWhatArrivedAndNothingElse() {
+    create(namespace, "guest", Map.of());
+    List<MoveItem> items = giveUp(held(Side.SOURCE));
+    create(namespace, "resident", Map.of());
+    Move move = held(Side.TARGET);
+    moves.write(move.id(), items);
+    List<MoveEntry> all = moves.list(namespace);
+    List<MoveEntry> arrived = all.stream().filter(MoveEntry::arrived).toList();
+
+    assertThatThrownBy(() -> moves.remove(move.id(), arrived)).hasMessageContaining("is HELD");
+    assertThatThrownBy(() -> moves.release(move.id())).hasMessageContaining("not decided");
+    assertThatThrownBy(() -> moves.hold(move(Side.SOURCE))).hasMessageContaining("is open");
+    moves.advance(move.in(Phase.ABORTED), Phase.HELD);
+    assertThat(moves.advance(move.in(Phase.COMMITTED), Phase.ABORTED)).isEqualTo(Phase.ABORTED);
+    assertThatThrownBy(() -> moves.write(move.id(), items)).hasMessageContaining("ABORTED already");
+    assertThatThrownBy(() -> moves.remove(move.id(), all))
+        .hasMessageContaining("resident is no part");
+    assertThatThrownBy(() -> moves.release(move.id())).hasMessageContaining("guest is still here");
+    moves.remove(move.id(), arrived);
+    moves.release(move.id());
+
+    assertThat(moves.list(namespace)).extracting(MoveEntry::name).containsExactly("resident");
+  }
+
+  @Test
+  void aServiceThatNeverHeldAMoveNeitherCommitsNorHoldsItLater() {
+    Move move = move(Side.TARGET);
+
+    assertThat(moves.advance(move.in(Phase.COMMITTED), Phase.HELD)).isEqualTo(Phase.ABORTED);
+    assertThatThrownBy(() -> moves.hold(move)).isInstanceOf(MoveRefused.class);
+    assertThat(moves.state("").move()).isNull();
+  }
+
+  private Move move(Side side) {
+    return new Move(
+        UUID.randomUUID().toString(),
+        side,
+        "peer",
+        "the peer",
+        List.of(namespace),
+        Phase.HELD,
+        false);
+  }
+
+  private Move held(Side side) {
+    Move move = move(side);
+    await().atMost(PATIENCE).until(() -> moves.hold(move));
+    return move;
+  }
+
+  private void settle(Move move) {
+    await().atMost(PATIENCE).until(() -> moves.publish(move.id()) >= 0 && moves.consume(move.id()));
+  }
+
+  private List<MoveItem> giveUp(Move move) {
+    List<MoveItem> items = moves.read(moves.list(namespace));
+    moves.advance(move.in(Phase.COMMITTED), Phase.HELD);
+    moves.remove(move.id(), moves.list(namespace));
+    moves.release(move.id());
+    return items;
+  }
+
+  private void end(Move move, Phase decision) {
+    assertThat(moves.advance(move.in(decision), Phase.HELD)).isEqualTo(decision);
+    moves.release(move.id());
+  }
+
+  private StoredResource find(String name) {
+    return store.find(MAP, namespace, name).await().atMost(PATIENCE).orElseThrow();
+  }
+
+  private StoredResource create(String in, String name, Map<String, String> data) {
+    return store
+        .create(MAP, Mapper.toTree(map(in, name, data)), List.of())
+        .await()
+        .atMost(PATIENCE);
+  }
+
+  private static ConfigMap map(String in, String name, Map<String, String> data) {
+    ConfigMap map = ConfigMapService.map("c", name, data);
+    map.getMetadata().setNamespace(in);
+    return map;
+  }
+}

@@ -1,0 +1,117 @@
+package io.clusterapi.http.serving;
+
+import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.http.protocol.Representation;
+import io.clusterapi.http.protocol.RequestBody;
+import io.clusterapi.http.protocol.ResponseWriter;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.Move;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.move.MoveParticipant;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Serves the steps of a move to the gateway: {@code POST PATH/step} with the arguments by name. */
+public final class MoveApi {
+  public static final String PATH = "/internal/v1/moves/";
+
+  private final Vertx vertx;
+  private final MoveParticipant moves;
+  private final InternalToken token;
+  private final long maxBody;
+
+  MoveApi(Vertx vertx, MoveParticipant moves, InternalToken token, long maxBody) {
+    this.vertx = vertx;
+    this.moves = moves;
+    this.token = token;
+    this.maxBody = limit(maxBody);
+  }
+
+  /** Most bytes of a step. A stored object is larger than the request that made it. */
+  public static long limit(long maxBody) {
+    return Math.max(8L << 20, 4 * maxBody);
+  }
+
+  void handle(HttpServerRequest request) {
+    if (!token.matches(request.getHeader("Authorization"))) {
+      ResponseWriter.failure(request.response(), Representation.JSON, ApiFailure.unauthorized());
+      return;
+    }
+    String step = request.path().substring(request.path().lastIndexOf('/') + 1);
+    RequestBody.read(request, maxBody)
+        .compose(
+            body ->
+                vertx.executeBlocking(
+                    () ->
+                        Mapper.json()
+                            .writeValueAsBytes(Map.of("result", take(step, arguments(body)))),
+                    false))
+        .onSuccess(
+            answer ->
+                request
+                    .response()
+                    .putHeader("Content-Type", "application/json")
+                    .end(Buffer.buffer(answer)))
+        .onFailure(
+            failure ->
+                ResponseWriter.failure(
+                    request.response(), Representation.JSON, Failures.of(failure)));
+  }
+
+  /** The arguments of all steps. Each step has some of them. */
+  record Arguments(
+      String id,
+      String namespace,
+      Move move,
+      Move.Phase expected,
+      List<MoveEntry> entries,
+      List<MoveItem> items) {}
+
+  private Object take(String step, Arguments given) {
+    return switch (step) {
+      case "state" -> moves.state(required(given.id(), "id"));
+      case "hold" -> moves.hold(required(given.move(), "move"));
+      case "publish" -> moves.publish(required(given.id(), "id"));
+      case "consume" -> moves.consume(required(given.id(), "id"));
+      case "list" -> moves.list(required(given.namespace(), "namespace"));
+      case "read" -> moves.read(required(given.entries(), "entries"));
+      case "advance" ->
+          moves.advance(required(given.move(), "move"), required(given.expected(), "expected"));
+      case "write" ->
+          done(() -> moves.write(required(given.id(), "id"), required(given.items(), "items")));
+      case "remove" ->
+          done(
+              () -> moves.remove(required(given.id(), "id"), required(given.entries(), "entries")));
+      case "release" -> done(() -> moves.release(required(given.id(), "id")));
+      default -> throw ApiFailure.noSuchResource();
+    };
+  }
+
+  private static boolean done(Runnable step) {
+    step.run();
+    return true;
+  }
+
+  private static Arguments arguments(byte[] body) {
+    try {
+      return required(Mapper.json().readValue(body, Arguments.class), "a body");
+    } catch (IOException e) {
+      // The parser's message may quote a secret.
+      throw ApiFailure.badRequest(
+          "the body is no step of a move: use the clusterctl of this version");
+    }
+  }
+
+  private static <T> T required(T argument, String name) {
+    if (argument == null) {
+      throw ApiFailure.badRequest("this step of a move needs " + name);
+    }
+    return argument;
+  }
+}

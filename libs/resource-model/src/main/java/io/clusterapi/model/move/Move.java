@@ -1,0 +1,56 @@
+package io.clusterapi.model.move;
+
+import java.util.List;
+
+/**
+ * A move, as one service remembers it.
+ *
+ * @param id the same on both sides
+ * @param peer identifies the other side, a management plane or an archive
+ * @param peerName the other side, for people
+ * @param ended whether the service has released the namespaces
+ */
+public record Move(
+    String id,
+    Side side,
+    String peer,
+    String peerName,
+    List<String> namespaces,
+    Phase phase,
+    boolean ended) {
+  /** Which end of the move a service is at. */
+  public enum Side {
+    SOURCE,
+    TARGET
+  }
+
+  /** Whose the clusters are. */
+  public enum Phase {
+    /** Undecided. Each side may abort on its own. */
+    HELD,
+    /** The source waits for the target's decision, and must not abort without it. */
+    OFFERED,
+    /** The clusters are the target's. */
+    COMMITTED,
+    /** The clusters stay with the source. */
+    ABORTED;
+
+    public boolean decided() {
+      return this == COMMITTED || this == ABORTED;
+    }
+  }
+
+  public Move in(Phase next) {
+    return new Move(id, side, peer, peerName, namespaces, next, ended);
+  }
+
+  /** Whether this side has to remove its copy of the clusters. */
+  public boolean givesUp() {
+    return phase == (side == Side.SOURCE ? Phase.COMMITTED : Phase.ABORTED);
+  }
+
+  /** For example "the move to https://example.org:6443". */
+  public String title() {
+    return (side == Side.SOURCE ? "the move to " : "the move from ") + peerName;
+  }
+}
