@@ -33,6 +33,7 @@ import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
+import io.clusterapi.model.infrastructure.maas.MaasClusterTemplate;
 import io.clusterapi.model.infrastructure.maas.MaasMachine;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -351,6 +352,11 @@ public final class Kinds {
                   column("Ready", "string", ".status.ready"),
                   new Column("Endpoint", "string", ".spec.controlPlaneEndpoint.host", 1),
                   AGE)
+              .build(),
+          entry(MaasClusterTemplate.class, Groups.INFRASTRUCTURE, Owner.MAAS)
+              .plural("maasclustertemplates")
+              .onlyV1Beta1()
+              .columns(AGE)
               .build(),
           entry(MaasMachine.class, Groups.INFRASTRUCTURE, Owner.MAAS)
               .plural("maasmachines")

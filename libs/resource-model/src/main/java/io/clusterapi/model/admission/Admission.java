@@ -50,6 +50,7 @@ public final class Admission {
           Map.entry("AzureMachineTemplate", new AzureMachineTemplateRules()),
           Map.entry("AzureClusterIdentity", new AzureClusterIdentityRules()),
           Map.entry("MaasCluster", new MaasClusterRules()),
+          Map.entry("MaasClusterTemplate", new MaasClusterTemplateRules()),
           Map.entry("MaasMachine", new MaasMachineRules()),
           Map.entry("MaasMachineTemplate", new MaasMachineTemplateRules()),
           Map.entry("VSphereCluster", new VSphereClusterRules("spec")),

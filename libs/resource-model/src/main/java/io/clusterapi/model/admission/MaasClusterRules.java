@@ -14,11 +14,21 @@ final class MaasClusterRules implements Rules {
 
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
-    JsonNode spec = object.path("spec");
+    check(object.path("spec"), "spec", problems);
+    existing.ifPresent(
+        old -> {
+          AWSClusterRules.unchanged(object, old, "spec.dnsDomain", problems);
+          if (!Trees.text(old, "spec.controlPlaneEndpoint.host").isEmpty()) {
+            AWSClusterRules.unchanged(object, old, "spec.controlPlaneEndpoint", problems);
+          }
+        });
+  }
+
+  static void check(JsonNode spec, String path, Problems problems) {
     String domain = spec.path("dnsDomain").asText("");
     if (!domain.isEmpty() && !DOMAIN.matcher(domain).matches()) {
       problems.invalid(
-          "spec.dnsDomain",
+          path + ".dnsDomain",
           domain,
           "must be a domain name in lower case, such as maas.example.org");
     }
@@ -28,15 +38,10 @@ final class MaasClusterRules implements Rules {
       String zone = domains.get(i).asText();
       if (zone.isEmpty() || !zones.add(zone)) {
         problems.invalid(
-            "spec.failureDomains[" + i + "]", zone, "must be the name of a zone, each named once");
+            path + ".failureDomains[" + i + "]",
+            zone,
+            "must be the name of a zone, each named once");
       }
     }
-    existing.ifPresent(
-        old -> {
-          AWSClusterRules.unchanged(object, old, "spec.dnsDomain", problems);
-          if (!Trees.text(old, "spec.controlPlaneEndpoint.host").isEmpty()) {
-            AWSClusterRules.unchanged(object, old, "spec.controlPlaneEndpoint", problems);
-          }
-        });
   }
 }

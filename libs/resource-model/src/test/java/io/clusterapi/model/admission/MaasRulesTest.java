@@ -57,6 +57,7 @@ class MaasRulesTest {
         "MaasMachine | spec.image | custom/other",
         "MaasMachine | spec.minCPU | 8",
         "MaasMachine | spec.minMemory | 1024",
+        "MaasClusterTemplate | spec.template.spec.dnsDomain | other.example.org",
         "MaasMachineTemplate | spec.template.spec.image | custom/other",
         "MaasMachineTemplate | spec.template.spec.resourcePool | gold"
       })

@@ -187,6 +187,11 @@ final class Objects {
               spec: {dnsDomain: maas.example.org}
               ---
               apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+              kind: MaasClusterTemplate
+              metadata: {name: mct1, namespace: default}
+              spec: {template: {spec: {dnsDomain: maas.example.org}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
               kind: MaasMachine
               metadata: {name: mm1, namespace: default}
               spec: {minCPU: 4, minMemory: 8192, image: custom/ubuntu, tags: [worker]}
