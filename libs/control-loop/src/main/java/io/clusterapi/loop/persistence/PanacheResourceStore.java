@@ -24,6 +24,10 @@ import java.util.UUID;
 /** The store on top of queries and {@link Commits}. */
 @ApplicationScoped
 public class PanacheResourceStore implements ResourceStore {
+  /** Their cluster-name label is always {@code spec.clusterName}, which has an index. */
+  private static final Set<String> LABELLED_BY_ADMISSION =
+      Set.of("Machine", "MachineSet", "MachineDeployment", "MachineHealthCheck");
+
   private final Commits commits;
   private final Fence fence;
   private final Journal journal;
@@ -133,6 +137,7 @@ public class PanacheResourceStore implements ResourceStore {
               int last = values.size();
               select.append(" and (namespace, name) > ($%d, $%d)".formatted(last - 1, last));
             });
+    query.clusterLabel().ifPresent(cluster -> narrow(query.kind(), cluster, select, values));
     int limit = query.limit();
     if (limit > 0) {
       values.addLong(limit + 1L);
@@ -140,6 +145,19 @@ public class PanacheResourceStore implements ResourceStore {
     }
     select.append(") r on true order by r.namespace, r.name");
     return pool.preparedQuery(select.toString()).execute(values).map(set -> page(set, limit));
+  }
+
+  /**
+   * Leaves the objects of other clusters in the database: parsing them is most of a list's cost.
+   */
+  private static void narrow(Kind kind, String cluster, StringBuilder select, Tuple values) {
+    if (LABELLED_BY_ADMISSION.contains(kind.kind())) {
+      values.addString(cluster);
+      select.append(" and cluster = $").append(values.size());
+    } else if (kind.kind().endsWith("Template")) {
+      values.addString("\"%s\":\"%s\"".formatted(ObjectShape.CLUSTER_LABEL, cluster));
+      select.append(" and strpos(object, $").append(values.size()).append(") > 0");
+    }
   }
 
   private static Rows page(RowSet<Row> set, int limit) {

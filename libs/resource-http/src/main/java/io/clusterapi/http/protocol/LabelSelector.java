@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -77,6 +78,15 @@ public final class LabelSelector {
       requirements.add(requirement(part.strip()));
     }
     return new LabelSelector(requirements);
+  }
+
+  /** The value that every selected object has for a label, if the selector allows only one. */
+  public Optional<String> onlyValue(String label) {
+    return requirements.stream()
+        .filter(one -> one.key().equals(label) && one.operator() == Operator.IN)
+        .filter(one -> one.values().size() == 1)
+        .map(one -> one.values().iterator().next())
+        .findFirst();
   }
 
   public boolean isEverything() {

@@ -9,6 +9,7 @@ import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -246,6 +247,11 @@ final class Reading {
   }
 
   private static ResourceQuery query(Call call, int limit, Optional<ResourceQuery.Position> after) {
-    return new ResourceQuery(call.kind(), call.path().namespace(), limit, after);
+    return new ResourceQuery(
+        call.kind(),
+        call.path().namespace(),
+        limit,
+        after,
+        call.labels().onlyValue(Groups.CLUSTER_NAME_LABEL));
   }
 }
