@@ -66,6 +66,18 @@ public interface ClusterSnapshot {
   /** Published state of one of the namespace's objects that belong to no cluster. */
   <V extends SpecificRecord> Optional<V> sharedView(Class<V> record, String kind, String name);
 
+  /** An object of any namespace that belongs to no cluster, such as a Cluster's class. */
+  default <T extends HasMetadata> Optional<T> sharedIn(
+      String namespace, Class<T> type, String name) {
+    return namespace.equals(namespace()) ? sharedNamed(type, name) : Optional.empty();
+  }
+
+  /** Published state of an object of any namespace that belongs to no cluster. */
+  default <V extends SpecificRecord> Optional<V> sharedViewIn(
+      String namespace, Class<V> record, String kind, String name) {
+    return namespace.equals(namespace()) ? sharedView(record, kind, name) : Optional.empty();
+  }
+
   /**
    * What the planner remembered with an object by {@link Effect.Remember}; not visible to users.
    */

@@ -300,6 +300,7 @@ class Reconciler {
             state,
             state.key().isShared() ? state : clusters.shared(namespace),
             clusters.shared(""),
+            clusters::shared,
             readers,
             clock.instant());
     PlanningRound round = new PlanningRound(definition, controllers, working);

@@ -24,6 +24,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -38,6 +39,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
   private final ClusterState base;
   private final ClusterState shared;
   private final ClusterState clusterScoped;
+  private final Function<String, ClusterState> sharedOf;
   private final SharedReaders readers;
   private final Instant now;
 
@@ -52,6 +54,26 @@ final class WorkingSnapshot implements ClusterSnapshot {
       ClusterState clusterScoped,
       SharedReaders readers,
       Instant now) {
+    this(
+        base,
+        shared,
+        clusterScoped,
+        namespace -> new ClusterState(ClusterKey.shared(namespace)),
+        readers,
+        now);
+  }
+
+  /**
+   * @param sharedOf the shared objects of another namespace
+   */
+  WorkingSnapshot(
+      ClusterState base,
+      ClusterState shared,
+      ClusterState clusterScoped,
+      Function<String, ClusterState> sharedOf,
+      SharedReaders readers,
+      Instant now) {
+    this.sharedOf = sharedOf;
     this.base = base;
     this.shared = shared;
     this.clusterScoped = clusterScoped;
@@ -148,6 +170,28 @@ final class WorkingSnapshot implements ClusterSnapshot {
       Class<V> record, String kind, String name) {
     readers.named(key(), namespace(), record, name);
     return Optional.ofNullable(shared.views(record).get(kind + "/" + name))
+        .map(seen -> record.cast(seen.state()));
+  }
+
+  @Override
+  public <T extends HasMetadata> Optional<T> sharedIn(
+      String namespace, Class<T> type, String name) {
+    if (namespace.equals(namespace())) {
+      return sharedNamed(type, name);
+    }
+    readers.named(key(), namespace, type, name);
+    return Optional.ofNullable(held(sharedOf.apply(namespace), type).get(name))
+        .map(held -> type.cast(held.typed()));
+  }
+
+  @Override
+  public <V extends SpecificRecord> Optional<V> sharedViewIn(
+      String namespace, Class<V> record, String kind, String name) {
+    if (namespace.equals(namespace())) {
+      return sharedView(record, kind, name);
+    }
+    readers.named(key(), namespace, record, name);
+    return Optional.ofNullable(sharedOf.apply(namespace).views(record).get(kind + "/" + name))
         .map(seen -> record.cast(seen.state()));
   }
 
