@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 /** Address ranges in CIDR notation. */
-final class Cidrs {
+public final class Cidrs {
   private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
   private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
   private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*");
@@ -15,7 +15,7 @@ final class Cidrs {
   private Cidrs() {}
 
   /** Whether the text is an IPv4 or IPv6 range. Host bits may be set, as upstream allows. */
-  static boolean valid(String text) {
+  public static boolean valid(String text) {
     int slash = text.indexOf('/');
     if (slash < 0 || !PREFIX_LENGTH.matcher(text.substring(slash + 1)).matches()) {
       return false;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The schema of a kind in its storage version, with Kubernetes' pruning, defaulting and validation.
@@ -13,17 +14,21 @@ public final class ObjectSchema {
   private final ObjectNode document;
 
   ObjectSchema(ObjectNode document) {
+    this(document, Schema.read(document));
+  }
+
+  private ObjectSchema(ObjectNode document, Schema schema) {
     this.document = document;
-    this.schema = Schema.read(document);
+    this.schema = schema;
   }
 
   /**
    * A schema that people wrote.
    *
-   * @throws java.util.regex.PatternSyntaxException when a pattern in it is none
+   * @param texts makes the rule for the strings of each schema within it
    */
-  public static ObjectSchema of(ObjectNode document) {
-    return new ObjectSchema(document);
+  public static ObjectSchema of(ObjectNode document, Function<JsonNode, TextRule> texts) {
+    return new ObjectSchema(document, Schema.read(document, texts));
   }
 
   /** The schema as OpenAPI v3, with metadata, for publication. Must not be changed. */

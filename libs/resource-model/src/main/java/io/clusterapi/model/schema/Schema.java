@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -32,6 +33,7 @@ final class Schema {
   final List<String> required;
   final Set<JsonNode> supported;
   final Pattern pattern;
+  final TextRule textRule;
   final String format;
   final Double minimum;
   final Double maximum;
@@ -55,21 +57,23 @@ final class Schema {
   /** Whether the subtree contains defaults; most subtrees have none and are skipped. */
   final boolean hasDefaults;
 
-  private Schema(JsonNode node) {
+  private Schema(JsonNode node, Function<JsonNode, TextRule> texts) {
     type = type(node);
     properties = new LinkedHashMap<>();
     node.path("properties")
         .fields()
-        .forEachRemaining(field -> properties.put(field.getKey(), read(field.getValue())));
+        .forEachRemaining(field -> properties.put(field.getKey(), read(field.getValue(), texts)));
     additionalProperties =
         node.path("additionalProperties").isObject()
-            ? read(node.get("additionalProperties"))
+            ? read(node.get("additionalProperties"), texts)
             : null;
-    items = node.has("items") ? read(node.get("items")) : null;
+    items = node.has("items") ? read(node.get("items"), texts) : null;
     required = strings(node.path("required"));
     supported = node.has("enum") ? new LinkedHashSet<>() : null;
     node.path("enum").forEach(value -> supported.add(value));
-    pattern = node.has("pattern") ? Pattern.compile(node.get("pattern").asText()) : null;
+    textRule = texts == null ? null : texts.apply(node);
+    pattern =
+        texts == null && node.has("pattern") ? Pattern.compile(node.get("pattern").asText()) : null;
     format = node.path("format").asText(null);
     minimum = node.has("minimum") ? (Double) node.get("minimum").asDouble() : null;
     maximum = node.has("maximum") ? (Double) node.get("maximum").asDouble() : null;
@@ -82,10 +86,10 @@ final class Schema {
     maxProperties = number(node, "maxProperties");
     exclusiveMinimum = node.path("exclusiveMinimum").asBoolean();
     exclusiveMaximum = node.path("exclusiveMaximum").asBoolean();
-    allOf = schemas(node.path("allOf"));
-    anyOf = schemas(node.path("anyOf"));
-    oneOf = schemas(node.path("oneOf"));
-    not = node.path("not").isObject() ? read(node.get("not")) : null;
+    allOf = schemas(node.path("allOf"), texts);
+    anyOf = schemas(node.path("anyOf"), texts);
+    oneOf = schemas(node.path("oneOf"), texts);
+    not = node.path("not").isObject() ? read(node.get("not"), texts) : null;
     listMapKeys = strings(node.path("x-kubernetes-list-map-keys"));
     defaultValue = node.get("default");
     preservesUnknownFields = node.path("x-kubernetes-preserve-unknown-fields").asBoolean();
@@ -97,7 +101,14 @@ final class Schema {
   }
 
   static Schema read(JsonNode node) {
-    return new Schema(node);
+    return new Schema(node, null);
+  }
+
+  /**
+   * @param texts takes the place of Java's patterns; may be null
+   */
+  static Schema read(JsonNode node, Function<JsonNode, TextRule> texts) {
+    return new Schema(node, texts);
   }
 
   private static Type type(JsonNode node) {
@@ -116,12 +127,12 @@ final class Schema {
   }
 
   /** Null for none, as in nearly every schema. */
-  private static List<Schema> schemas(JsonNode array) {
+  private static List<Schema> schemas(JsonNode array, Function<JsonNode, TextRule> texts) {
     if (array.isEmpty()) {
       return null;
     }
     List<Schema> result = new ArrayList<>();
-    array.forEach(element -> result.add(read(element)));
+    array.forEach(element -> result.add(read(element, texts)));
     return result;
   }
 

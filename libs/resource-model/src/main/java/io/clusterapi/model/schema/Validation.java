@@ -37,7 +37,24 @@ final class Validation {
       }
       case BOOLEAN -> expect(value.isBoolean(), value, "a boolean (true or false)", path);
       case INT_OR_STRING -> intOrString(value, schema, path);
-      case ANY -> {}
+      case ANY -> untyped(value, schema, path);
+    }
+    if (schema.textRule != null && value.isTextual()) {
+      schema
+          .textRule
+          .problem(value.asText())
+          .ifPresent(why -> errors.add(FieldError.invalid(path.toString(), value, why)));
+    }
+  }
+
+  /** A schema within {@code anyOf} names no type. Its keywords hold for values that they fit. */
+  private void untyped(JsonNode value, Schema schema, Path path) {
+    switch (value.getNodeType()) {
+      case OBJECT -> object(value, schema, path);
+      case ARRAY -> array(value, schema, path);
+      case STRING -> string(value, schema, path);
+      case NUMBER -> range(value, schema, path);
+      default -> {}
     }
   }
 

@@ -19,6 +19,8 @@ import io.fabric8.zjsonpatch.JsonPatch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** The patches of a ClusterClass: they make a template of the class the one of a cluster. */
 public final class ClassPatches {
@@ -37,6 +39,12 @@ public final class ClassPatches {
    * @throws PatchFailure naming the patch, the line and the variable
    */
   public ObjectNode apply(ObjectNode template, TemplateUse use, ObjectNode variables) {
+    return apply(template, use, variables, step -> {});
+  }
+
+  /** The same, and reports each operation. */
+  public ObjectNode apply(
+      ObjectNode template, TemplateUse use, ObjectNode variables, Consumer<PatchStep> steps) {
     JsonNode result = template.deepCopy();
     for (Patch patch : patches) {
       boolean enabled = false;
@@ -52,11 +60,24 @@ public final class ClassPatches {
         enabled = true;
         for (int j = 0; j < definition.jsonPatches.size(); j++) {
           String field = "definitions[" + i + "].jsonPatches[" + j + "]";
-          result = apply(patch, field, definition.jsonPatches.get(j), result, variables);
+          var operation = definition.jsonPatches.get(j);
+          result = apply(patch, field, operation, result, variables);
+          steps.accept(
+              new PatchStep(
+                  patch.name, field, operation.path, read(operation), (ObjectNode) result));
         }
       }
     }
     return (ObjectNode) result;
+  }
+
+  private Set<String> read(ClusterClassSpec.JsonPatch operation) {
+    if (operation.valueFrom == null) {
+      return Set.of();
+    }
+    return operation.valueFrom.variable != null
+        ? Set.of(VariablePath.variable(operation.valueFrom.variable).orElseThrow())
+        : templates.get(operation.valueFrom.template).variables();
   }
 
   private boolean isEnabled(Patch patch, ObjectNode variables) {
@@ -80,6 +101,9 @@ public final class ClassPatches {
       one.set("value", value(patch, field, operation, variables));
     }
     try {
+      if (operation.op.equals("remove")) {
+        template.requiredAt(operation.path); // the library would ignore a missing field
+      }
       return JsonPatch.apply(operations, template);
     } catch (RuntimeException e) {
       // The library's message quotes values of the template.
@@ -121,7 +145,9 @@ public final class ClassPatches {
 
   private JsonNode rendered(Patch patch, String field, String template, ObjectNode variables) {
     try {
-      String text = templates.computeIfAbsent(template, GoTemplate::parse).render(variables);
+      GoTemplate parsed = templates.computeIfAbsent(template, GoTemplate::parse);
+      String text =
+          field.equals("enabledIf") ? parsed.renderCondition(variables) : parsed.render(variables);
       return Manifests.value(text, Limits.DEFAULT);
     } catch (TemplateFailure e) {
       throw new PatchFailure(
@@ -136,7 +162,11 @@ public final class ClassPatches {
         || !selector.apiVersion.equals(template.path("apiVersion").asText())) {
       return false;
     }
-    MatchResources match = selector.matchResources;
+    return concerns(selector.matchResources, use);
+  }
+
+  /** Whether a selector names this part of a cluster. */
+  public static boolean concerns(MatchResources match, TemplateUse use) {
     return switch (use.role()) {
       case INFRASTRUCTURE -> Boolean.TRUE.equals(match.infrastructureCluster);
       case CONTROL_PLANE -> Boolean.TRUE.equals(match.controlPlane);

@@ -3,6 +3,7 @@ package io.clusterapi.topology.template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What a function was called with. Wrong types are refused as Go's templates refuse them. */
 record Arguments(String function, List<Object> values, int line) {
@@ -22,7 +23,7 @@ record Arguments(String function, List<Object> values, int line) {
     throw wrong(i, "a text");
   }
 
-  /** Numbers, and texts that are numbers: sprig's functions convert. */
+  /** Numbers, and texts that are numbers: sprig's functions convert. Anything else is 0. */
   long integer(int i) {
     Object value = values.get(i);
     if (value instanceof Number number) {
@@ -33,9 +34,9 @@ record Arguments(String function, List<Object> values, int line) {
     }
     if (value instanceof String text) {
       try {
-        return text.isEmpty() ? 0 : Long.parseLong(text.strip());
+        return Values.number(text).longValue();
       } catch (NumberFormatException e) {
-        return (long) number(i);
+        return 0;
       }
     }
     return 0;
@@ -50,7 +51,7 @@ record Arguments(String function, List<Object> values, int line) {
       try {
         return text.isEmpty() ? 0 : Double.parseDouble(text.strip());
       } catch (NumberFormatException e) {
-        throw wrong(i, "a number");
+        return 0;
       }
     }
     return value instanceof Boolean flag && flag ? 1 : 0;
@@ -67,6 +68,9 @@ record Arguments(String function, List<Object> values, int line) {
   Map<String, Object> map(int i) {
     if (values.get(i) instanceof Map<?, ?> map) {
       return (Map<String, Object>) map;
+    }
+    if (values.get(i) == null) {
+      return new TreeMap<>();
     }
     throw wrong(i, "a map");
   }

@@ -1,7 +1,11 @@
 package io.clusterapi.topology.template;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
 import io.clusterapi.model.Mapper;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,8 +18,17 @@ final class EncodingFunctions {
   private EncodingFunctions() {}
 
   static void define(Functions.Definitions all) {
-    all.add("toJson mustToJson toRawJson mustToRawJson", 1, 1, a -> json(a, false));
-    all.add("toPrettyJson mustToPrettyJson", 1, 1, a -> json(a, true));
+    all.add("toJson mustToJson", 1, 1, a -> escaped(json(a, false)));
+    all.add("toRawJson mustToRawJson", 1, 1, a -> json(a, false));
+    all.add("toPrettyJson mustToPrettyJson", 1, 1, a -> escaped(json(a, true)));
+    all.add(
+        "urlquery",
+        1,
+        1,
+        a ->
+            URLEncoder.encode(Values.text(a.any(0)), StandardCharsets.UTF_8)
+                .replace("*", "%2A")
+                .replace("%7E", "~"));
     all.add("fromJson mustFromJson", 1, 1, EncodingFunctions::read);
     all.add("b64enc", 1, 1, a -> Base64.getEncoder().encodeToString(bytes(a)));
     all.add("b64dec", 1, 1, EncodingFunctions::decoded);
@@ -37,10 +50,25 @@ final class EncodingFunctions {
     return a.text(0).getBytes(StandardCharsets.UTF_8);
   }
 
-  private static Object json(Arguments a, boolean pretty) {
+  private static String escaped(String json) {
+    return json.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
+  }
+
+  private static DefaultPrettyPrinter indented() {
+    DefaultIndenter lines = new DefaultIndenter("  ", "\n");
+    return new DefaultPrettyPrinter(
+            Separators.createDefaultInstance()
+                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                .withObjectEmptySeparator("")
+                .withArrayEmptySeparator(""))
+        .withArrayIndenter(lines)
+        .withObjectIndenter(lines);
+  }
+
+  private static String json(Arguments a, boolean pretty) {
     try {
       return pretty
-          ? Mapper.json().writerWithDefaultPrettyPrinter().writeValueAsString(Values.tree(a.any(0)))
+          ? Mapper.json().writer(indented()).writeValueAsString(Values.tree(a.any(0)))
           : Mapper.json().writeValueAsString(Values.tree(a.any(0)));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a tree is always written", e);

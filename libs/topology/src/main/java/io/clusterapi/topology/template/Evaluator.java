@@ -8,11 +8,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Writes the text of a template for one set of variables. */
 final class Evaluator {
   /** A loop in a loop over a long list: nobody's manifest is that long. */
   private static final int LONGEST = 4 * 1024 * 1024;
+
+  private static final int MOST_STEPS = 1_000_000;
+  private static final int DEEPEST = 400;
 
   private enum Flow {
     ON,
@@ -24,8 +28,17 @@ final class Evaluator {
 
   private final StringBuilder text = new StringBuilder();
   private final Deque<Variable> variables = new ArrayDeque<>();
+  private final Map<String, List<Node>> defined;
+  private final boolean strict;
+  private int steps;
+  private int depth;
 
-  Evaluator(Object root) {
+  /**
+   * @param strict whether it is an error to write an absent value
+   */
+  Evaluator(Object root, Map<String, List<Node>> defined, boolean strict) {
+    this.defined = defined;
+    this.strict = strict;
     variables.push(new Variable("$", new Object[] {root}));
   }
 
@@ -35,6 +48,9 @@ final class Evaluator {
   }
 
   private Flow run(List<Node> nodes, Object dot) {
+    if (++steps > MOST_STEPS || ++depth > DEEPEST) {
+      throw new TemplateFailure(0, "does not end: it loops too often or includes itself");
+    }
     int known = variables.size();
     Flow flow = Flow.ON;
     for (Node node : nodes) {
@@ -43,6 +59,7 @@ final class Evaluator {
         break;
       }
     }
+    depth--;
     forget(known);
     return flow;
   }
@@ -59,11 +76,13 @@ final class Evaluator {
     } else if (node instanceof Node.Write write) {
       Object value = value(write.pipe(), dot);
       if (write.pipe().variable().isEmpty()) {
-        if (value == null) {
+        if (value == null && strict) {
           throw new TemplateFailure(write.pipe().line(), described(write.pipe()) + " has no value");
         }
-        text.append(Values.text(value));
+        text.append(value == null ? "<no value>" : Values.text(value));
       }
+    } else if (node instanceof Node.Include include) {
+      include(include, dot);
     } else if (node instanceof Node.If condition) {
       int known = variables.size();
       boolean holds = Values.isTrue(value(condition.condition(), dot));
@@ -85,6 +104,17 @@ final class Evaluator {
       throw new TemplateFailure(0, "gives a text longer than " + LONGEST + " characters");
     }
     return Flow.ON;
+  }
+
+  private void include(Node.Include include, Object dot) {
+    if (!defined.containsKey(include.name())) {
+      throw new TemplateFailure(
+          include.value().line(), "no template " + include.name() + " is defined");
+    }
+    Object value = value(include.value(), dot);
+    variables.push(new Variable("$", new Object[] {value}));
+    run(defined.get(include.name()), value);
+    variables.pop();
   }
 
   private Flow range(Node.Range range, Object dot) {
@@ -116,7 +146,7 @@ final class Evaluator {
     Object value = null;
     boolean piped = false;
     for (Command command : pipe.commands()) {
-      value = value(command, dot, piped, value);
+      value = value(pipe, command, dot, piped, value);
       piped = true;
     }
     if (pipe.declares()) {
@@ -127,7 +157,7 @@ final class Evaluator {
     return value;
   }
 
-  private Object value(Command command, Object dot, boolean piped, Object last) {
+  private Object value(Pipe pipe, Command command, Object dot, boolean piped, Object last) {
     Value first = command.values().get(0);
     int line = command.line();
     if (!(first instanceof Value.Function function)) {
@@ -148,7 +178,29 @@ final class Evaluator {
     if (piped) {
       arguments.add(last);
     }
-    return Functions.call(function.name(), arguments, line);
+    try {
+      return Functions.call(function.name(), arguments, line);
+    } catch (TemplateFailure e) {
+      throw new TemplateFailure(line, e.getMessage() + reading(pipe));
+    }
+  }
+
+  /** Names the variables of a pipe for a message. */
+  private static String reading(Pipe pipe) {
+    List<String> paths = paths(pipe).distinct().toList();
+    return paths.isEmpty() ? "" : " (reading " + String.join(", ", paths) + ")";
+  }
+
+  private static Stream<String> paths(Pipe pipe) {
+    return pipe.commands().stream()
+        .flatMap(command -> command.values().stream())
+        .flatMap(
+            value ->
+                value instanceof Value.Inner inner
+                    ? paths(inner.pipe())
+                    : Stream.of(value)
+                        .filter(Value.Path.class::isInstance)
+                        .map(one -> described(one)));
   }
 
   /** {@code and} and {@code or} look at no argument after the one that decides. */
@@ -176,18 +228,20 @@ final class Evaluator {
     return Functions.call(((Value.Function) value).name(), List.of(), line);
   }
 
-  /** An absent field has no value. Going on from it is an error, as in Go. */
+  /** An absent field has no value. Nor has anything below it, as in Go. */
   private static Object fields(Object start, String name, List<String> fields, int line) {
     Object value = start;
     StringBuilder path = new StringBuilder(name.equals(".") ? "" : name);
     for (String field : fields) {
+      if (value == null) {
+        return null;
+      }
+      if (value instanceof VersionRange.Version version) {
+        value = version.fields();
+      }
       if (!(value instanceof Map<?, ?> map)) {
         throw new TemplateFailure(
-            line,
-            path
-                + (value == null ? " has no value" : " is " + Values.described(value))
-                + ", so it has no field "
-                + field);
+            line, path + " is " + Values.described(value) + ", so it has no field " + field);
       }
       path.append('.').append(field);
       value = map.get(field);
@@ -204,7 +258,8 @@ final class Evaluator {
 
   private static String described(Pipe pipe) {
     Command last = pipe.commands().get(pipe.commands().size() - 1);
-    return described(last.values().get(0));
+    Value first = last.values().get(0);
+    return described(first) + (first instanceof Value.Path ? "" : reading(pipe));
   }
 
   private static String described(Value value) {

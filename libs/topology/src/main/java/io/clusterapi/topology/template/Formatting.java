@@ -1,7 +1,10 @@
 package io.clusterapi.topology.template;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,7 +12,8 @@ import java.util.regex.Pattern;
 /** Go's {@code printf}, with the verbs that make sense for values of variables. */
 final class Formatting {
   private static final Pattern VERB =
-      Pattern.compile("%([-+# 0]*)([0-9]*)(?:\\.([0-9]*))?([a-zA-Z%])");
+      Pattern.compile(
+          "%([-+# 0]*)([0-9]*)(?:\\.([0-9]*))?(?:\\[(?<index>[1-9][0-9]?)])?(?<verb>[a-zA-Z%])");
 
   private Formatting() {}
 
@@ -18,19 +22,24 @@ final class Formatting {
     StringBuilder text = new StringBuilder();
     int written = 0;
     int next = 1;
+    boolean indexed = false;
     while (verb.find()) {
       text.append(a.text(0).substring(written, verb.start()));
       written = verb.end();
-      if (verb.group(4).equals("%")) {
+      if (verb.group("verb").equals("%")) {
         text.append('%');
         continue;
+      }
+      if (verb.group("index") != null) {
+        next = number(verb.group("index"));
+        indexed = true;
       }
       if (next >= a.size()) {
         throw a.failure("has more verbs than values");
       }
       text.append(padded(verb, value(verb, a, next++)));
     }
-    if (next < a.size()) {
+    if (next < a.size() && !indexed) {
       throw a.failure("has more values than verbs");
     }
     return text.append(a.text(0).substring(written)).toString();
@@ -38,8 +47,8 @@ final class Formatting {
 
   private static String value(Matcher verb, Arguments a, int i) {
     Object value = a.any(i);
-    int precision = verb.group(3) == null || verb.group(3).isEmpty() ? 6 : number(verb.group(3));
-    return switch (verb.group(4)) {
+    int precision = verb.group(3) == null ? 6 : Math.min(number(verb.group(3)), 50);
+    return switch (verb.group("verb")) {
       case "v", "s" -> {
         if (value == null) {
           throw a.wrong(i, "a value");
@@ -49,29 +58,41 @@ final class Formatting {
             ? text.substring(0, Math.min(text.length(), number(verb.group(3))))
             : text;
       }
-      case "q" -> quoted(a.text(i));
+      case "q" ->
+          value instanceof List
+              ? Values.text(TextFunctions.texts(value).stream().map(Formatting::quoted).toList())
+              : quoted(a.text(i));
       case "d" -> signed(verb, whole(a, i), Long.toString(whole(a, i)));
       case "x" ->
           value instanceof String text
               ? HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8))
-              : Long.toHexString(whole(a, i));
-      case "o" -> Long.toOctalString(whole(a, i));
-      case "b" -> Long.toBinaryString(whole(a, i));
+              : Long.toString(whole(a, i), 16);
+      case "X" -> Long.toString(whole(a, i), 16).toUpperCase(Locale.ROOT);
+      case "o" -> Long.toString(whole(a, i), 8);
+      case "b" -> Long.toString(whole(a, i), 2);
       case "f", "F" ->
-          String.format(Locale.ROOT, "%." + Math.min(precision, 50) + "f", a.number(i));
-      case "g", "e" -> Values.text(a.number(i));
+          new BigDecimal(finite(a, i)).setScale(precision, RoundingMode.HALF_EVEN).toPlainString();
+      case "e" -> String.format(Locale.ROOT, "%." + precision + "e", finite(a, i));
+      case "g" -> Values.text(finite(a, i));
       case "t" -> {
         if (!(value instanceof Boolean)) {
           throw a.wrong(i, "a boolean");
         }
         yield value.toString();
       }
-      default -> throw a.failure("does not support %" + verb.group(4));
+      default -> throw a.failure("does not support %" + verb.group("verb"));
     };
   }
 
   private static String signed(Matcher verb, long number, String text) {
     return verb.group(1).contains("+") && number >= 0 ? "+" + text : text;
+  }
+
+  private static double finite(Arguments a, int i) {
+    if (a.any(i) instanceof Number number && Double.isFinite(number.doubleValue())) {
+      return number.doubleValue();
+    }
+    throw a.wrong(i, "a number");
   }
 
   private static long whole(Arguments a, int i) {
@@ -90,7 +111,7 @@ final class Formatting {
     if (verb.group(1).contains("-")) {
       return text + " ".repeat(missing);
     }
-    boolean zeros = verb.group(1).contains("0") && "dxobfF".contains(verb.group(4));
+    boolean zeros = verb.group(1).contains("0") && "dxXobfFe".contains(verb.group("verb"));
     if (zeros && text.startsWith("-")) {
       return "-" + "0".repeat(missing) + text.substring(1);
     }

@@ -14,6 +14,9 @@ final class Functions {
           "fromYaml",
           "toToml",
           "include",
+          "html",
+          "js",
+          "call",
           "tpl",
           "lookup",
           "required",
@@ -43,6 +46,7 @@ final class Functions {
   static {
     LogicFunctions.define(Functions::define);
     TextFunctions.define(Functions::define);
+    WordFunctions.define(Functions::define);
     NumberFunctions.define(Functions::define);
     ListFunctions.define(Functions::define);
     MapFunctions.define(Functions::define);
@@ -81,6 +85,9 @@ final class Functions {
   static Object call(String name, List<Object> values, int line) {
     Arguments arguments = new Arguments(name, values, line);
     Definition definition = ALL.get(name);
+    if (definition == null) {
+      throw arguments.failure("wants at least 1 argument, found 0"); // and, or
+    }
     int most = definition.most() < 0 ? Integer.MAX_VALUE : definition.most();
     if (values.size() < definition.fewest() || values.size() > most) {
       throw arguments.failure(

@@ -139,6 +139,9 @@ final class Lexer {
     int start = at;
     if (c == '"') {
       add(Kind.STRING, quoted(), spaced);
+    } else if (c == '\'' && text.startsWith("'", at + 2)) {
+      add(Kind.NUMBER, Integer.toString(text.charAt(at + 1)), spaced);
+      at += 3;
     } else if (c == '`') {
       int end = text.indexOf('`', at + 1);
       if (end < 0) {

@@ -23,8 +23,16 @@ final class ListFunctions {
         1,
         1,
         a -> a.list(0).isEmpty() ? null : a.list(0).get(a.list(0).size() - 1));
-    all.add("rest mustRest", 1, 1, a -> part(a.list(0), 1, a.list(0).size()));
-    all.add("initial mustInitial", 1, 1, a -> part(a.list(0), 0, a.list(0).size() - 1));
+    all.add(
+        "rest mustRest",
+        1,
+        1,
+        a -> a.list(0).isEmpty() ? null : part(a.list(0), 1, a.list(0).size()));
+    all.add(
+        "initial mustInitial",
+        1,
+        1,
+        a -> a.list(0).isEmpty() ? null : part(a.list(0), 0, a.list(0).size() - 1));
     all.add(
         "append mustAppend push mustPush",
         2,

@@ -35,6 +35,8 @@ final class LogicFunctions {
         });
     all.add("kindOf", 1, 1, a -> kind(a.any(0)));
     all.add("kindIs", 2, 2, a -> a.text(0).equals(kind(a.any(1))));
+    all.add("typeOf", 1, 1, a -> type(a.any(0)));
+    all.add("typeIs typeIsLike", 2, 2, a -> a.text(0).equals(type(a.any(1))));
     all.add("deepEqual", 2, 2, a -> Objects.equals(plain(a.any(0)), plain(a.any(1))));
   }
 
@@ -94,5 +96,14 @@ final class LogicFunctions {
       return "bool";
     }
     return value instanceof List ? "slice" : "map";
+  }
+
+  private static String type(Object value) {
+    return switch (kind(value)) {
+      case "invalid" -> "<nil>";
+      case "slice" -> "[]interface {}";
+      case "map" -> "map[string]interface {}";
+      default -> kind(value);
+    };
   }
 }

@@ -86,7 +86,7 @@ final class MapFunctions {
           Object present = into.get(key);
           if (present instanceof Map && value instanceof Map) {
             merge((Map<String, Object>) present, (Map<String, Object>) value, overwrite);
-          } else if (overwrite ? Values.isTrue(value) : !Values.isTrue(present)) {
+          } else if (overwrite || !Values.isTrue(present)) {
             into.put(key, copy(value));
           }
         });

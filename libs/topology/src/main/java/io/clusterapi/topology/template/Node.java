@@ -21,6 +21,9 @@ sealed interface Node {
   record Range(String index, String element, Pipe list, List<Node> then, List<Node> otherwise)
       implements Node {}
 
+  /** Writes a template that {@code define} has named, with the value as its dot. */
+  record Include(String name, Pipe value) implements Node {}
+
   record Break() implements Node {}
 
   record Continue() implements Node {}

@@ -1,8 +1,12 @@
 package io.clusterapi.topology.template;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.LongBinaryOperator;
+import java.util.stream.IntStream;
 
 /** Whole numbers, decimal numbers and versions. */
 final class NumberFunctions {
@@ -11,7 +15,9 @@ final class NumberFunctions {
   private NumberFunctions() {}
 
   static void define(Functions.Definitions all) {
-    all.add("int int64 atoi", 1, 1, a -> a.integer(0));
+    all.add("int int64", 1, 1, a -> a.integer(0));
+    all.add(
+        "atoi", 1, 1, a -> a.text(0).matches("[+-]?[0-9]{1,18}") ? Long.parseLong(a.text(0)) : 0L);
     all.add("float64", 1, 1, a -> a.number(0));
     all.add("toDecimal", 1, 1, NumberFunctions::octal);
     all.add("add", 1, -1, a -> folded(a, Long::sum));
@@ -22,10 +28,14 @@ final class NumberFunctions {
     all.add("mod", 2, 2, a -> a.integer(0) % divisor(a));
     all.add("max biggest", 1, -1, a -> folded(a, Math::max));
     all.add("min", 1, -1, a -> folded(a, Math::min));
-    all.add("addf", 1, -1, a -> sum(a));
-    all.add("subf", 2, 2, a -> a.number(0) - a.number(1));
-    all.add("mulf", 2, 2, a -> a.number(0) * a.number(1));
-    all.add("divf", 2, 2, a -> a.number(0) / a.number(1));
+    all.add("addf", 1, -1, a -> decimal(a, BigDecimal::add));
+    all.add("add1f", 1, 1, a -> a.number(0) + 1);
+    all.add("subf", 1, -1, a -> decimal(a, BigDecimal::subtract));
+    all.add("mulf", 1, -1, a -> decimal(a, BigDecimal::multiply));
+    all.add("divf", 1, -1, a -> decimal(a, (x, y) -> x.divide(y, 16, RoundingMode.HALF_UP)));
+    all.add("maxf", 1, -1, a -> decimal(a, BigDecimal::max));
+    all.add("minf", 1, -1, a -> decimal(a, BigDecimal::min));
+    all.add("seq", 1, 3, NumberFunctions::sequence);
     all.add("floor", 1, 1, a -> Math.floor(a.number(0)));
     all.add("ceil", 1, 1, a -> Math.ceil(a.number(0)));
     all.add("round", 2, 3, NumberFunctions::rounded);
@@ -51,12 +61,27 @@ final class NumberFunctions {
     return result;
   }
 
-  private static Object sum(Arguments a) {
-    double sum = 0;
-    for (int i = 0; i < a.size(); i++) {
-      sum += a.number(i);
+  /** Sprig computes in decimal digits: 0.1 and 0.2 make 0.3. */
+  private static Object decimal(Arguments a, BinaryOperator<BigDecimal> operator) {
+    try {
+      return IntStream.range(0, a.size())
+          .mapToObj(i -> BigDecimal.valueOf(a.number(i)))
+          .reduce(operator)
+          .orElseThrow()
+          .doubleValue();
+    } catch (ArithmeticException | NumberFormatException e) {
+      throw a.failure("gives no finite number");
     }
-    return sum;
+  }
+
+  private static Object sequence(Arguments a) {
+    long first = a.size() == 1 ? 1 : a.integer(0);
+    long last = a.integer(a.size() - 1);
+    long direction = last < first ? -1 : 1;
+    return String.join(
+        " ",
+        TextFunctions.texts(
+            steps(a, first, last + direction, a.size() == 3 ? a.integer(1) : direction)));
   }
 
   private static long divisor(Arguments a) {

@@ -7,26 +7,32 @@ import io.clusterapi.topology.template.Node.Pipe;
 import io.clusterapi.topology.template.Node.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Reads the tokens of a template. */
 final class Parser {
   private static final Set<String> ENDS = Set.of("end", "else");
-  private static final Set<String> UNSUPPORTED = Set.of("define", "template", "block");
 
   /** Deeper than people write; the evaluation is recursive. */
   private static final int DEEPEST = 200;
 
   private final List<Token> tokens;
+  private final Map<String, List<Node>> defined;
   private int at;
   private int depth;
+  private int loops;
 
-  private Parser(List<Token> tokens) {
+  private Parser(List<Token> tokens, Map<String, List<Node>> defined) {
+    this.defined = defined;
     this.tokens = tokens;
   }
 
-  static List<Node> parse(String text) {
-    Parser parser = new Parser(Lexer.tokens(text));
+  /**
+   * @param defined receives the templates that the text names
+   */
+  static List<Node> parse(String text, Map<String, List<Node>> defined) {
+    Parser parser = new Parser(Lexer.tokens(text), defined);
     List<Node> nodes = parser.nodes();
     if (parser.at < parser.tokens.size()) {
       throw new TemplateFailure(
@@ -58,21 +64,20 @@ final class Parser {
   private Node action() {
     Token first = peek();
     if (first.kind() == Kind.WORD) {
-      if (UNSUPPORTED.contains(first.text())) {
-        throw new TemplateFailure(first.line(), first.text() + " is not supported");
-      }
       switch (first.text()) {
         case "if", "with", "range":
           at++;
           return block(first);
-        case "break":
+        case "define", "template", "block":
+          at++;
+          return named(first);
+        case "break", "continue":
+          if (loops == 0) {
+            throw new TemplateFailure(first.line(), first.text() + " is outside of a range");
+          }
           at++;
           close(first);
-          return new Node.Break();
-        case "continue":
-          at++;
-          close(first);
-          return new Node.Continue();
+          return first.isWord("break") ? new Node.Break() : new Node.Continue();
         default:
           break;
       }
@@ -80,6 +85,26 @@ final class Parser {
     Pipe pipe = pipe();
     close(first);
     return new Node.Write(pipe);
+  }
+
+  private Node named(Token keyword) {
+    Token name = next();
+    int line = keyword.line();
+    if (name.kind() != Kind.STRING) {
+      throw new TemplateFailure(line, keyword.text() + " wants a name in quotes");
+    }
+    Command nothing = new Command(line, List.of(new Value.Literal(null)));
+    Pipe value = peek().kind() == Kind.CLOSE ? new Pipe(line, "", false, List.of(nothing)) : pipe();
+    close(keyword);
+    if (!keyword.isWord("template")) {
+      deeper(keyword);
+      defined.put(name.text(), nodes());
+      if (!otherwise(keyword).isEmpty()) {
+        throw new TemplateFailure(line, keyword.text() + " takes no {{ else }}");
+      }
+      depth--;
+    }
+    return keyword.isWord("define") ? new Node.Text("") : new Node.Include(name.text(), value);
   }
 
   private Node block(Token keyword) {
@@ -105,7 +130,10 @@ final class Parser {
     }
     pipe = pipe();
     close(keyword);
+    int outer = loops;
+    loops += keyword.isWord("range") ? 1 : 0;
     List<Node> then = nodes();
+    loops = outer;
     List<Node> otherwise = otherwise(keyword);
     depth--;
     return switch (keyword.text()) {
@@ -221,14 +249,8 @@ final class Parser {
   }
 
   private static Object number(Token token) {
-    String text = token.text().replace("_", "");
     try {
-      if (text.matches("[+-]?[0-9]+")) {
-        return Long.valueOf(text);
-      }
-      return text.matches("[+-]?0[xX][0-9a-fA-F]+")
-          ? (Object) Long.decode(text)
-          : (Object) Double.valueOf(text);
+      return Values.number(token.text());
     } catch (NumberFormatException e) {
       throw new TemplateFailure(token.line(), token.text() + " is not a number");
     }

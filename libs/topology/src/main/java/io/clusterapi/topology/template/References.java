@@ -4,13 +4,13 @@ import io.clusterapi.topology.template.Node.Command;
 import io.clusterapi.topology.template.Node.Pipe;
 import io.clusterapi.topology.template.Node.Value;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** Finds the variables a template reads. Within range and with, the dot is something else. */
 final class References {
-  private final Set<String> names;
+  private final Map<String, Integer> names;
 
-  References(Set<String> names) {
+  References(Map<String, Integer> names) {
     this.names = names;
   }
 
@@ -18,6 +18,8 @@ final class References {
     for (Node node : nodes) {
       if (node instanceof Node.Write write) {
         pipe(write.pipe(), dotIsRoot);
+      } else if (node instanceof Node.Include include) {
+        pipe(include.value(), dotIsRoot);
       } else if (node instanceof Node.If condition) {
         pipe(condition.condition(), dotIsRoot);
         collect(condition.then(), dotIsRoot);
@@ -42,7 +44,7 @@ final class References {
         } else if (value instanceof Value.Path path
             && !path.fields().isEmpty()
             && (path.start().equals("$") || (path.start().equals(".") && dotIsRoot))) {
-          names.add(path.fields().get(0));
+          names.putIfAbsent(path.fields().get(0), command.line());
         }
       }
     }

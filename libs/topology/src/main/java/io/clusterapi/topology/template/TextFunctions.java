@@ -21,11 +21,8 @@ final class TextFunctions {
     all.add("print", 0, -1, a -> print(a.values()));
     all.add("println", 0, -1, a -> joined(a.values()) + "\n");
     all.add("printf", 1, -1, Formatting::printf);
-    all.add("html js urlquery call", 0, -1, TextFunctions::refused);
     all.add("upper", 1, 1, a -> a.text(0).toUpperCase(Locale.ROOT));
     all.add("lower", 1, 1, a -> a.text(0).toLowerCase(Locale.ROOT));
-    all.add("title", 1, 1, a -> words(a.text(0), true));
-    all.add("untitle", 1, 1, a -> words(a.text(0), false));
     all.add("trim", 1, 1, a -> a.text(0).strip());
     all.add("trimAll trimall", 2, 2, a -> trim(a.text(1), a.text(0)));
     all.add(
@@ -60,8 +57,6 @@ final class TextFunctions {
     all.add("split", 2, 2, a -> numbered(split(a.text(1), a.text(0), -1)));
     all.add("splitn", 3, 3, a -> numbered(split(a.text(2), a.text(0), (int) a.integer(1))));
     all.add("plural", 3, 3, a -> a.integer(2) == 1 ? a.text(0) : a.text(1));
-    all.add("snakecase", 1, 1, a -> separated(a.text(0), '_'));
-    all.add("kebabcase", 1, 1, a -> separated(a.text(0), '-'));
     all.add("regexMatch mustRegexMatch", 2, 2, a -> matcher(a, 0, 1).find());
     all.add(
         "regexFind mustRegexFind",
@@ -78,10 +73,6 @@ final class TextFunctions {
     all.add("regexQuoteMeta", 1, 1, a -> Pattern.quote(a.text(0)));
   }
 
-  private static Object refused(Arguments a) {
-    throw a.failure("is not supported");
-  }
-
   /** Go puts a space between two values of which neither is a text. */
   private static String print(List<Object> values) {
     StringBuilder text = new StringBuilder();
@@ -96,17 +87,6 @@ final class TextFunctions {
 
   private static String joined(List<Object> values) {
     return values.stream().map(Values::text).collect(Collectors.joining(" "));
-  }
-
-  private static String words(String text, boolean upper) {
-    StringBuilder result = new StringBuilder(text);
-    for (int i = 0; i < text.length(); i++) {
-      if (i == 0 || !Character.isLetterOrDigit(text.charAt(i - 1))) {
-        char c = text.charAt(i);
-        result.setCharAt(i, upper ? Character.toUpperCase(c) : Character.toLowerCase(c));
-      }
-    }
-    return result.toString();
   }
 
   private static String trim(String text, String characters) {
@@ -178,12 +158,6 @@ final class TextFunctions {
     return map;
   }
 
-  private static String separated(String text, char separator) {
-    return text.replaceAll("([a-z0-9])([A-Z])", "$1" + separator + "$2")
-        .replaceAll("[\\s_-]+", String.valueOf(separator))
-        .toLowerCase(Locale.ROOT);
-  }
-
   private static Matcher matcher(Arguments a, int expression, int text) {
     return pattern(a, expression).matcher(a.text(text));
   }
@@ -196,10 +170,15 @@ final class TextFunctions {
     }
   }
 
+  /** Finds the next match. Go skips an empty one right behind the one before. */
+  private static boolean next(Matcher matcher, int lastEnd) {
+    return matcher.find() && (matcher.end() != lastEnd || matcher.find());
+  }
+
   private static Object findAll(Arguments a) {
     Matcher matcher = matcher(a, 0, 1);
     List<Object> found = new ArrayList<>();
-    while (matcher.find() && (a.integer(2) < 0 || found.size() < a.integer(2))) {
+    for (int end = -1; found.size() != a.integer(2) && next(matcher, end); end = matcher.end()) {
       found.add(matcher.group());
     }
     return found;
@@ -210,12 +189,15 @@ final class TextFunctions {
     String text = a.text(1);
     List<Object> parts = new ArrayList<>();
     int start = 0;
-    while (matcher.find() && (a.integer(2) < 0 || parts.size() < a.integer(2) - 1)) {
+    // An empty match at either end of the text divides nothing.
+    while (parts.size() != a.integer(2) - 1
+        && next(matcher, start)
+        && matcher.start() < text.length()) {
       parts.add(text.substring(start, matcher.start()));
       start = matcher.end();
     }
     parts.add(text.substring(start));
-    return parts;
+    return a.integer(2) == 0 ? List.of() : parts;
   }
 
   private static String replaceAll(Arguments a, boolean literal) {
@@ -223,7 +205,7 @@ final class TextFunctions {
     String text = a.text(1);
     StringBuilder result = new StringBuilder();
     int start = 0;
-    while (matcher.find()) {
+    for (int end = -1; next(matcher, end); end = start) {
       result.append(text, start, matcher.start());
       result.append(literal ? a.text(2) : expanded(a.text(2), matcher));
       start = matcher.end();

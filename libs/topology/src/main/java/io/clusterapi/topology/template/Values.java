@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -61,7 +63,7 @@ final class Values {
     if (value instanceof Boolean flag) {
       return json.booleanNode(flag);
     }
-    return value == null ? json.nullNode() : json.textNode(value.toString());
+    return value == null ? json.nullNode() : json.textNode(text(value));
   }
 
   /** Go's notion: what is absent, false, zero or empty is not true. */
@@ -78,13 +80,16 @@ final class Values {
     if (value instanceof List<?> list) {
       return !list.isEmpty();
     }
-    return value instanceof Map<?, ?> map && !map.isEmpty();
+    return value instanceof Map<?, ?> map ? !map.isEmpty() : value != null;
   }
 
   /** As Go writes a value with {@code %v}. */
   static String text(Object value) {
     if (value instanceof Double number) {
-      return isWhole(number) ? Long.toString(number.longValue()) : Double.toString(number);
+      return isWhole(number) ? Long.toString(number.longValue()) : decimal(number);
+    }
+    if (value instanceof VersionRange.Version version) {
+      return version.text();
     }
     if (value instanceof List<?> list) {
       return "[" + String.join(" ", list.stream().map(Values::text).toList()) + "]";
@@ -96,6 +101,34 @@ final class Values {
           + "]";
     }
     return value == null ? "<nil>" : value.toString();
+  }
+
+  private static String decimal(double number) {
+    if (!Double.isFinite(number)) {
+      return Double.toString(number);
+    }
+    BigDecimal exact = BigDecimal.valueOf(number).stripTrailingZeros();
+    int exponent = exact.precision() - exact.scale() - 1;
+    return exponent >= -4 && exponent < 6
+        ? exact.toPlainString()
+        : exact.movePointLeft(exponent).toPlainString()
+            + String.format(Locale.ROOT, "e%+03d", exponent);
+  }
+
+  /**
+   * A number as Go writes it: {@code 010} is octal.
+   *
+   * @throws NumberFormatException if it is none
+   */
+  static Number number(String literal) {
+    String text = literal.replace("_", "").toLowerCase(Locale.ROOT);
+    if (text.matches("[+-]?0b[01]+")) {
+      return Long.parseLong(text.replace("0b", ""), 2);
+    }
+    if (text.matches("[+-]?(0x[0-9a-f]+|(0o)?[0-9]+)")) {
+      return Long.decode(text.replace("0o", "0"));
+    }
+    return new BigDecimal(text).doubleValue();
   }
 
   private static boolean isWhole(double number) {

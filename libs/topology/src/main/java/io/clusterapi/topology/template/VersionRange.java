@@ -8,7 +8,7 @@ import org.semver4j.Semver;
 
 /**
  * {@code semverCompare}: conditions joined by commas or spaces all have to hold, of groups joined
- * by {@code ||} one. A pre-release fits only conditions that name one, such as {@code >= 1.33.0-0}.
+ * by {@code ||} one. A pre-release fits only a group that names one, such as {@code >= 1.33.0-0}.
  */
 final class VersionRange {
   private static final String VERSION =
@@ -20,7 +20,10 @@ final class VersionRange {
 
   private VersionRange() {}
 
-  static Map<String, Object> fields(Arguments a) {
+  /** What {@code semver} gives. */
+  record Version(String text, Map<String, Object> fields) {}
+
+  static Version fields(Arguments a) {
     Semver version = version(a, 0);
     Map<String, Object> fields = new TreeMap<>();
     fields.put("Major", (long) version.getMajor());
@@ -29,11 +32,12 @@ final class VersionRange {
     fields.put("Prerelease", String.join(".", version.getPreRelease()));
     fields.put("Metadata", String.join(".", version.getBuild()));
     fields.put("Original", a.text(0));
-    return fields;
+    fields.put("String", version.getVersion());
+    return new Version(version.getVersion(), fields);
   }
 
   static boolean holds(Arguments a) {
-    Semver version = version(a, 1);
+    Semver version = version(a, 1).withClearedBuild();
     for (String group : a.text(0).split("\\|\\|")) {
       if (all(a, HYPHEN.matcher(group).replaceAll(VersionRange::bounds), version)) {
         return true;
@@ -47,7 +51,7 @@ final class VersionRange {
   }
 
   private static Semver version(Arguments a, int i) {
-    Semver version = Semver.coerce(a.text(i));
+    Semver version = a.text(i).matches(VERSION) ? Semver.coerce(a.text(i)) : null;
     Semver exact = Semver.parse(a.text(i).replaceFirst("^v", ""));
     if (exact == null && version == null) {
       throw a.failure("wants a version such as v1.33.1 as argument " + (i + 1));
@@ -59,15 +63,17 @@ final class VersionRange {
     Matcher condition = CONDITION.matcher(group);
     int end = 0;
     boolean holds = true;
+    boolean considered = version.getPreRelease().isEmpty();
     while (end < group.length()) {
       if (!condition.find(end) || condition.start() != end) {
         throw a.failure(
             "wants conditions such as \">= 1.33.0, < 1.35\", found \"" + a.text(0) + '"');
       }
       holds &= holds(condition, version);
+      considered |= condition.group(5) != null;
       end = condition.end();
     }
-    return holds;
+    return holds && considered;
   }
 
   private static boolean holds(Matcher condition, Semver version) {
@@ -76,15 +82,15 @@ final class VersionRange {
     Integer minor = major == null ? null : part(condition.group(3));
     Integer patch = minor == null ? null : part(condition.group(4));
     String pre = condition.group(5) == null ? "" : "-" + condition.group(5);
-    if (!version.getPreRelease().isEmpty() && pre.isEmpty()) {
-      return false;
-    }
     if (major == null) {
       return !operator.equals("!=");
     }
     Semver low = new Semver(major + "." + or0(minor) + "." + or0(patch) + pre);
     // The first version beyond those that the given parts name.
-    Semver next = minor == null ? low.nextMajor() : patch == null ? after(major, minor) : low;
+    Semver next =
+        minor == null
+            ? new Semver(major + 1 + ".0.0-0")
+            : patch == null ? after(major, minor) : low;
     boolean partial = patch == null;
     return switch (operator) {
       case "", "=", "==" -> partial ? within(version, low, next) : version.isEqualTo(low);
@@ -95,7 +101,7 @@ final class VersionRange {
       case "<=", "=<" -> partial ? version.isLowerThan(next) : !version.isGreaterThan(low);
       case "~", "~>" ->
           within(
-              version, low, minor == null ? new Semver(major + 1 + ".0.0") : after(major, minor));
+              version, low, minor == null ? new Semver(major + 1 + ".0.0-0") : after(major, minor));
       default -> within(version, low, caret(major, minor, patch));
     };
   }
@@ -103,13 +109,13 @@ final class VersionRange {
   /** Up to the first part that is not 0. */
   private static Semver caret(int major, Integer minor, Integer patch) {
     if (major > 0 || minor == null) {
-      return new Semver(major + 1 + ".0.0");
+      return new Semver(major + 1 + ".0.0-0");
     }
     return minor > 0 || patch == null ? after(0, minor) : new Semver("0.0." + (patch + 1));
   }
 
   private static Semver after(int major, int minor) {
-    return new Semver(major + "." + (minor + 1) + ".0");
+    return new Semver(major + "." + (minor + 1) + ".0-0");
   }
 
   private static boolean within(Semver version, Semver low, Semver next) {

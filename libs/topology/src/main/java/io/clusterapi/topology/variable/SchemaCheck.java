@@ -80,12 +80,13 @@ final class SchemaCheck {
         .path("properties")
         .properties()
         .forEach(
-            field -> schema(field.getValue(), path + ".properties[" + field.getKey() + "]", true));
+            field ->
+                schema(field.getValue(), path + ".properties[" + field.getKey() + "]", structural));
     if (object.has("items")) {
-      schema(object.get("items"), path + ".items", true);
+      schema(object.get("items"), path + ".items", structural);
     }
     if (object.path("additionalProperties").isObject()) {
-      schema(object.get("additionalProperties"), path + ".additionalProperties", true);
+      schema(object.get("additionalProperties"), path + ".additionalProperties", structural);
     }
   }
 

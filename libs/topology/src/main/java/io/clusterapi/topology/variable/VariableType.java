@@ -9,7 +9,6 @@ import io.clusterapi.model.schema.ObjectSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.PatternSyntaxException;
 
 /** What a ClusterClass says of one of its variables. */
 public final class VariableType {
@@ -28,7 +27,7 @@ public final class VariableType {
     document = variable.schema.openAPIV3Schema;
     ObjectNode holder = JsonNodeFactory.instance.objectNode().put("type", "object");
     holder.putObject("properties").set(FIELD, document);
-    schema = ObjectSchema.of(holder);
+    schema = ObjectSchema.of(holder, TextRules::of);
     rules = CelRules.of(document);
   }
 
@@ -54,14 +53,9 @@ public final class VariableType {
     if (!errors.isEmpty()) {
       return errors;
     }
-    try {
-      VariableType type = new VariableType(variable);
-      type.defaulted(Optional.empty())
-          .ifPresent(
-              value -> errors.addAll(type.validate(value, Optional.empty(), at + ".default")));
-    } catch (PatternSyntaxException e) {
-      errors.add(FieldError.invalid(at, "", "has a pattern that is none: " + e.getDescription()));
-    }
+    VariableType type = new VariableType(variable);
+    type.defaulted(Optional.empty())
+        .ifPresent(value -> errors.addAll(type.validate(value, Optional.empty(), at + ".default")));
     return errors;
   }
 

@@ -55,15 +55,15 @@ class GoTemplateTest {
       quoteCharacter = '§',
       value = {
         "{{ .missing }}|1|.missing has no value",
-        "{{ .missing.x }}|1|.missing has no value, so it has no field x",
+        "{{ .missing.x }}|1|.missing.x has no value",
         "{{ .name.x }}|1|.name is a text, so it has no field x",
-        "{{ upper .count }}|1|upper wants a text as argument 1, found a number",
-        "{{ eq .name 1 }}|1|eq cannot compare a text with a number",
-        "{{ replace \"a\" .name }}|1|replace wants 3 arguments, found 2",
+        "{{ upper .count }}|1|upper wants a text as argument 1, found a number (reading .count)",
+        "{{ eq .name 1 }}|1|eq cannot compare a text with a number (reading .name)",
+        "{{ replace \"a\" .name }}|1|replace wants 3 arguments, found 2 (reading .name)",
         "{{ .name 1 }}|1|.name is no function and takes no arguments",
         "{{ fail \"choose one\" }}|1|choose one",
         "{{ div 1 0 }}|1|div cannot divide by 0",
-        "{{ index .zones 7 }}|1|index finds no element 7 in a list of 3",
+        "{{ index .zones 7 }}|1|index finds no element 7 in a list of 3 (reading .zones)",
       })
   void tellsTheLineAndTheVariable(String template, int line, String problem) {
     assertThatThrownBy(() -> GoTemplate.parse(template).render(VARIABLES))
@@ -86,7 +86,7 @@ class GoTemplateTest {
         "{{ end }}|{{ end }} ends nothing",
         "{{ .a|the action {{ is not closed",
         "{{ \"a }}|a quoted text is not closed",
-        "{{ template \"x\" }}|template is not supported",
+        "{{ template }}|template wants a name in quotes",
         "{{ }}|a value or function is missing",
         "{{ (.a }}|'(' is not closed",
       })
