@@ -18,6 +18,8 @@ public final class ClassCheck {
   private final Set<String> variables = new TreeSet<>(Set.of("builtin"));
   private final List<FieldError> errors = new ArrayList<>();
 
+  private String patchName = "";
+
   private ClassCheck() {}
 
   /** What is wrong with a class whose fields have the types of their schema. */
@@ -38,6 +40,7 @@ public final class ClassCheck {
   }
 
   private void patch(Patch patch, String path) {
+    patchName = patch.name;
     template(patch.enabledIf, path + ".enabledIf");
     for (int i = 0; patch.definitions != null && i < patch.definitions.size(); i++) {
       List<JsonPatch> operations = patch.definitions.get(i).jsonPatches;
@@ -56,23 +59,30 @@ public final class ClassCheck {
       return;
     }
     try {
-      for (String name : GoTemplate.parse(text).variables()) {
-        if (!variables.contains(name)) {
-          errors.add(FieldError.invalid(path, "." + name, unknown()));
-        }
-      }
+      GoTemplate.parse(text)
+          .lines()
+          .forEach(
+              (name, line) -> {
+                if (!variables.contains(name)) {
+                  errors.add(FieldError.invalid(path, "." + name, at(line) + unknown()));
+                }
+              });
     } catch (TemplateFailure e) {
-      errors.add(FieldError.invalid(path, "", "line " + e.line() + ": " + e.getMessage()));
+      errors.add(FieldError.invalid(path, "", at(e.line()) + e.getMessage()));
     }
   }
 
   private void variable(String variable, String path) {
     if (variable != null && VariablePath.variable(variable).filter(variables::contains).isEmpty()) {
-      errors.add(FieldError.invalid(path, variable, unknown()));
+      errors.add(FieldError.invalid(path, variable, "patch " + patchName + ": " + unknown()));
     }
   }
 
   private String unknown() {
     return "names no variable of the class; it has " + String.join(", ", variables);
+  }
+
+  private String at(int line) {
+    return "patch " + patchName + ", line " + line + ": ";
   }
 }

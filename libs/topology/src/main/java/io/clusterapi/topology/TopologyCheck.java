@@ -33,6 +33,7 @@ public final class TopologyCheck {
     Optional<JsonNode> old = existing.map(one -> one.path("spec").path("topology"));
     List<FieldError> errors = new ArrayList<>(Variables.of(spec).complete(topology, old));
     workers(topology, spec, errors);
+    autoscaled(topology, spec, errors);
     kinds(cluster, spec, errors);
     String version = topology.path("version").asText();
     if (spec.kubernetesVersions != null && !spec.kubernetesVersions.contains(version)) {
@@ -57,6 +58,30 @@ public final class TopologyCheck {
                 classes));
       }
     }
+  }
+
+  /** The topology would undo every decision of an autoscaler that the class asks for. */
+  private static void autoscaled(
+      ObjectNode topology, ClusterClassSpec spec, List<FieldError> errors) {
+    JsonNode workers = topology.at("/workers/machineDeployments");
+    for (int i = 0; i < workers.size(); i++) {
+      String name = workers.get(i).path("class").asText();
+      if (workers.get(i).has("replicas") && isAutoscaled(spec, name)) {
+        errors.add(
+            FieldError.forbidden(
+                PATH + "workers.machineDeployments[" + i + "].replicas",
+                "must be left out: the class " + name + " has the autoscaler's annotations"));
+      }
+    }
+  }
+
+  private static boolean isAutoscaled(ClusterClassSpec spec, String workerClass) {
+    return classes(spec).contains(workerClass)
+        && spec.workers.machineDeployments.stream()
+            .filter(one -> one.className.equals(workerClass))
+            .filter(one -> one.metadata != null && one.metadata.annotations != null)
+            .flatMap(one -> one.metadata.annotations.keySet().stream())
+            .anyMatch(key -> key.startsWith("cluster.x-k8s.io/cluster-api-autoscaler-node-group-"));
   }
 
   private static Set<String> classes(ClusterClassSpec spec) {
@@ -124,6 +149,18 @@ public final class TopologyCheck {
       var topology = cluster.getSpec().topology;
       String name = cluster.getMetadata().getName();
       if (topology.workers != null && topology.workers.machineDeployments != null) {
+        for (var one : topology.workers.machineDeployments) {
+          if (one.replicas != null && isAutoscaled(spec, one.className)) {
+            errors.add(
+                FieldError.forbidden(
+                    "spec.workers.machineDeployments[" + one.className + "].metadata.annotations",
+                    "Cluster "
+                        + name
+                        + " sets replicas of "
+                        + one.name
+                        + "; remove them before the autoscaler takes over"));
+          }
+        }
         topology.workers.machineDeployments.stream()
             .map(one -> one.className)
             .filter(one -> !classes.contains(one))

@@ -13,14 +13,6 @@ final class TopologyRules {
 
   static void refuseUnsupported(ObjectNode cluster, Problems problems) {
     JsonNode topology = cluster.path("spec").path("topology");
-    String namespace = topology.path("classRef").path("namespace").asText("");
-    if (!namespace.isEmpty()
-        && !namespace.equals(cluster.path("metadata").path("namespace").asText())) {
-      problems.forbidden(
-          PATH + ".classRef.namespace",
-          "classes of other namespaces are not supported; apply the ClusterClass in that of the"
-              + " Cluster");
-    }
     if (!topology.path("workers").path("machinePools").isEmpty()) {
       problems.forbidden(
           PATH + ".workers.machinePools",
@@ -39,6 +31,13 @@ final class TopologyRules {
     }
     if (existing.isPresent() && !had) {
       problems.forbidden(PATH, "cannot be set on an existing Cluster");
+    }
+    for (String field : new String[] {"name", "namespace"}) {
+      JsonNode name = topology.path("classRef").path(field);
+      if (name.isTextual()) {
+        Names.dnsSubdomain(name.asText())
+            .ifPresent(why -> problems.invalid(PATH + ".classRef." + field, name, why));
+      }
     }
     Versions.check(cluster, PATH + ".version", problems);
     machines(topology.path("controlPlane"), PATH + ".controlPlane", true, problems);

@@ -23,9 +23,6 @@ class ClusterAndMachineRulesTest {
         "workers: {machinePools: [{class: a, name: b}]} | spec.topology.workers.machinePools:"
             + " Forbidden: machine pools are not supported; use"
             + " spec.topology.workers.machineDeployments",
-        "classRef: {name: c, namespace: other} | spec.topology.classRef.namespace: Forbidden:"
-            + " classes of other namespaces are not supported; apply the ClusterClass in that of"
-            + " the Cluster",
         "controlPlane: {replicas: -1} | spec.topology.controlPlane.replicas: Invalid value: -1:"
             + " must be at least 0",
         "workers: {machineDeployments: [{class: a, name: b, replicas: 1, metadata: {annotations:"

@@ -17,7 +17,9 @@ import java.util.TreeMap;
 final class Builtins {
   private static final Set<String> BOOKKEEPING =
       Set.of(
-          "kubectl.kubernetes.io/last-applied-configuration", "cluster.x-k8s.io/conversion-data");
+          "kubectl.kubernetes.io/last-applied-configuration",
+          "cluster.x-k8s.io/conversion-data",
+          TopologyLabels.REVISION);
 
   private Builtins() {}
 
@@ -31,10 +33,7 @@ final class Builtins {
     known.put("namespace", cluster.getMetadata().getNamespace());
     known.put("uid", cluster.getMetadata().getUid());
     metadata(known, cluster.getMetadata().getLabels(), cluster.getMetadata().getAnnotations());
-    String namespace =
-        topology.classRef.namespace == null
-            ? cluster.getMetadata().getNamespace()
-            : topology.classRef.namespace;
+    String namespace = ClassInUse.namespace(cluster);
     ObjectNode about = known.putObject("topology");
     about.put("version", topology.version);
     about.put("class", topology.classRef.name).put("classNamespace", namespace);
@@ -80,9 +79,9 @@ final class Builtins {
     if (labels != null && !labels.isEmpty()) {
       metadata.set("labels", Mapper.json().valueToTree(new TreeMap<>(labels)));
     }
-    if (annotations != null && !annotations.isEmpty()) {
-      Map<String, String> shown = new TreeMap<>(annotations);
-      shown.keySet().removeAll(BOOKKEEPING);
+    Map<String, String> shown = new TreeMap<>(annotations == null ? Map.of() : annotations);
+    shown.keySet().removeAll(BOOKKEEPING);
+    if (!shown.isEmpty()) {
       metadata.set("annotations", Mapper.json().valueToTree(shown));
     }
     if (!metadata.isEmpty()) {

@@ -20,6 +20,7 @@ import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.patch.ClassPatches;
 import io.clusterapi.topology.patch.PatchFailure;
+import io.clusterapi.topology.patch.PatchStep;
 import io.clusterapi.topology.patch.TemplateUse;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ final class ClassTemplates {
   private final Map<TemplateKey, ObjectNode> templates;
   private final List<ObjectNode> own;
   private final List<ObjectNode> copies = new ArrayList<>();
+  private final List<PatchedTemplate> sources = new ArrayList<>();
 
   ClassTemplates(
       Cluster cluster,
@@ -64,8 +66,12 @@ final class ClassTemplates {
               + ", which does not exist");
     }
     try {
-      ObjectNode patched = Conversion.toStorage(patches.apply(template, use, variables));
-      dropEmptyLists(patched.path("spec"));
+      List<PatchStep> steps = new ArrayList<>();
+      ObjectNode patched =
+          Conversion.toStorage(patches.apply(template, use, variables, steps::add));
+      String deployment = variables.at("/builtin/machineDeployment/topologyName").asText("");
+      sources.add(new PatchedTemplate(deployment, template, steps));
+      dropEmptyLists(patched.path("spec"), false);
       return patched;
     } catch (PatchFailure | ConversionRefused e) {
       throw new TopologyFailure(
@@ -73,14 +79,31 @@ final class ClassTemplates {
     }
   }
 
-  /** Patches make lists for others to add to; one that stays empty says nothing. */
-  private static void dropEmptyLists(JsonNode node) {
+  /**
+   * Patches make lists for others to add to; one that stays empty says nothing. The exception is in
+   * nodeRegistration: an empty list of taints removes kubeadm's default taint.
+   */
+  private static void dropEmptyLists(JsonNode node, boolean registration) {
     if (node instanceof ObjectNode object) {
       object
           .properties()
-          .removeIf(field -> field.getValue().isArray() && field.getValue().isEmpty());
+          .removeIf(
+              field ->
+                  field.getValue().isArray()
+                      && field.getValue().isEmpty()
+                      && !(registration && field.getKey().equals("taints")));
+      object
+          .properties()
+          .forEach(
+              field -> dropEmptyLists(field.getValue(), field.getKey().equals("nodeRegistration")));
+    } else {
+      node.forEach(element -> dropEmptyLists(element, false));
     }
-    node.forEach(ClassTemplates::dropEmptyLists);
+  }
+
+  /** The templates patched so far. */
+  List<PatchedTemplate> sources() {
+    return List.copyOf(sources);
   }
 
   /**

@@ -19,6 +19,12 @@ public final class TopologyLabels {
   /** On a Cluster: how many MachineDeployments are upgraded at once. */
   public static final String CONCURRENCY = GROUP + "upgrade-concurrency";
 
+  /** On a Cluster: how many times its topology has changed objects. */
+  public static final String REVISION = GROUP + "revision";
+
+  /** The field manager of what a topology decides, as upstream calls it. */
+  public static final String MANAGER = "capi-topology";
+
   static final String CLONED_FROM_NAME = "cluster.x-k8s.io/cloned-from-name";
   static final String CLONED_FROM_KIND = "cluster.x-k8s.io/cloned-from-groupkind";
 

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.NameTemplate;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
@@ -19,6 +20,23 @@ public final class TopologyNames {
   private static final String TOPOLOGY = "machineDeployment.topologyName";
 
   private TopologyNames() {}
+
+  /** Labels a Cluster, and has it refer to its infrastructure and control plane. */
+  public static void refer(Cluster cluster, ClusterClassSpec spec) {
+    Map<String, String> labels = new HashMap<>();
+    if (cluster.getMetadata().getLabels() != null) {
+      labels.putAll(cluster.getMetadata().getLabels());
+    }
+    labels.put(Groups.CLUSTER_NAME_LABEL, cluster.getMetadata().getName());
+    labels.put(TopologyLabels.OWNED, "");
+    cluster.getMetadata().setLabels(labels);
+    if (cluster.getSpec().infrastructureRef == null) {
+      cluster.getSpec().infrastructureRef = infrastructure(cluster, spec);
+    }
+    if (cluster.getSpec().controlPlaneRef == null) {
+      cluster.getSpec().controlPlaneRef = controlPlane(cluster, spec);
+    }
+  }
 
   /** The infrastructure of a Cluster of this class. */
   public static ContractVersionedObjectReference infrastructure(

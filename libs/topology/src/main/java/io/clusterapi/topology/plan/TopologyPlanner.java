@@ -47,13 +47,14 @@ public final class TopologyPlanner {
       Cluster cluster,
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
-      CurrentTopology current) {
+      CurrentTopology current,
+      boolean atTheEnd) {
     this.cluster = cluster;
     this.spec = spec;
     this.current = current;
     this.templates = new ClassTemplates(cluster, spec, templates, current.templates());
     this.variables = Builtins.global(cluster);
-    this.upgrade = upgrade();
+    this.upgrade = upgrade(atTheEnd);
   }
 
   /**
@@ -68,11 +69,24 @@ public final class TopologyPlanner {
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
       CurrentTopology current) {
-    return new TopologyPlanner(completed(cluster, spec), spec, templates, current).plan();
+    return new TopologyPlanner(completed(cluster, spec), spec, templates, current, false).plan();
   }
 
-  /** With defaults of the class as it is now: a variable may be newer than the Cluster. */
-  private static Cluster completed(Cluster cluster, ClusterClassSpec spec) {
+  /** What {@link #plan} will ask for when an upgrade has gone as far as it may. */
+  public static TopologyPlan eventually(
+      Cluster cluster,
+      ClusterClassSpec spec,
+      Map<TemplateKey, ObjectNode> templates,
+      CurrentTopology current) {
+    return new TopologyPlanner(completed(cluster, spec), spec, templates, current, true).plan();
+  }
+
+  /**
+   * A copy with the defaults of the class as it is now: a variable may be newer than the Cluster.
+   *
+   * @throws TopologyFailure when a value does not fit the class
+   */
+  public static Cluster completed(Cluster cluster, ClusterClassSpec spec) {
     ObjectNode tree = Mapper.toTree(cluster);
     ObjectNode topology = (ObjectNode) tree.path("spec").path("topology");
     List<FieldError> errors = Variables.of(spec).complete(topology, Optional.empty());
@@ -96,7 +110,8 @@ public final class TopologyPlanner {
         List.copyOf(apply),
         List.copyOf(unwanted),
         upgrade,
-        leaving || !unwanted.isEmpty() || !upgrade.reason().isEmpty());
+        leaving || !upgrade.reason().isEmpty(),
+        templates.sources());
   }
 
   private ClusterTopology topology() {
@@ -111,7 +126,7 @@ public final class TopologyPlanner {
 
   // ---------------------------------------------------------------- versions
 
-  private UpgradeSteps upgrade() {
+  private UpgradeSteps upgrade(boolean atTheEnd) {
     List<UpgradeSteps.Workers> states = new ArrayList<>();
     boolean held = false;
     for (MachineDeploymentTopology worker : workers()) {
@@ -126,12 +141,14 @@ public final class TopologyPlanner {
               existing.map(this::isUpgrading).orElse(false),
               held || annotations.containsKey(TopologyLabels.DEFER_UPGRADE)));
     }
-    return UpgradeSteps.of(
-        topology().version,
-        spec.kubernetesVersions == null ? List.of() : spec.kubernetesVersions,
-        concurrency(),
-        current.controlPlane().map(TopologyPlanner::state),
-        states);
+    UpgradeSteps now =
+        UpgradeSteps.of(
+            topology().version,
+            spec.kubernetesVersions == null ? List.of() : spec.kubernetesVersions,
+            concurrency(),
+            current.controlPlane().map(TopologyPlanner::state),
+            states);
+    return atTheEnd ? now.atTheEnd(topology().version, states) : now;
   }
 
   private int concurrency() {
@@ -416,9 +433,12 @@ public final class TopologyPlanner {
         }
       }
     }
+    int wantedTemplates = templatesInUse.size();
     for (MachineSet set : current.sets()) {
       use(set.getSpec().template.spec);
     }
+    // The templates of an old MachineSet go when it has gone.
+    leaving |= templatesInUse.size() > wantedTemplates;
     for (String check : current.healthChecks()) {
       if (!checks.contains(check)) {
         unwanted.add(

@@ -63,6 +63,16 @@ public record UpgradeSteps(
     return new Round(wanted, classVersions, concurrency, current.get(), workers).steps();
   }
 
+  /** The versions after the last step. Workers that are held back keep theirs. */
+  UpgradeSteps atTheEnd(String wanted, List<Workers> all) {
+    Map<String, Step> steps = new LinkedHashMap<>();
+    for (Workers one : all) {
+      boolean held = one.deferred() && !one.name().isEmpty() && !one.version().equals(wanted);
+      steps.put(one.topologyName(), new Step(held ? one.version() : wanted, held));
+    }
+    return new UpgradeSteps(wanted, false, steps, plans, reason, message);
+  }
+
   /** One look at a cluster whose control plane exists. */
   private static final class Round {
     private final String wanted;
@@ -137,7 +147,7 @@ public record UpgradeSteps(
 
     private Step step(Workers one) {
       if (one.name().isEmpty()) {
-        boolean waits = !current.initialized() || moves || pending;
+        boolean waits = moves || pending;
         if (waits) {
           uncreated.add(one.topologyName());
         }

@@ -12,10 +12,12 @@ import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.TemplateMetadata;
 import io.clusterapi.topology.ClassCheck;
+import io.clusterapi.topology.TopologyCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +78,7 @@ class TopologyPlannerTest {
     assertThat(changed.get(1)).startsWith("MachineDeployment/shop-md-0-");
     // The template before goes when no MachineSet refers to it any more.
     assertThat(world.apply()).isEmpty();
+    assertThat(world.plan().waits()).isTrue();
     world.workersAreReady();
     assertThat(world.apply()).singleElement().asString().startsWith("-AWSMachineTemplate/");
   }
@@ -190,6 +193,78 @@ class TopologyPlannerTest {
     world.cluster.getSpec().topology.variables =
         new ArrayList<>(List.of(value("region", "eu"), value("machineType", "")));
     assertThatThrownBy(world::plan).hasMessageContaining("instanceType");
+  }
+
+  @Test
+  void anEmptyListOfTaintsReachesKubeadm() {
+    String registration = "/spec/kubeadmConfigSpec/initConfiguration/nodeRegistration";
+    world
+        .template("KubeadmControlPlaneTemplate", "aws-control-plane")
+        .withObject("/spec/template" + registration)
+        .putArray("taints");
+    assertThat(world.plan().apply().get(4).at(registration + "/taints").isArray()).isTrue();
+  }
+
+  @Test
+  void asManyWorkersAreUpgradedAtOnceAsTheClusterAllowsExceptDeferredOnes() {
+    List.of("md-1", "md-2", "md-3").forEach(this::add);
+    running();
+    worker("md-0").metadata = new TemplateMetadata();
+    worker("md-0").metadata.annotations = Map.of(TopologyLabels.DEFER_UPGRADE, "");
+    world.cluster.getMetadata().setAnnotations(Map.of(TopologyLabels.CONCURRENCY, "2"));
+    world.cluster.getSpec().topology.version = "v1.35.3";
+    world.apply();
+    world.controlPlaneIsReady();
+    world.apply();
+    assertThat(versions()).containsExactly("v1.35.3", "v1.34.6", "v1.35.3", "v1.35.3", "v1.34.6");
+  }
+
+  @Test
+  void workersOfAControlPlaneThatIsStillComingUpAreNoUpgrade() {
+    world.apply();
+    add("md-1");
+    assertThat(world.plan().upgrade().reason()).isEmpty();
+  }
+
+  @Test
+  void replicasAreRefusedBesideTheAutoscalerOfTheClass() {
+    var spec = world.clusterClass.getSpec();
+    var workers = spec.workers.machineDeployments.get(0);
+    workers.metadata = new TemplateMetadata();
+    workers.metadata.annotations =
+        Map.of("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size", "9");
+    assertThat(TopologyCheck.complete(Mapper.toTree(world.cluster), Optional.empty(), spec))
+        .singleElement()
+        .asString()
+        .contains("machineDeployments[0].replicas: Forbidden");
+    assertThat(TopologyCheck.missing(spec, List.of(world.cluster)))
+        .singleElement()
+        .asString()
+        .contains("Cluster shop sets replicas of md-0");
+  }
+
+  @Test
+  void aWrongTemplateNamesThePatchTheLineAndTheVariable() {
+    var spec = world.clusterClass.getSpec();
+    spec.patches.get(2).enabledIf = "\n{{ .sshKey }}";
+    assertThat(ClassCheck.problems(spec))
+        .singleElement()
+        .asString()
+        .contains("\".sshKey\": patch sshKey, line 2: names no variable");
+    spec.patches.get(2).enabledIf = "\n{{ .sshKeyName | upper }}";
+    assertThatThrownBy(world::plan)
+        .hasMessageContaining("patch sshKey, enabledIf: line 2: upper wants a text")
+        .hasMessageContaining(".sshKeyName");
+  }
+
+  @Test
+  void aClusterDoesNotDependOnWorkerClassesThatItDoesNotUse() {
+    world.cluster.getSpec().topology.workers = null;
+    var spec = world.clusterClass.getSpec();
+    ObjectNode before = Mapper.valueToTree(ClassInUse.of(world.cluster, spec));
+    spec.workers.machineDeployments.get(0).minReadySeconds = 5;
+    assertThat(Mapper.valueToTree(ClassInUse.of(world.cluster, spec))).isEqualTo(before);
+    assertThat(TemplateKey.all(ClassInUse.of(world.cluster, spec))).hasSize(3);
   }
 
   private void running() {

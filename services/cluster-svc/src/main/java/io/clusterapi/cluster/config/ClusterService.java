@@ -49,6 +49,7 @@ public class ClusterService implements ServiceDefinition {
   public Set<Topic> subscriptions() {
     return Set.of(
         Topics.WORKERS_OBSERVED,
+        Topics.MACHINEDEPLOYMENT_DESIRED,
         Topics.CONTROLPLANE_DESIRED,
         Topics.CONTROLPLANE_OBSERVED,
         Topics.INFRACLUSTER_DESIRED,

@@ -21,6 +21,7 @@ import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.plan.ClassInUse;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -88,7 +89,10 @@ class TopologyAdmission implements ObjectRules {
   private Uni<ObjectNode> ofCluster(ObjectNode cluster, Optional<ObjectNode> existing) {
     JsonNode reference = cluster.path("spec").path("topology").path("classRef");
     return store
-        .find(CLASS, namespace(cluster), reference.path("name").asText())
+        .find(
+            CLASS,
+            reference.path("namespace").asText(namespace(cluster)),
+            reference.path("name").asText())
         .map(
             found -> {
               if (found.isEmpty()) {
@@ -126,7 +130,13 @@ class TopologyAdmission implements ObjectRules {
             clusters -> {
               if (!clusters.isEmpty()) {
                 List<String> names =
-                    clusters.stream().map(one -> one.getMetadata().getName()).toList();
+                    clusters.stream()
+                        .map(
+                            one ->
+                                one.getMetadata().getNamespace()
+                                    + "/"
+                                    + one.getMetadata().getName())
+                        .toList();
                 throw ApiFailure.forbidden(
                     CLASS.group(),
                     CLASS.plural(),
@@ -139,15 +149,16 @@ class TopologyAdmission implements ObjectRules {
         .replaceWithVoid();
   }
 
+  /** Without those that are being deleted: a deletion needs no class. */
   private Uni<List<Cluster>> users(ObjectNode clusterClass) {
-    String name = clusterClass.path("metadata").path("name").asText();
     return store
-        .list(new ResourceQuery(CLUSTER, Optional.of(namespace(clusterClass)), 0, Optional.empty()))
+        .list(new ResourceQuery(CLUSTER, Optional.empty(), 0, Optional.empty()))
         .map(
             page ->
                 page.items().stream()
                     .map(StoredResource::object)
-                    .filter(one -> one.at("/spec/topology/classRef/name").asText().equals(name))
+                    .filter(one -> ClassInUse.refersTo(one, clusterClass))
+                    .filter(one -> !one.path("metadata").has("deletionTimestamp"))
                     .map(one -> Mapper.fromTree(one, Cluster.class))
                     .toList());
   }

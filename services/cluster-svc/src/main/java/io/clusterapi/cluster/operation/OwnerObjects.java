@@ -8,6 +8,7 @@ import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.topology.plan.TopologyLabels;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -34,9 +35,6 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  */
 @ApplicationScoped
 class OwnerObjects {
-  /** Owner of the fields that a topology decides, as upstream calls it. */
-  static final String MANAGER = "capi-topology";
-
   private static final long TIMEOUT_MILLIS = 10_000;
 
   private final Config config;
@@ -87,20 +85,16 @@ class OwnerObjects {
   }
 
   /** Applies the fields of an object and answers the whole. */
-  Uni<Applied> apply(Kind kind, ObjectNode object) {
+  Uni<ObjectNode> apply(Kind kind, ObjectNode object) {
     JsonNode metadata = object.path("metadata");
     String path =
         path(kind, kind.storageVersion(), metadata.path("namespace").asText())
             + "/"
             + metadata.path("name").asText()
             + "?force=true&fieldManager="
-            + MANAGER;
-    return send(HttpMethod.PATCH, kind, path, object)
-        .map(reply -> new Applied(reply.expect(200, 201), reply.code() == 201));
+            + TopologyLabels.MANAGER;
+    return send(HttpMethod.PATCH, kind, path, object).map(reply -> reply.expect(200, 201));
   }
-
-  /** An object as its owner stores it now. */
-  record Applied(ObjectNode object, boolean created) {}
 
   /** Asks for the deletion of an object; one that does not exist is deleted. */
   Uni<Void> delete(Kind kind, String namespace, String name) {

@@ -3,6 +3,7 @@ package io.clusterapi.cluster.planning;
 import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.Endpoint;
 import io.clusterapi.events.InfraClusterObserved;
+import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -37,6 +38,9 @@ public final class ClusterController implements Controller<Cluster> {
 
   @Override
   public boolean isAffectedBy(Cluster cluster, Object change) {
+    if (change instanceof MachineDeploymentDesired) {
+      return cluster.getSpec().topology != null;
+    }
     return !(change instanceof NodeObserved);
   }
 

@@ -11,13 +11,13 @@ import java.util.Map;
  * @param waits whether a later plan may ask for more though nobody changes the topology
  * @param reason of the condition TopologyReconciled while an upgrade is under way; empty if none is
  * @param message the same
- * @param generations of infrastructure and control plane, by kind: a later one is somebody's change
+ * @param generations of its objects, by {@link TopologyState#key}: a later one is somebody's change
  * @param controlPlanePlan versions still to come
  * @param workersPlan versions still to come
  * @param changes what was created, changed and deleted, and why
  */
 public record TopologyOutcome(
-    TopologyRequest.State state,
+    TopologyState state,
     long generation,
     boolean waits,
     String reason,
@@ -27,9 +27,10 @@ public record TopologyOutcome(
     List<String> workersPlan,
     List<String> changes) {
 
-  TopologyOutcome withoutChanges() {
+  /** What is remembered: no changes, and the objects that this service has heard of by now. */
+  TopologyOutcome heardOf(Map<String, Long> objects) {
     return new TopologyOutcome(
-        state,
+        new TopologyState(state.declared(), state.surroundings(), objects),
         generation,
         waits,
         reason,

@@ -5,14 +5,7 @@ package io.clusterapi.cluster.planning;
  *
  * @param state what the topology was planned from; another one asks for another operation
  * @param generation of the Cluster
+ * @param because why it is applied, for the event stream
  */
-public record TopologyRequest(String namespace, String cluster, State state, long generation) {
-
-  /**
-   * Hashes, so that no content is stored with an operation.
-   *
-   * @param inputs Cluster, class and templates
-   * @param surroundings how far others are; counts only while the topology waits for them
-   */
-  public record State(String inputs, String surroundings) {}
-}
+public record TopologyRequest(
+    String namespace, String cluster, TopologyState state, long generation, String because) {}

@@ -1,36 +1,30 @@
 package io.clusterapi.cluster.planning;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.clusterapi.events.ControlPlaneDesired;
-import io.clusterapi.events.InfraClusterDesired;
-import io.clusterapi.events.Meta;
-import io.clusterapi.events.ResourceChanged;
-import io.clusterapi.events.WorkersObserved;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.OperationState.Phase;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
+import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterStatus;
-import io.clusterapi.model.core.ContractVersionedObjectReference;
+import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
-import io.clusterapi.topology.plan.TemplateKey;
+import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyNames;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.clusterapi.topology.variable.Variables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.avro.specific.SpecificRecord;
 
 /**
  * A Cluster with {@code spec.topology}: refers to infrastructure and control plane by names that
@@ -57,7 +51,10 @@ public final class TopologyStep {
     this.plan = plan;
     this.known = memory.topology();
     this.clusterClass =
-        snapshot.sharedNamed(ClusterClass.class, cluster.getSpec().topology.classRef.name);
+        snapshot.sharedIn(
+            ClassInUse.namespace(cluster),
+            ClusterClass.class,
+            cluster.getSpec().topology.classRef.name);
   }
 
   /** Answers what is to be remembered. */
@@ -95,145 +92,105 @@ public final class TopologyStep {
       operations.stream().filter(one -> one.phase() == Phase.FAILED).forEach(this::forget);
       return;
     }
-    if (clusterClass.isEmpty()) {
+    if (clusterClass.isEmpty() || isHeldBack(clusterClass.get())) {
       say(
           false,
           ClusterReason.ClusterClassNotReconciled.name(),
-          "ClusterClass " + cluster.getSpec().topology.classRef.name + " does not exist",
+          "ClusterClass "
+              + cluster.getSpec().topology.classRef.name
+              + (clusterClass.isEmpty() ? " does not exist" : " was changed while it is paused"),
           cluster.getMetadata().getGeneration());
       return;
     }
-    refer(clusterClass.get());
-    TopologyRequest.State state = new TopologyRequest.State(inputs(), surroundings());
+    TopologyNames.refer(cluster, clusterClass.get().getSpec());
+    TopologyState state = TopologyState.of(cluster, clusterClass.get(), snapshot);
     Optional<OperationState> current =
         operations.stream().filter(one -> one.phase() != Phase.SUCCEEDED).findFirst();
+    Optional<String> due = known == null ? Optional.of("the Cluster is new") : state.since(known);
     if (current.isEmpty()) {
-      if (isDue(state)) {
-        begin(state);
-      }
+      due.ifPresentOrElse(this::begin, () -> known = known.heardOf(state.objects()));
     } else if (current.get().phase() == Phase.FAILED
         && !request(current.get()).state().equals(state)) {
       forget(current.get());
-      begin(state);
+      begin(due.orElse("a change that failed was taken back"));
     }
     condition(current, state);
   }
 
+  /** Changes of a paused class reach its Clusters when it is resumed. */
+  private static boolean isHeldBack(ClusterClass found) {
+    Map<String, String> annotations = found.getMetadata().getAnnotations();
+    return annotations != null
+        && annotations.containsKey(ClusterController.PAUSED)
+        && (found.getStatus() == null
+            || !found.getMetadata().getGeneration().equals(found.getStatus().observedGeneration));
+  }
+
   private void take(OperationState operation) {
     known = read(operation.result().orElseThrow(), TopologyOutcome.class);
-    known
-        .changes()
-        .forEach(change -> plan.because(new Note(ClusterReason.TopologyApplied, change)));
-    known = known.withoutChanges();
+    if (!known.changes().isEmpty()) {
+      plan.because(
+          Note.of(
+              ClusterReason.TopologyChanged,
+              "revision %d: %s",
+              nextRevision(),
+              request(operation).because()));
+      known
+          .changes()
+          .forEach(change -> plan.because(new Note(ClusterReason.TopologyApplied, change)));
+    }
+    known = known.heardOf(known.state().objects());
     forget(operation);
+  }
+
+  /** Reasons travel with a state of the Cluster, so each applied plan gives it a new one. */
+  private long nextRevision() {
+    Map<String, String> annotations = new TreeMap<>();
+    if (cluster.getMetadata().getAnnotations() != null) {
+      annotations.putAll(cluster.getMetadata().getAnnotations());
+    }
+    String last = annotations.getOrDefault(TopologyLabels.REVISION, "");
+    long next = last.matches("[0-9]{1,18}") ? Long.parseLong(last) + 1 : 1;
+    annotations.put(TopologyLabels.REVISION, Long.toString(next));
+    cluster.getMetadata().setAnnotations(annotations);
+    return next;
   }
 
   private void forget(OperationState operation) {
     plan.effect(new Effect.Forget(operation.id()));
   }
 
-  private void refer(ClusterClass found) {
-    Map<String, String> labels = new HashMap<>();
-    if (cluster.getMetadata().getLabels() != null) {
-      labels.putAll(cluster.getMetadata().getLabels());
-    }
-    labels.put(Groups.CLUSTER_NAME_LABEL, cluster.getMetadata().getName());
-    labels.put(TopologyLabels.OWNED, "");
-    cluster.getMetadata().setLabels(labels);
-    if (cluster.getSpec().infrastructureRef == null) {
-      cluster.getSpec().infrastructureRef = TopologyNames.infrastructure(cluster, found.getSpec());
-    }
-    if (cluster.getSpec().controlPlaneRef == null) {
-      cluster.getSpec().controlPlaneRef = TopologyNames.controlPlane(cluster, found.getSpec());
+  /** A Cluster keeps the defaults that it began with, also if it came before its class. */
+  private void keepDefaults(ClusterClassSpec spec) {
+    ObjectNode topology = Mapper.valueToTree(cluster.getSpec().topology);
+    // The operation reports values that do not fit.
+    if (Variables.of(spec).complete(topology, Optional.empty()).isEmpty()) {
+      cluster.getSpec().topology = Mapper.value(topology, ClusterTopology.class);
     }
   }
 
-  // ---------------------------------------------------------------- when to apply
-
-  /** A hash over everything that people declare and that the topology is made from. */
-  private String inputs() {
-    List<String> parts = new ArrayList<>();
-    parts.add(text(cluster.getMetadata().getLabels()));
-    parts.add(text(annotations()));
-    parts.add(text(cluster.getSpec().topology));
-    parts.add(text(cluster.getSpec().clusterNetwork));
-    ClusterClass found = clusterClass.orElseThrow();
-    parts.add(found.getMetadata().getUid() + "/" + found.getMetadata().getGeneration());
-    for (TemplateKey template : TemplateKey.all(found.getSpec())) {
-      parts.add(
-          snapshot
-              .sharedView(ResourceChanged.class, template.kind(), template.name())
-              .map(ResourceChanged::getDigest)
-              .orElse("none"));
-    }
-    return ChildNames.token(parts.toArray(String[]::new));
-  }
-
-  private Map<String, String> annotations() {
-    Map<String, String> annotations = new TreeMap<>();
-    if (cluster.getMetadata().getAnnotations() != null) {
-      annotations.putAll(cluster.getMetadata().getAnnotations());
-    }
-    annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
-    return annotations;
-  }
-
-  /** A hash over what an upgrade, a rollout or a deletion waits for. */
-  private String surroundings() {
-    ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
-    List<String> parts = new ArrayList<>();
-    summary
-        .controlPlane()
-        .ifPresent(one -> parts.add(one.getInitialized() + one.getVersion() + one.getCounts()));
-    summary.workers().ifPresent(one -> parts.add(describe(one)));
-    return ChildNames.token(parts.toArray(String[]::new));
-  }
-
-  private static String describe(WorkersObserved workers) {
-    return workers.getWorkers()
-        + " "
-        + new TreeMap<>(workers.getVersions())
-        + workers.getRemainingWorkerCount();
-  }
-
-  private boolean isDue(TopologyRequest.State state) {
-    return known == null
-        || !known.state().inputs().equals(state.inputs())
-        || (known.waits() && !known.state().surroundings().equals(state.surroundings()))
-        || isChanged(cluster.getSpec().infrastructureRef, InfraClusterDesired.class)
-        || isChanged(cluster.getSpec().controlPlaneRef, ControlPlaneDesired.class);
-  }
-
-  /** Whether somebody changed the spec of an object since the topology was applied. */
-  private boolean isChanged(
-      ContractVersionedObjectReference reference, Class<? extends SpecificRecord> record) {
-    long applied = known.generations().getOrDefault(reference.kind, 0L);
-    return snapshot
-        .view(record, reference.kind, reference.name)
-        .map(view -> ((Meta) view.get(0)).getGeneration() > applied)
-        .orElse(false);
-  }
-
-  private void begin(TopologyRequest.State state) {
+  private void begin(String because) {
+    keepDefaults(clusterClass.orElseThrow().getSpec());
+    TopologyState state = TopologyState.of(cluster, clusterClass.orElseThrow(), snapshot);
     String uid = cluster.getMetadata().getUid();
     TopologyRequest request =
         new TopologyRequest(
             cluster.getMetadata().getNamespace(),
             cluster.getMetadata().getName(),
             state,
-            cluster.getMetadata().getGeneration());
+            cluster.getMetadata().getGeneration(),
+            because);
     String text = text(request);
     String token = ChildNames.token(uid, text);
     plan.effect(
         new Effect.Begin(
             new OperationIntent(uid + "/" + OPERATION + "/" + token, uid, OPERATION, token, text),
-            new Note(
-                ClusterReason.TopologyChanged, "the topology, its class or a template changed")));
+            new Note(ClusterReason.TopologyChanged, because)));
   }
 
   // ---------------------------------------------------------------- what it says
 
-  private void condition(Optional<OperationState> current, TopologyRequest.State state) {
+  private void condition(Optional<OperationState> current, TopologyState state) {
     Optional<String> problem =
         current.flatMap(OperationState::problem).map(OperationState.Problem::message);
     if (problem.isPresent()) {
@@ -244,7 +201,7 @@ public final class TopologyStep {
           cluster.getMetadata().getGeneration());
     } else if (known != null) {
       boolean reconciled = known.reason().isEmpty();
-      boolean ofNow = known.state().inputs().equals(state.inputs());
+      boolean ofNow = known.state().declared().equals(state.declared());
       say(
           reconciled,
           reconciled ? ClusterReason.ReconcileSucceeded.name() : known.reason(),
@@ -305,7 +262,7 @@ public final class TopologyStep {
     }
   }
 
-  private static String text(Object value) {
+  static String text(Object value) {
     try {
       return Mapper.json().writeValueAsString(value);
     } catch (JsonProcessingException e) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.events.Meta;
+import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
 import io.clusterapi.model.Mapper;
@@ -12,6 +14,8 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.topology.plan.TopologyLabels;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +90,50 @@ class TopologyStepTest {
     assertThat(ClusterDeletion.stage(world.cluster())).isEqualTo(DeletionStage.WORKERS);
   }
 
+  @Test
+  void anObjectThatWasNotAppliedDoesNotStartOneOperationAfterAnother() {
+    healthCheck(4);
+    applied(true);
+    assertThat(world.cluster.operations("uid-c1")).isEmpty();
+  }
+
+  @Test
+  void aChangeByHandIsAReasonToApplyAgain() {
+    healthCheck(1);
+    applied(false);
+    healthCheck(2);
+    String id = world.reconcile().begun().get(0);
+    assertThat(world.cluster.operation("uid-c1", id).orElseThrow().intent().request())
+        .contains("MachineHealthCheck check was changed outside the topology");
+  }
+
+  @Test
+  void aPlanThatOnlyATemplateCausedGivesTheClusterAStateToCarryItsReasons() {
+    applied(false);
+    world.source("AWSMachineTemplate", "worker", "2", "");
+    succeed(world.reconcile().begun().get(0), false);
+    assertThat(world.reconcile().begun()).isEmpty();
+    assertThat(world.cluster().getMetadata().getAnnotations())
+        .containsEntry(TopologyLabels.REVISION, "2");
+  }
+
+  private void healthCheck(long generation) {
+    Meta meta =
+        Meta.newBuilder()
+            .setApiVersion("cluster.x-k8s.io/v1beta2")
+            .setKind("MachineHealthCheck")
+            .setNamespace("default")
+            .setName("check")
+            .setUid("uid-check")
+            .setCluster("c1")
+            .setResourceVersion(generation)
+            .setGeneration(generation)
+            .setCreatedAt(Instant.EPOCH)
+            .setLabels(Map.of(TopologyLabels.OWNED, ""))
+            .build();
+    world.cluster.publish(ResourceChanged.newBuilder().setMeta(meta).build());
+  }
+
   private void applied(boolean waits) {
     create();
     clusterClass();
@@ -108,7 +156,7 @@ class TopologyStepTest {
                       waits,
                       waits ? "ClusterUpgrading" : "",
                       waits ? "Cluster is upgrading to v1.35.3" : "",
-                      Map.of("AWSCluster", 1L, "KubeadmControlPlane", 1L),
+                      Map.of(),
                       List.of(),
                       List.of(),
                       List.of("created AWSCluster c1"))));

@@ -1,0 +1,55 @@
+package io.clusterapi.topology.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.topology.patch.ClassPatches;
+import io.clusterapi.topology.patch.TemplateUse;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The part of a ClusterClass that one Cluster is made from. Other changes do not concern it. */
+public final class ClassInUse {
+  private ClassInUse() {}
+
+  /** The namespace of a Cluster's class and of the class's templates. */
+  public static String namespace(Cluster cluster) {
+    String named = cluster.getSpec().topology.classRef.namespace;
+    return named == null ? cluster.getMetadata().getNamespace() : named;
+  }
+
+  /** Whether a Cluster, as it is stored, is made from this class. */
+  public static boolean refersTo(JsonNode cluster, JsonNode clusterClass) {
+    JsonNode reference = cluster.at("/spec/topology/classRef");
+    String namespace =
+        reference.path("namespace").asText(cluster.at("/metadata/namespace").asText());
+    return reference.path("name").equals(clusterClass.at("/metadata/name"))
+        && namespace.equals(clusterClass.at("/metadata/namespace").asText());
+  }
+
+  /** A copy without the worker classes that the Cluster does not use, and without their patches. */
+  public static ClusterClassSpec of(Cluster cluster, ClusterClassSpec spec) {
+    Set<TemplateUse> uses =
+        new HashSet<>(Set.of(TemplateUse.INFRASTRUCTURE, TemplateUse.CONTROL_PLANE));
+    var workers = cluster.getSpec().topology.workers;
+    if (workers != null && workers.machineDeployments != null) {
+      workers.machineDeployments.forEach(one -> uses.add(TemplateUse.workers(one.className)));
+    }
+    ClusterClassSpec used = Mapper.value(Mapper.valueToTree(spec), ClusterClassSpec.class);
+    if (used.workers != null && used.workers.machineDeployments != null) {
+      used.workers.machineDeployments.removeIf(
+          one -> !uses.contains(TemplateUse.workers(one.className)));
+    }
+    if (used.patches != null) {
+      for (ClusterClassSpec.Patch patch : used.patches) {
+        patch.definitions.removeIf(
+            one ->
+                uses.stream()
+                    .noneMatch(use -> ClassPatches.concerns(one.selector.matchResources, use)));
+      }
+      used.patches.removeIf(patch -> patch.definitions.isEmpty());
+    }
+    return used;
+  }
+}

@@ -1,0 +1,172 @@
+package io.clusterapi.cluster.planning;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.clusterapi.events.ControlPlaneDesired;
+import io.clusterapi.events.InfraClusterDesired;
+import io.clusterapi.events.MachineDeploymentDesired;
+import io.clusterapi.events.Meta;
+import io.clusterapi.events.ResourceChanged;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClass;
+import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.planning.ChildNames;
+import io.clusterapi.topology.plan.ClassInUse;
+import io.clusterapi.topology.plan.TemplateKey;
+import io.clusterapi.topology.plan.TopologyLabels;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.avro.specific.SpecificRecord;
+
+/**
+ * What a Cluster's topology depends on. It holds hashes, so that no content is stored with an
+ * operation.
+ *
+ * @param declared Cluster, class and templates, by the names that users know them by
+ * @param surroundings how far others are; counts only while the topology waits for them
+ * @param objects generations of the topology's objects that this service has heard of, by {@link
+ *     #key}
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record TopologyState(
+    Map<String, String> declared, String surroundings, Map<String, Long> objects) {
+  private static final List<Class<? extends SpecificRecord>> RECORDS =
+      List.of(
+          InfraClusterDesired.class,
+          ControlPlaneDesired.class,
+          MachineDeploymentDesired.class,
+          ResourceChanged.class);
+
+  public TopologyState {
+    declared = new TreeMap<>(declared == null ? Map.of() : declared);
+    objects = new TreeMap<>(objects == null ? Map.of() : objects);
+  }
+
+  /** Names an object, and tells it from an earlier one of the same name. */
+  public static String key(String kind, String name, String uid) {
+    return kind + " " + name + "/" + uid;
+  }
+
+  static TopologyState of(Cluster cluster, ClusterClass clusterClass, ClusterSnapshot snapshot) {
+    return new TopologyState(
+        declaredBy(cluster, clusterClass, snapshot),
+        surroundingsOf(cluster, snapshot),
+        objectsOf(snapshot));
+  }
+
+  /** Why the topology has to be applied again; empty if it need not. */
+  Optional<String> since(TopologyOutcome last) {
+    Set<String> changed = new TreeSet<>(declared.keySet());
+    changed.addAll(last.state().declared.keySet());
+    changed.removeIf(part -> Objects.equals(declared.get(part), last.state().declared.get(part)));
+    if (!changed.isEmpty()) {
+      // Another class or other workers bring other templates; those have not changed themselves.
+      changed.removeIf(
+          part ->
+              !part.startsWith("spec.")
+                  && !(declared.containsKey(part) && last.state().declared.containsKey(part)));
+      return Optional.of(String.join(", ", changed) + " changed");
+    }
+    if (last.waits() && !surroundings.equals(last.state().surroundings)) {
+      return Optional.of(last.reason().isEmpty() ? "old Machines are gone" : "the upgrade goes on");
+    }
+    for (Map.Entry<String, Long> object : objects.entrySet()) {
+      // An object that waits for its upgrade was looked at, but not applied.
+      long known =
+          Math.max(
+              last.generations().getOrDefault(object.getKey(), 0L),
+              last.state().objects.getOrDefault(object.getKey(), 0L));
+      if (object.getValue() > known) {
+        return Optional.of(shown(object.getKey()) + " was changed outside the topology");
+      }
+    }
+    // Workers and health checks come back. A new control plane or network would be a new cluster.
+    return last.state().objects.keySet().stream()
+        .filter(key -> key.startsWith("Machine") && !objects.containsKey(key))
+        .findFirst()
+        .map(key -> shown(key) + " is gone");
+  }
+
+  private static String shown(String key) {
+    return key.substring(0, key.indexOf('/'));
+  }
+
+  private static Map<String, String> declaredBy(
+      Cluster cluster, ClusterClass clusterClass, ClusterSnapshot snapshot) {
+    Map<String, String> parts = new TreeMap<>();
+    Map<String, String> annotations = sorted(cluster.getMetadata().getAnnotations());
+    annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
+    annotations.remove(TopologyLabels.REVISION);
+    parts.put("metadata", hash(List.of(sorted(cluster.getMetadata().getLabels()), annotations)));
+    parts.put("spec.clusterNetwork", hash(cluster.getSpec().clusterNetwork));
+    Mapper.valueToTree(cluster.getSpec().topology)
+        .properties()
+        .forEach(field -> parts.put("spec.topology." + field.getKey(), hash(field.getValue())));
+    ClusterClassSpec used = ClassInUse.of(cluster, clusterClass.getSpec());
+    parts.put("ClusterClass " + clusterClass.getMetadata().getName(), hash(used));
+    for (TemplateKey template : TemplateKey.all(used)) {
+      parts.put(
+          template.kind() + " " + template.name(),
+          snapshot
+              .sharedViewIn(
+                  ClassInUse.namespace(cluster),
+                  ResourceChanged.class,
+                  template.kind(),
+                  template.name())
+              .map(one -> hash(List.of(one.getDigest(), sorted(one.getMeta().getLabels()))))
+              .orElse("none"));
+    }
+    return parts;
+  }
+
+  /** A hash over what an upgrade, a rollout or a deletion waits for. */
+  private static String surroundingsOf(Cluster cluster, ClusterSnapshot snapshot) {
+    ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
+    List<String> parts = new ArrayList<>();
+    summary
+        .controlPlane()
+        .ifPresent(one -> parts.add(one.getInitialized() + one.getVersion() + one.getCounts()));
+    summary
+        .workers()
+        .ifPresent(
+            one ->
+                parts.add(
+                    one.getWorkers()
+                        + " "
+                        + new TreeMap<>(one.getVersions())
+                        + one.getRemainingWorkers()
+                        + one.getRemainingWorkerCount()));
+    return hash(parts);
+  }
+
+  private static Map<String, Long> objectsOf(ClusterSnapshot snapshot) {
+    Map<String, Long> generations = new TreeMap<>();
+    for (Class<? extends SpecificRecord> type : RECORDS) {
+      for (SpecificRecord view : snapshot.views(type)) {
+        Meta meta = (Meta) view.get(0);
+        // Others, such as the Secrets of Machines, only inherit the label.
+        boolean applied =
+            type != ResourceChanged.class || meta.getKind().equals("MachineHealthCheck");
+        if (applied && meta.getLabels().containsKey(TopologyLabels.OWNED)) {
+          generations.put(key(meta.getKind(), meta.getName(), meta.getUid()), meta.getGeneration());
+        }
+      }
+    }
+    return generations;
+  }
+
+  private static Map<String, String> sorted(Map<String, String> map) {
+    return map == null ? new TreeMap<>() : new TreeMap<>(map);
+  }
+
+  private static String hash(Object value) {
+    return ChildNames.token(TopologyStep.text(value));
+  }
+}
