@@ -254,6 +254,21 @@ public final class ApiClient {
     return true;
   }
 
+  /** What the API would store if this field manager applied the object. Nothing is written. */
+  public ObjectNode tryApplyAs(String manager, ObjectNode object) {
+    String kind = object.path("kind").asText();
+    String namespace = object.at("/metadata/namespace").asText();
+    String name = object.at("/metadata/name").asText();
+    String path =
+        required(object.path("apiVersion").asText(), kind).object(namespace, name)
+            + "?dryRun=All&force=true&fieldManager="
+            + manager;
+    return (ObjectNode)
+        checked(
+            transport.send("PATCH", path, "application/apply-patch+yaml", object),
+            "change " + subject(kind, namespace, name));
+  }
+
   /** Changes an object by a JSON merge patch; empty when it does not exist. */
   public Optional<ObjectNode> patch(
       String apiVersion, String kind, String namespace, String name, ObjectNode mergePatch) {

@@ -4,12 +4,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code alpha}: upstream's group for {@code rollout}. */
+/** {@code alpha}: upstream's group for {@code rollout} and {@code topology}. */
 @Command(
     name = "alpha",
     hidden = true,
-    description = "Holds rollout, as upstream's clusterctl does.",
-    subcommands = Rollout.class,
+    description = "Holds rollout and topology, as upstream's clusterctl does.",
+    subcommands = {Rollout.class, Topology.class},
     synopsisSubcommandLabel = "COMMAND")
 final class Alpha implements Runnable {
   @Spec private CommandSpec spec;

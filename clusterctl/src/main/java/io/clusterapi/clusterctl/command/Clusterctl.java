@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
       Describe.class,
       Delete.class,
       Rollout.class,
+      Topology.class,
       Setup.class,
       Alpha.class,
       Version.class,

@@ -1,13 +1,18 @@
 package io.clusterapi.clusterctl.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.generate.YamlText;
+import io.clusterapi.clusterctl.topology.Explanation;
+import io.clusterapi.clusterctl.topology.StoredObjects;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.clusterctl.tree.ClusterTree;
 import io.clusterapi.clusterctl.tree.TreeDocument;
 import io.clusterapi.clusterctl.tree.TreeOptions;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.core.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +32,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  clusterctl describe cluster demo --watch",
+      "  clusterctl describe cluster demo --explain instanceType",
       "  clusterctl describe cluster demo --show-conditions Machine/demo-md-0-abcde",
       "  clusterctl describe cluster demo --grouping=false -o json"
     })
@@ -92,6 +98,12 @@ final class DescribeCluster implements Callable<Integer> {
       description = "Prints the tree as data.")
   private String output;
 
+  @Option(
+      names = "--explain",
+      paramLabel = "[KIND/]FIELD",
+      description = "Tells where a value comes from: cluster, class, template, patch or variable.")
+  private String explain;
+
   DescribeCluster(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -108,8 +120,20 @@ final class DescribeCluster implements Callable<Integer> {
           "The output format \"" + output + "\" does not exist.",
           "Use -o json or -o yaml, or omit it for the tree.");
     }
+    if (explain != null && (watch || !output.isEmpty())) {
+      throw new Failure("--explain prints text, once.", "Omit --watch and --output.");
+    }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
+    if (explain != null) {
+      StoredObjects stored = StoredObjects.of(api);
+      ObjectNode cluster =
+          stored
+              .find(Kinds.of(Cluster.class), namespace, name)
+              .orElseThrow(() -> Management.noCluster(namespace, name));
+      Explanation.of(stored, cluster, explain).forEach(terminal.out()::println);
+      return 0;
+    }
     ClusterObjects objects =
         ClusterObjects.fetch(api, namespace, name)
             .orElseThrow(() -> Management.noCluster(namespace, name));

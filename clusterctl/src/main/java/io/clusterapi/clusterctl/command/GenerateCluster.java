@@ -1,5 +1,7 @@
 package io.clusterapi.clusterctl.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
 import io.clusterapi.clusterctl.Kubeconfig;
@@ -58,7 +60,7 @@ final class GenerateCluster implements Runnable {
       names = {"-f", "--flavor"},
       paramLabel = "NAME",
       defaultValue = "",
-      description = "Variant of the built-in template. Default: the plain one.")
+      description = "topology for a cluster of a ClusterClass. Default: a plain cluster.")
   private String flavor;
 
   @Option(
@@ -136,12 +138,48 @@ final class GenerateCluster implements Runnable {
       print(ClusterManifest.variables(template, request, values), values);
       return;
     }
-    String manifest = YamlText.of(ClusterManifest.objects(template, request, values));
+    List<ObjectNode> objects = ClusterManifest.objects(template, request, values);
+    String manifest = YamlText.of(from == null ? withoutStoredClass(objects) : objects);
     if (writeTo == null || writeTo.equals("-")) {
       terminal.out().print(manifest);
       terminal.out().flush();
     } else {
       write(manifest);
+    }
+  }
+
+  /** Other clusters share a class that exists: this manifest must neither reset nor delete it. */
+  private List<ObjectNode> withoutStoredClass(List<ObjectNode> objects) {
+    for (ObjectNode object : objects) {
+      if (object.path("kind").asText().equals("ClusterClass") && isStored(object)) {
+        terminal
+            .err()
+            .println(
+                "The ClusterClass "
+                    + object.at("/metadata/name").asText()
+                    + " exists, so the manifest leaves it out.");
+        return objects.stream()
+            .filter(one -> !one.path("kind").asText().matches("ClusterClass|.*Template"))
+            .toList();
+      }
+    }
+    return objects;
+  }
+
+  private boolean isStored(ObjectNode object) {
+    try {
+      return ApiClient.of(readKubeconfig(), warning -> {})
+          .get(
+              object.path("apiVersion").asText(),
+              object.path("kind").asText(),
+              object.at("/metadata/namespace").asText(),
+              object.at("/metadata/name").asText())
+          .isPresent();
+    } catch (Failure noApi) {
+      terminal
+          .err()
+          .println("No management API answers, so the manifest includes the ClusterClass.");
+      return false;
     }
   }
 
@@ -159,19 +197,20 @@ final class GenerateCluster implements Runnable {
     }
     boolean named = kubeconfig != null || context != null;
     try {
-      return Kubeconfig.read(
-              Kubeconfig.find(
-                  Optional.ofNullable(kubeconfig),
-                  terminal.environment(),
-                  terminal.workingDirectory()),
-              Optional.ofNullable(context))
-          .namespace();
+      return readKubeconfig().namespace();
     } catch (Failure e) {
       if (named) {
         throw e;
       }
       return "default";
     }
+  }
+
+  private Kubeconfig readKubeconfig() {
+    return Kubeconfig.read(
+        Kubeconfig.find(
+            Optional.ofNullable(kubeconfig), terminal.environment(), terminal.workingDirectory()),
+        Optional.ofNullable(context));
   }
 
   private void write(String manifest) {

@@ -32,6 +32,10 @@ final class Management {
     return ApiClient.of(read(terminal), warning -> terminal.err().println("Warning: " + warning));
   }
 
+  String namespaceOffline() {
+    return namespace == null ? "default" : namespace;
+  }
+
   String namespace(ApiClient api) {
     return namespace == null ? api.namespace() : namespace;
   }

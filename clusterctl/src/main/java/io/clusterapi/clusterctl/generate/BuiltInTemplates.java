@@ -14,10 +14,10 @@ public final class BuiltInTemplates {
   private static final Map<String, List<String>> FLAVORS =
       new TreeMap<>(
           Map.of(
-              "aws", List.of(""),
-              "azure", List.of(""),
-              "maas", List.of(""),
-              "vsphere", List.of("")));
+              "aws", List.of("", "topology"),
+              "azure", List.of("", "topology"),
+              "maas", List.of("", "topology"),
+              "vsphere", List.of("", "topology")));
 
   private BuiltInTemplates() {}
 
@@ -44,7 +44,7 @@ public final class BuiltInTemplates {
     if (!flavors.contains(flavor)) {
       throw new Failure(
           "The provider " + provider + " has no template flavor \"" + flavor + "\".",
-          "Omit --flavor for the default template, or name a template file with --from FILE.");
+          "Omit --flavor, use --flavor topology, or name a template with --from FILE.");
     }
     String path =
         "/templates/"

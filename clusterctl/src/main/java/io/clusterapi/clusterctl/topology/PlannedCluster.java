@@ -1,0 +1,86 @@
+package io.clusterapi.clusterctl.topology;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.admission.Admission;
+import io.clusterapi.model.admission.AdmissionRefused;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.topology.explain.TopologyChange;
+import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.TopologyLabels;
+import io.clusterapi.topology.plan.TopologyPlan;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A Cluster with what its class makes of it.
+ *
+ * @param before the objects of its topology that are stored
+ */
+public record PlannedCluster(
+    Cluster cluster, ClusterClassSpec clusterClass, TopologyPlan plan, List<ObjectNode> before) {
+
+  /**
+   * The objects of the plan as their owners would store them.
+   *
+   * @throws io.clusterapi.clusterctl.Failure when an owner would refuse one
+   */
+  public List<ObjectNode> after(StoredObjects stored) {
+    return plan.apply().stream()
+        .map(
+            one ->
+                TopologyChange.same(before, one)
+                    .map(old -> changed(stored, old, one))
+                    .orElseGet(() -> created(one)))
+        .toList();
+  }
+
+  /** Names of the Machines that a change replaces or deletes. */
+  List<String> machines(StoredObjects stored, TopologyChange change) {
+    String selector = Groups.CLUSTER_NAME_LABEL + "=" + cluster.getMetadata().getName() + ",";
+    if (change.kind().equals("MachineDeployment")) {
+      JsonNode labels = change.among(before).orElseThrow().at("/metadata/labels");
+      selector += TopologyLabels.DEPLOYMENT + "=" + labels.path(TopologyLabels.DEPLOYMENT).asText();
+    } else {
+      selector += Groups.CONTROL_PLANE_LABEL;
+    }
+    return stored
+        .list(Kinds.of(Machine.class), cluster.getMetadata().getNamespace(), selector)
+        .stream()
+        .filter(one -> !one.path("metadata").has("deletionTimestamp"))
+        .map(one -> one.at("/metadata/name").asText())
+        .sorted()
+        .toList();
+  }
+
+  private static ObjectNode created(ObjectNode object) {
+    try {
+      return Admission.admit(
+              CurrentTopology.kind(object.path("kind").asText()),
+              object,
+              Optional.empty(),
+              FieldValidation.STRICT)
+          .object();
+    } catch (AdmissionRefused e) {
+      throw new Failure(e.getMessage() + ".", "");
+    }
+  }
+
+  private static ObjectNode changed(StoredObjects stored, ObjectNode old, ObjectNode object) {
+    if (!object.path("kind").asText().equals("KubeadmControlPlane")) {
+      return stored.tryApply(object);
+    }
+    // Its owner takes one minor version at a time, and the plan may be several ahead.
+    ObjectNode tried = object.deepCopy();
+    tried.withObjectProperty("spec").set("version", old.at("/spec/version"));
+    ObjectNode result = stored.tryApply(tried);
+    result.withObjectProperty("spec").set("version", object.at("/spec/version"));
+    return result;
+  }
+}

@@ -1,0 +1,228 @@
+package io.clusterapi.clusterctl.topology;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.admission.Admission;
+import io.clusterapi.model.admission.AdmissionRefused;
+import io.clusterapi.model.conversion.Conversion;
+import io.clusterapi.model.conversion.ConversionRefused;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClass;
+import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.topology.ClassCheck;
+import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.plan.ClassInUse;
+import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.TemplateKey;
+import io.clusterapi.topology.plan.TopologyFailure;
+import io.clusterapi.topology.plan.TopologyNames;
+import io.clusterapi.topology.plan.TopologyPlanner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The Clusters, classes and templates of some files, laid over those that are stored. */
+public final class Proposal {
+  private static final Kind CLUSTER = Kinds.of(Cluster.class);
+  private static final Kind CLASS = Kinds.of(ClusterClass.class);
+
+  private record Key(Kind kind, String namespace, String name) {
+    static Key of(Kind kind, JsonNode object) {
+      return new Key(
+          kind, object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText());
+    }
+  }
+
+  private final StoredObjects stored;
+  private final Map<Key, ObjectNode> proposed = new LinkedHashMap<>();
+
+  /**
+   * @param manifests those of other kinds are skipped
+   * @param namespace of manifests that name none
+   * @throws Failure when the API would refuse one of them
+   */
+  public Proposal(StoredObjects stored, List<ObjectNode> manifests, String namespace) {
+    this.stored = stored;
+    for (ObjectNode manifest : manifests) {
+      String name = manifest.path("kind").asText();
+      if (!name.equals("Cluster") && !name.equals("ClusterClass") && !name.endsWith("Template")) {
+        continue;
+      }
+      String apiVersion = manifest.path("apiVersion").asText();
+      Kind kind =
+          Kinds.findByApiVersion(apiVersion, name)
+              .orElseThrow(() -> refused("There is no kind " + name + " of " + apiVersion));
+      try {
+        propose(kind, Conversion.toStorage(manifest).deepCopy(), namespace);
+      } catch (AdmissionRefused | ConversionRefused e) {
+        throw refused(e.getMessage());
+      }
+    }
+  }
+
+  public boolean isEmpty() {
+    return proposed.isEmpty();
+  }
+
+  /** The Clusters in the files, and those whose class or one of its templates is in them. */
+  public List<Cluster> affected() {
+    Map<Key, ObjectNode> all = new LinkedHashMap<>();
+    if (proposed.keySet().stream().anyMatch(key -> !key.kind().equals(CLUSTER))) {
+      stored.list(CLUSTER, "", "").forEach(one -> all.put(Key.of(CLUSTER, one), one));
+    }
+    all.putAll(proposed);
+    List<Cluster> clusters = new ArrayList<>();
+    all.forEach(
+        (key, object) -> {
+          if (key.kind().equals(CLUSTER)
+              && object.path("spec").has("topology")
+              && !object.path("metadata").has("deletionTimestamp")) {
+            Cluster cluster = Mapper.fromTree(object, Cluster.class);
+            if (proposed.containsKey(key) || usesProposed(cluster)) {
+              clusters.add(cluster);
+            }
+          }
+        });
+    return clusters;
+  }
+
+  /**
+   * The plan of one Cluster up to the end of its upgrade.
+   *
+   * @throws Failure when it has none
+   */
+  public PlannedCluster plan(Cluster cluster) {
+    Key classKey = classKey(cluster);
+    ClusterClassSpec spec =
+        find(classKey)
+            .map(Proposal::spec)
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "There is no ClusterClass "
+                            + classKey.name()
+                            + " in the namespace "
+                            + classKey.namespace()
+                            + ".",
+                        "Apply it, or correct spec.topology.classRef."));
+    ObjectNode tree = Mapper.toTree(cluster);
+    Key key = Key.of(CLUSTER, tree);
+    refuse(key, TopologyCheck.complete(tree, findStored(key), spec));
+    TopologyNames.refer(cluster, spec);
+    Map<TemplateKey, ObjectNode> templates = new HashMap<>();
+    for (TemplateKey template : TemplateKey.all(ClassInUse.of(cluster, spec))) {
+      find(templateKey(cluster, template))
+          .ifPresent(one -> templates.put(template, Conversion.shown(one, template.apiVersion())));
+    }
+    try {
+      List<ObjectNode> before = objects(cluster, spec);
+      return new PlannedCluster(
+          cluster,
+          spec,
+          TopologyPlanner.eventually(cluster, spec, templates, CurrentTopology.of(before)),
+          before);
+    } catch (TopologyFailure e) {
+      throw refused(e.getMessage());
+    }
+  }
+
+  private void propose(Kind kind, ObjectNode object, String namespace) {
+    ObjectNode metadata = object.withObjectProperty("metadata");
+    metadata.put("namespace", metadata.path("namespace").asText(namespace));
+    Key key = Key.of(kind, object);
+    Optional<ObjectNode> existing = key.name().isEmpty() ? Optional.empty() : findStored(key);
+    existing.ifPresentOrElse(old -> keep(old, object), () -> metadata.put("uid", "planned"));
+    ObjectNode admitted = Admission.admit(kind, object, existing, FieldValidation.STRICT).object();
+    if (kind.equals(CLASS)) {
+      refuse(key, ClassCheck.problems(spec(admitted)));
+    }
+    proposed.put(key, admitted);
+  }
+
+  /** Copies what the services have written, since an apply leaves that alone. */
+  private static void keep(ObjectNode old, ObjectNode object) {
+    for (String pointer : List.of("/metadata/labels", "/metadata/annotations", "/metadata")) {
+      if (object.at(pointer) instanceof ObjectNode holder) {
+        old.at(pointer)
+            .properties()
+            .forEach(one -> holder.putIfAbsent(one.getKey(), one.getValue()));
+      }
+    }
+    for (String pointer :
+        List.of(
+            "/spec/infrastructureRef",
+            "/spec/controlPlaneRef",
+            "/spec/controlPlaneEndpoint",
+            "/spec/topology/variables")) {
+      int last = pointer.lastIndexOf('/');
+      if (!old.at(pointer).isMissingNode()
+          && object.at(pointer.substring(0, last)) instanceof ObjectNode holder) {
+        holder.putIfAbsent(pointer.substring(last + 1), old.at(pointer));
+      }
+    }
+  }
+
+  private boolean usesProposed(Cluster cluster) {
+    return proposed.containsKey(classKey(cluster))
+        || find(classKey(cluster)).stream()
+            .flatMap(found -> TemplateKey.all(spec(found)).stream())
+            .anyMatch(template -> proposed.containsKey(templateKey(cluster, template)));
+  }
+
+  private List<ObjectNode> objects(Cluster cluster, ClusterClassSpec spec) {
+    String namespace = cluster.getMetadata().getNamespace();
+    List<ObjectNode> objects = new ArrayList<>();
+    for (var reference :
+        List.of(cluster.getSpec().infrastructureRef, cluster.getSpec().controlPlaneRef)) {
+      stored
+          .find(CurrentTopology.kind(reference.kind), namespace, reference.name)
+          .ifPresent(objects::add);
+    }
+    for (Kind kind : CurrentTopology.listed(spec)) {
+      objects.addAll(stored.list(kind, namespace, CurrentTopology.selector(cluster)));
+    }
+    return objects;
+  }
+
+  private Optional<ObjectNode> find(Key key) {
+    return Optional.ofNullable(proposed.get(key)).or(() -> findStored(key));
+  }
+
+  private Optional<ObjectNode> findStored(Key key) {
+    return stored.find(key.kind(), key.namespace(), key.name());
+  }
+
+  private static Key classKey(Cluster cluster) {
+    return new Key(CLASS, ClassInUse.namespace(cluster), cluster.getSpec().topology.classRef.name);
+  }
+
+  private static Key templateKey(Cluster cluster, TemplateKey template) {
+    return new Key(
+        CurrentTopology.kind(template.kind()), ClassInUse.namespace(cluster), template.name());
+  }
+
+  private static ClusterClassSpec spec(ObjectNode clusterClass) {
+    return Mapper.value(clusterClass.path("spec"), ClusterClassSpec.class);
+  }
+
+  private static void refuse(Key key, List<FieldError> errors) {
+    if (!errors.isEmpty()) {
+      throw refused(
+          new AdmissionRefused(key.kind(), key.name(), AdmissionRefused.Reason.INVALID, errors)
+              .getMessage());
+    }
+  }
+
+  private static Failure refused(String why) {
+    return new Failure(why + ".", "Correct it and run the command again.");
+  }
+}
