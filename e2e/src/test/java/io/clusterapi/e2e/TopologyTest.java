@@ -1,162 +1,452 @@
 package io.clusterapi.e2e;
 
+import static io.clusterapi.e2e.stack.ClassCluster.workers;
+import static io.clusterapi.e2e.stack.ClassCluster.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.clusterctl.generate.YamlText;
+import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.e2e.stack.WorkloadCluster;
+import io.clusterapi.events.Act;
+import io.clusterapi.events.ClusterObserved;
+import io.clusterapi.events.MachineDesired;
 import io.clusterapi.local.cluster.Bundle;
-import io.clusterapi.model.Mapper;
+import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.Topics;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/** The example of a ClusterClass: one apply makes a cluster, which is then changed and upgraded. */
+/**
+ * The life of one cluster of the example class, with what upstream's acceptance tests ask of it.
+ */
 @Tag("full")
 @OnTheStack
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class TopologyTest {
-  private static final List<String> KINDS =
-      List.of(
-          "AWSCluster",
-          "AWSMachineTemplate",
-          "KubeadmConfigTemplate",
-          "KubeadmControlPlane",
-          "MachineDeployment",
-          "MachineHealthCheck");
+  private static final String LABEL = "node.cluster.x-k8s.io/team";
 
   private final Stack stack;
   private final TestCluster cluster;
+  private final ClassCluster shop;
   private final Bundle bundle;
+  private final Bundle elsewhere;
 
   TopologyTest(Stack stack) throws IOException {
     this.stack = stack;
     this.cluster = new TestCluster(stack, "default", "shop");
+    this.shop = new ClassCluster(stack, cluster);
+    String example = Files.readString(Settings.root().resolve("examples/aws-topology.yaml"));
     this.bundle =
         Bundle.read(
-            Files.readString(Settings.root().resolve("examples/aws-topology.yaml")),
-            name -> Optional.empty());
+            example.replace("version: v1.34.6", "version: v1.33.9"), name -> Optional.empty());
+    this.elsewhere =
+        new Bundle(bundle.objects().stream().skip(1).map(ObjectNode::deepCopy).toList());
+    elsewhere.objects().forEach(one -> one.withObject("/metadata").put("namespace", "classes"));
   }
 
   @BeforeAll
   void becomesReady() throws InterruptedException {
     bundle.apply(stack.api(), line -> {});
-    cluster.awaitReady(1, 1);
+    shop.awaitSettled(1, 1);
   }
 
   @AfterAll
-  void leavesNothing() throws InterruptedException {
-    cluster.deleteAndAwaitGone(bundle);
-    assertThat(versions()).isEmpty();
+  void goesWithItsClassInOneCommand() throws InterruptedException {
+    bundle.delete(stack.api(), Duration.ZERO, line -> {});
+    elsewhere.delete(stack.api(), Duration.ZERO, line -> {});
+    shop.awaitNothingLeft();
+    assertThat(stack.ledger().live("shop")).isEmpty();
   }
 
   @Test
   @Order(1)
-  void appliedAgainNothingIsWritten() throws InterruptedException {
-    awaitReconciled();
-    var before = versions();
-    bundle.apply(stack.api(), line -> {});
-    assertThat(versions()).isEqualTo(before);
+  void appliedAgainNothingIsWritten() {
+    List<String> lines = new ArrayList<>();
+    // The last conditions arrive a moment after the cluster is ready.
+    AtomicReference<Map<String, String>> before = new AtomicReference<>();
+    Awaitility.await()
+        .atMost(Settings.patience())
+        .pollInterval(Duration.ofSeconds(1))
+        .during(Duration.ofSeconds(4))
+        .until(
+            () -> {
+              Map<String, String> now = shop.versions();
+              return now.equals(before.getAndSet(now));
+            });
+
+    bundle.apply(stack.api(), lines::add);
+
+    assertThat(lines).allMatch(line -> line.endsWith("unchanged"));
+    assertThat(shop.versions()).isEqualTo(before.get());
+    assertThat(plan(bundle.objects()).out()).contains("0 to change, 1 unchanged");
   }
 
   @Test
   @Order(2)
-  void scalesByItsTopologyAndReplacesNothing() throws InterruptedException {
-    List<String> machines = names();
-    patch("{\"machineDeployments\":[{\"class\":\"worker\",\"name\":\"md-0\",\"replicas\":2}]}");
-    cluster.awaitReady(1, 2);
-    assertThat(names()).containsAll(machines);
+  void ownersAndFinalizersComeBack() {
+    for (String kind : List.of("AWSCluster", "KubeadmControlPlane", "MachineDeployment")) {
+      JsonNode before = only(kind).path("metadata");
+      patch(kind, "metadata: {ownerReferences: null, finalizers: null}");
+      soon(
+          () -> {
+            assertThat(only(kind).at("/metadata/ownerReferences"))
+                .as(kind)
+                .isEqualTo(before.path("ownerReferences"));
+            assertThat(only(kind).at("/metadata/finalizers"))
+                .as(kind)
+                .isEqualTo(before.path("finalizers"));
+          });
+    }
   }
 
   @Test
   @Order(3)
-  void isUpgradedControlPlaneFirst() throws InterruptedException {
-    ObjectNode patch = Mapper.json().createObjectNode();
-    patch.putObject("spec").putObject("topology").put("version", "v1.35.3");
-    stack.api().patch(TestCluster.CORE, "Cluster", "default", "shop", patch);
-    cluster.await(
-        "all Machines at v1.35.3",
-        () -> {
-          List<ObjectNode> machines = cluster.machines();
-          boolean workersFirst =
-              cluster.workerMachines().stream().anyMatch(TopologyTest::isUpgraded)
-                  && cluster.controlPlaneMachines().stream().noneMatch(TopologyTest::isUpgraded);
-          assertThat(workersFirst).isFalse();
-          return machines.size() == 3 && machines.stream().allMatch(TopologyTest::isUpgraded);
-        });
-    cluster.awaitReady(1, 2);
-    awaitReconciled();
-  }
+  void labelsTimeoutsAndTaintsReachTheNodesAndReplaceNothing() throws InterruptedException {
+    List<String> machines = shop.machineNames();
+    ObjectNode settings =
+        yaml(
+            """
+        metadata: {labels: {node.cluster.x-k8s.io/team: a}, annotations: {note: b}}
+        deletion: {nodeDrainTimeoutSeconds: 77}
+        taints: [{key: team, effect: PreferNoSchedule, propagation: Always}]
+        """);
+    ObjectNode edited =
+        shop.edited(
+            topology -> {
+              topology.withObject("/controlPlane").setAll(settings);
+              workers(topology).put("replicas", 2).setAll(settings);
+            });
+    assertThat(plan(List.of(edited)).out()).contains("spec.replicas: 1 -> 2", "to replace: 0.");
 
-  private static boolean isUpgraded(JsonNode machine) {
-    return machine.at("/spec/version").asText().equals("v1.35.3");
-  }
+    stack.api().apply(edited);
 
-  private void awaitReconciled() throws InterruptedException {
-    cluster.await(
-        "TopologyReconciled",
-        () -> {
-          for (JsonNode condition : cluster.cluster().orElseThrow().at("/status/conditions")) {
-            if (condition.path("type").asText().equals("TopologyReconciled")) {
-              return condition.path("status").asText().equals("True");
-            }
-          }
-          return false;
-        });
-  }
-
-  private void patch(String workers) {
-    ObjectNode patch = Mapper.json().createObjectNode();
-    try {
-      patch.putObject("spec").putObject("topology").set("workers", Mapper.json().readTree(workers));
-    } catch (IOException e) {
-      throw new IllegalArgumentException(e);
+    shop.awaitSettled(1, 2);
+    for (String kind :
+        List.of(
+            "KubeadmControlPlane",
+            "MachineDeployment",
+            "MachineSet",
+            "Machine",
+            "KubeadmConfig",
+            "AWSMachine")) {
+      soon(
+          () ->
+              assertThat(shop.all(kind))
+                  .isNotEmpty()
+                  .allSatisfy(
+                      one -> {
+                        assertThat(one.at("/metadata/labels").path(LABEL).asText())
+                            .as(kind)
+                            .isEqualTo("a");
+                        assertThat(one.at("/metadata/annotations/note").asText())
+                            .as(kind)
+                            .isEqualTo("b");
+                      }));
     }
-    stack.api().patch(TestCluster.CORE, "Cluster", "default", "shop", patch);
-  }
-
-  private List<String> names() {
-    return cluster.machines().stream().map(one -> one.at("/metadata/name").asText()).toList();
-  }
-
-  /** Generations of what the topology made: they grow with every change of a spec. */
-  private TreeMap<String, String> versions() {
-    TreeMap<String, String> versions = new TreeMap<>();
-    for (String kind : KINDS) {
-      String version =
-          kind.startsWith("AWS")
-              ? TestCluster.AWS
-              : kind.equals("KubeadmControlPlane")
-                  ? TestCluster.CONTROL_PLANE
-                  : kind.startsWith("Kubeadm") ? TestCluster.BOOTSTRAP : TestCluster.CORE;
-      for (ObjectNode one :
-          new ArrayList<>(
-              stack
-                  .api()
-                  .list(version, kind, "default", ClusterObjects.selector("shop"))
-                  .items())) {
-        versions.put(
-            kind + "/" + one.at("/metadata/name").asText(),
-            one.at("/metadata/generation").asText());
-      }
+    soon(
+        () ->
+            assertThat(cluster.machines())
+                .allMatch(one -> one.at("/spec/deletion/nodeDrainTimeoutSeconds").asInt() == 77));
+    try (KubernetesClient client = WorkloadCluster.client(cluster)) {
+      soon(
+          () ->
+              assertThat(client.nodes().list().getItems())
+                  .hasSize(3)
+                  .allSatisfy(
+                      node -> {
+                        assertThat(node.getMetadata().getLabels()).containsEntry(LABEL, "a");
+                        assertThat(node.getSpec().getTaints())
+                            .anyMatch(taint -> taint.getKey().equals("team"));
+                      }));
     }
-    return versions;
+    assertThat(only("MachineDeployment").at("/spec/selector/matchLabels")).hasSize(3);
+    assertThat(shop.machineNames()).containsAll(machines);
+  }
+
+  @Test
+  @Order(4)
+  void itsOwnFieldsComeBackAndThoseOfOthersStay() throws InterruptedException {
+    patch(
+        "MachineDeployment",
+        "spec: {deletion: {order: Oldest}, template: {spec: {deletion: {nodeDrainTimeoutSeconds: 1}}}}");
+    soon(
+        () ->
+            assertThat(
+                    only("MachineDeployment")
+                        .at("/spec/template/spec/deletion/nodeDrainTimeoutSeconds")
+                        .asInt())
+                .isEqualTo(77));
+    JsonNode check = only("MachineHealthCheck").path("metadata");
+    stack
+        .api()
+        .delete(TestCluster.CORE, "MachineHealthCheck", "default", check.path("name").asText());
+    soon(
+        () ->
+            assertThat(shop.all("MachineHealthCheck"))
+                .anyMatch(one -> !one.at("/metadata/uid").equals(check.path("uid"))));
+
+    shop.edit(
+        topology -> {
+          workers(topology).remove("replicas");
+          workers(topology)
+              .withObject("/metadata/annotations")
+              .put("cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size", "1")
+              .put("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size", "5");
+        });
+    shop.awaitSettled(1, 2);
+    patch("MachineDeployment", "spec: {replicas: 1}");
+
+    shop.awaitSettled(1, 1);
+    assertThat(only("MachineDeployment").at("/spec/deletion/order").asText()).isEqualTo("Oldest");
+  }
+
+  @Test
+  @Order(5)
+  void theControlPlaneGoesThroughEachMinorVersionAndThenTheWorkersSkipOne()
+      throws InterruptedException {
+    ObjectNode edited = shop.edited(topology -> topology.put("version", "v1.35.3"));
+    assertThat(plan(List.of(edited)).out())
+        .contains("control plane to v1.34.6, then v1.35.3", "to replace: 2.");
+    Set<String> seen = new LinkedHashSet<>();
+
+    stack.api().apply(edited);
+
+    shop.awaitSettled(1, 1);
+    records(Topics.MACHINE_DESIRED, MachineDesired.class)
+        .filter(one -> one.getMeta().getCluster().equals("shop"))
+        .forEach(
+            one ->
+                seen.add(
+                    (one.getMeta().getName().contains("-md-0-") ? "worker " : "control plane ")
+                        + one.getVersion()));
+    assertThat(seen)
+        .filteredOn(one -> !one.endsWith("v1.33.9"))
+        .containsExactly("control plane v1.34.6", "control plane v1.35.3", "worker v1.35.3");
+    try (KubernetesClient client = WorkloadCluster.client(cluster)) {
+      soon(
+          () -> {
+            assertThat(client.nodes().list().getItems())
+                .hasSize(2)
+                .allMatch(
+                    node -> node.getStatus().getNodeInfo().getKubeletVersion().equals("v1.35.3"));
+            var proxy =
+                client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get();
+            assertThat(proxy.getSpec().getTemplate().getSpec().getContainers().get(0).getImage())
+                .endsWith("v1.35.3");
+          });
+    }
+    Invariants.etcdAlwaysHadItsQuorum(stack.ledger().history("shop"));
+  }
+
+  @Test
+  @Order(6)
+  void aVariableReplacesTheMachinesThatThePlanNamesAndIsExplained() throws InterruptedException {
+    ObjectNode refused =
+        shop.edited(topology -> topology.withObject("/variables/0").put("value", "us-east-1"));
+    assertThat(plan(List.of(refused)).out()).contains("spec.region", "1 failed");
+
+    replacesAsPlanned(
+        1,
+        shop.edited(
+            topology ->
+                workers(topology)
+                    .set("variables", yaml("overrides: [{name: machineType, value: m5.xlarge}]"))));
+
+    soon(() -> assertThat(shop.all("AWSMachineTemplate")).as("without the old one").hasSize(2));
+    String explained =
+        shop.clusterctl(Map.of(), "", "describe", "cluster", "shop", "--explain", "instanceType")
+            .out();
+    System.out.println(explained);
+    assertThat(explained)
+        .containsSubsequence(
+            "m5.large",
+            "the default of the class",
+            "m5.xlarge",
+            "patch",
+            "machineType",
+            "[md-0].variables.overrides");
+  }
+
+  @Test
+  @Order(7)
+  void itIsRebasedToAnotherNamespaceAndFollowsThatClass() throws InterruptedException {
+    elsewhere.apply(stack.api(), line -> {});
+    replacesAsPlanned(
+        0, shop.edited(topology -> topology.withObject("/classRef").put("namespace", "classes")));
+    assertThatThrownBy(() -> stack.api().delete(TestCluster.CORE, "ClusterClass", "classes", "aws"))
+        .hasMessageContaining("default/shop");
+
+    ObjectNode clusterClass = elsewhere.objects().get(0);
+    clusterClass
+        .withArray("/spec/patches")
+        .add(
+            yaml(
+                """
+        name: greeting
+        definitions:
+        - selector:
+            apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+            kind: KubeadmControlPlaneTemplate
+            matchResources: {controlPlane: true}
+          jsonPatches:
+          - {op: add, path: /spec/template/spec/kubeadmConfigSpec/preKubeadmCommands, value: [echo hush]}
+        """));
+    replacesAsPlanned(1, clusterClass);
+    ObjectNode bootstrap = elsewhere.objects().get(elsewhere.objects().size() - 1);
+    bootstrap.withArray("/spec/template/spec/preKubeadmCommands").add("echo hush");
+    replacesAsPlanned(1, bootstrap);
+
+    List<String> told =
+        records(Topics.CLUSTER_OBSERVED, ClusterObserved.class)
+            .filter(one -> one.getMeta().getName().equals("shop"))
+            .flatMap(one -> one.getActs().stream())
+            .filter(act -> act.getReason().startsWith("Topology"))
+            .map(Act::getMessage)
+            .toList();
+    told.forEach(System.out::println);
+    assertThat(String.join("\n", told))
+        .containsSubsequence(
+            "ClusterClass aws changed",
+            "preKubeadmCommands[0]; its Machines are replaced",
+            "KubeadmConfigTemplate aws-worker changed")
+        .doesNotContain("hush");
+  }
+
+  @Test
+  @Order(8)
+  void aTimeForARolloutReplacesAll() throws InterruptedException {
+    String after = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.SECONDS).toString();
+    replacesAsPlanned(
+        2,
+        shop.edited(
+            topology -> {
+              topology.withObject("/controlPlane/rollout").put("after", after);
+              workers(topology).withObject("/rollout").put("after", after);
+            }));
+  }
+
+  @Test
+  @Order(9)
+  void workersGoWithTheirEntryAndTheControlPlaneStays() throws InterruptedException {
+    JsonNode generation = only("KubeadmControlPlane").at("/metadata/generation");
+
+    shop.edit(topology -> topology.putNull("workers"));
+
+    shop.awaitSettled(1, 0);
+    for (String kind :
+        List.of("MachineDeployment", "MachineHealthCheck", "KubeadmConfigTemplate")) {
+      soon(() -> assertThat(shop.all(kind)).isEmpty());
+    }
+    assertThat(only("KubeadmControlPlane").at("/metadata/generation")).isEqualTo(generation);
+  }
+
+  @Test
+  @Order(10)
+  void aClassMayHaveNoWorkers() throws InterruptedException {
+    Bundle small =
+        new Bundle(bundle.objects().stream().limit(2).map(ObjectNode::deepCopy).toList());
+    small.objects().forEach(one -> one.withObject("/metadata").put("name", "small"));
+    ObjectNode topology = small.objects().get(0).withObject("/spec/topology").without("workers");
+    topology.withObject("/classRef").put("name", "small");
+    ObjectNode spec = small.objects().get(1).withObject("/spec").without("workers");
+    spec.findParents("machineDeploymentClass")
+        .forEach(match -> ((ObjectNode) match).remove("machineDeploymentClass"));
+    ClassCluster alone = new ClassCluster(stack, new TestCluster(stack, "default", "small"));
+
+    small.apply(stack.api(), line -> {});
+
+    alone.awaitSettled(1, 0);
+    small.delete(stack.api(), Duration.ZERO, line -> {});
+    alone.awaitNothingLeft();
+  }
+
+  /** Plans a manifest and applies it: the Machines that the plan names go, and no others. */
+  private void replacesAsPlanned(int count, ObjectNode manifest) throws InterruptedException {
+    String plan = plan(List.of(manifest)).out();
+    Map<Boolean, List<String>> named =
+        shop.machineNames().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    name -> plan.contains("replaces Machine " + name + "\n")));
+    assertThat(plan).contains("0 failed");
+    assertThat(named.get(true)).as(plan).hasSize(count);
+
+    stack.api().apply(manifest);
+
+    cluster.await(
+        named.get(true) + " gone",
+        () -> Collections.disjoint(shop.machineNames(), named.get(true)));
+    shop.awaitSettled(1, 1);
+    assertThat(named.get(false)).isSubsetOf(shop.machineNames());
+  }
+
+  private ClassCluster.Printed plan(List<ObjectNode> manifests) {
+    var printed =
+        shop.clusterctl(Map.of(), YamlText.of(manifests), "alpha", "topology", "plan", "-f", "-");
+    System.out.println(printed.out() + printed.err());
+    return printed;
+  }
+
+  private <T> Stream<T> records(Topic topic, Class<T> type) {
+    EventCodec codec = new EventCodec();
+    return stack.events().records(topic.name()).stream()
+        .filter(one -> one.value() != null)
+        .map(one -> type.cast(codec.decode(one.value())));
+  }
+
+  private ObjectNode only(String kind) {
+    List<ObjectNode> all = shop.all(kind);
+    assertThat(all).as(kind).hasSize(1);
+    return all.get(0);
+  }
+
+  private void patch(String kind, String patch) {
+    ObjectNode object = only(kind);
+    stack
+        .api()
+        .patch(
+            object.path("apiVersion").asText(),
+            kind,
+            "default",
+            object.at("/metadata/name").asText(),
+            yaml(patch));
+  }
+
+  private static void soon(Runnable assertion) {
+    Awaitility.await()
+        .atMost(Settings.patience())
+        .pollInterval(Duration.ofMillis(300))
+        .untilAsserted(assertion::run);
   }
 }
