@@ -74,6 +74,11 @@ class ClassFlavorsTest {
               "--from",
               manifests().resolve("classes/" + provider + "-" + part + ".yaml").toString()));
     }
+    // Upstream's Cluster for AWS chooses the Parameter Store, which provider-aws refuses.
+    objects.stream()
+        .flatMap(object -> object.at("/spec/topology/variables").findParents("value").stream())
+        .filter(variable -> variable.path("value").asText().equals("ssm-parameter-store"))
+        .forEach(variable -> ((ObjectNode) variable).put("value", "secrets-manager"));
     objects.forEach(stack.api()::apply);
     if (provider.equals("azure")) {
       bringCloudControllers(one.cluster());

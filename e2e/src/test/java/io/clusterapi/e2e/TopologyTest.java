@@ -41,10 +41,13 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * The life of one cluster of the example class, with what upstream's acceptance tests ask of it.
@@ -302,8 +305,17 @@ class TopologyTest {
   @Order(7)
   void itIsRebasedToAnotherNamespaceAndFollowsThatClass() throws InterruptedException {
     elsewhere.apply(stack.api(), line -> {});
-    replacesAsPlanned(
-        0, shop.edited(topology -> topology.withObject("/classRef").put("namespace", "classes")));
+    shop.edit(topology -> topology.withObject("/classRef").put("namespace", "classes"));
+    soon(
+        () ->
+            assertThat(cluster.cluster().orElseThrow().at("/status/conditions").toString())
+                .contains("allowed-namespaces does not name default"));
+    elsewhere
+        .objects()
+        .get(0)
+        .withObject("/metadata/annotations")
+        .put("topology.cluster.x-k8s.io/allowed-namespaces", "team, default");
+    replacesAsPlanned(0, elsewhere.objects().get(0));
     assertThatThrownBy(() -> stack.api().delete(TestCluster.CORE, "ClusterClass", "classes", "aws"))
         .hasMessageContaining("default/shop");
 

@@ -101,20 +101,16 @@ public final class Proposal {
    * @throws Failure when it has none
    */
   public PlannedCluster plan(Cluster cluster) {
-    Key classKey = classKey(cluster);
+    ObjectNode tree = Mapper.toTree(cluster);
     ClusterClassSpec spec =
-        find(classKey)
+        find(classKey(cluster))
+            .filter(found -> ClassInUse.refersTo(tree, found))
             .map(Proposal::spec)
             .orElseThrow(
                 () ->
                     new Failure(
-                        "There is no ClusterClass "
-                            + classKey.name()
-                            + " in the namespace "
-                            + classKey.namespace()
-                            + ".",
-                        "Apply it, or correct spec.topology.classRef."));
-    ObjectNode tree = Mapper.toTree(cluster);
+                        ClassInUse.missing(cluster) + ".",
+                        "Apply the class, or correct spec.topology.classRef."));
     Key key = Key.of(CLUSTER, tree);
     refuse(key, TopologyCheck.complete(tree, findStored(key), spec));
     TopologyNames.refer(cluster, spec);

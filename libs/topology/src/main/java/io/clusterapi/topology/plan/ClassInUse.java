@@ -6,7 +6,10 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.topology.patch.ClassPatches;
 import io.clusterapi.topology.patch.TemplateUse;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /** The part of a ClusterClass that one Cluster is made from. Other changes do not concern it. */
@@ -25,7 +28,31 @@ public final class ClassInUse {
     String namespace =
         reference.path("namespace").asText(cluster.at("/metadata/namespace").asText());
     return reference.path("name").equals(clusterClass.at("/metadata/name"))
-        && namespace.equals(clusterClass.at("/metadata/namespace").asText());
+        && namespace.equals(clusterClass.at("/metadata/namespace").asText())
+        && isOpenTo(
+            Mapper.value(clusterClass.path("metadata"), ObjectMeta.class),
+            cluster.at("/metadata/namespace").asText());
+  }
+
+  /** Whether a namespace may use a class. It gets copies of the templates, which may hold keys. */
+  public static boolean isOpenTo(ObjectMeta clusterClass, String namespace) {
+    Map<String, String> annotations = clusterClass.getAnnotations();
+    String allowed =
+        annotations == null ? "" : annotations.getOrDefault(TopologyLabels.ALLOWED_NAMESPACES, "");
+    return namespace.equals(clusterClass.getNamespace())
+        || Arrays.stream(allowed.split(",", -1))
+            .map(String::strip)
+            .anyMatch(one -> one.equals("*") || one.equals(namespace));
+  }
+
+  /** Says that a Cluster has no class, without telling what another namespace holds. */
+  public static String missing(Cluster cluster) {
+    String own = cluster.getMetadata().getNamespace();
+    String text = "ClusterClass " + cluster.getSpec().topology.classRef.name + " does not exist";
+    return namespace(cluster).equals(own)
+        ? text
+        : "%s in %s, or its annotation %s does not name %s"
+            .formatted(text, namespace(cluster), TopologyLabels.ALLOWED_NAMESPACES, own);
   }
 
   /** A copy without the worker classes that the Cluster does not use, and without their patches. */

@@ -22,6 +22,9 @@ public final class TopologyLabels {
   /** On a Cluster: how many times its topology has changed objects. */
   public static final String REVISION = GROUP + "revision";
 
+  /** On a ClusterClass: other namespaces that may use it, separated by commas, or {@code *}. */
+  public static final String ALLOWED_NAMESPACES = GROUP + "allowed-namespaces";
+
   /** The field manager of what a topology decides, as upstream calls it. */
   public static final String MANAGER = "capi-topology";
 

@@ -95,7 +95,7 @@ class TopologyAdmission implements ObjectRules {
             reference.path("name").asText())
         .map(
             found -> {
-              if (found.isEmpty()) {
+              if (found.isEmpty() || !ClassInUse.refersTo(cluster, found.get().object())) {
                 return cluster;
               }
               ObjectNode completed = cluster.deepCopy();

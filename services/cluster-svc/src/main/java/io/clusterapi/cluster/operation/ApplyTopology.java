@@ -79,10 +79,14 @@ class ApplyTopology implements OperationHandler {
                       cluster.get().getSpec().topology.classRef.name)
                   .map(
                       found ->
-                          found.orElseThrow(
-                              () ->
-                                  OperationFailure.terminal(
-                                      "ClusterClassMissing", "the ClusterClass is gone")))
+                          found
+                              .filter(
+                                  one ->
+                                      ClassInUse.isOpenTo(one.getMetadata(), request.namespace()))
+                              .orElseThrow(
+                                  () ->
+                                      OperationFailure.terminal(
+                                          "ClusterClassMissing", "the ClusterClass is gone")))
                   .chain(found -> apply(request, cluster.get(), found.getSpec()));
             });
   }

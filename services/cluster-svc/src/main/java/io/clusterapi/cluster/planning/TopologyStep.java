@@ -51,10 +51,12 @@ public final class TopologyStep {
     this.plan = plan;
     this.known = memory.topology();
     this.clusterClass =
-        snapshot.sharedIn(
-            ClassInUse.namespace(cluster),
-            ClusterClass.class,
-            cluster.getSpec().topology.classRef.name);
+        snapshot
+            .sharedIn(
+                ClassInUse.namespace(cluster),
+                ClusterClass.class,
+                cluster.getSpec().topology.classRef.name)
+            .filter(found -> ClassInUse.isOpenTo(found.getMetadata(), snapshot.namespace()));
   }
 
   /** Answers what is to be remembered. */
@@ -93,12 +95,17 @@ public final class TopologyStep {
       return;
     }
     if (clusterClass.isEmpty() || isHeldBack(clusterClass.get())) {
+      operations.stream().filter(one -> one.phase() == Phase.FAILED).forEach(this::forget);
       say(
           false,
           ClusterReason.ClusterClassNotReconciled.name(),
-          "ClusterClass "
-              + cluster.getSpec().topology.classRef.name
-              + (clusterClass.isEmpty() ? " does not exist" : " was changed while it is paused"),
+          clusterClass
+              .map(
+                  found ->
+                      "ClusterClass "
+                          + found.getMetadata().getName()
+                          + " was changed while it is paused")
+              .orElseGet(() -> ClassInUse.missing(cluster)),
           cluster.getMetadata().getGeneration());
       return;
     }
