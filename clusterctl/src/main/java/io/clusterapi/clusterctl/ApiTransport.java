@@ -26,7 +26,8 @@ import javax.net.ssl.SSLException;
 final class ApiTransport {
   static final ObjectMapper JSON = new ObjectMapper();
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  // It includes the TLS handshake, which takes a new JVM on a busy machine many seconds.
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
   private static final Pattern WARNING = Pattern.compile("299 \\S+ \"((?:[^\"\\\\]|\\\\.)*)\"");
 
