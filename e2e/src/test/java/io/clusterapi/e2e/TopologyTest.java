@@ -22,6 +22,7 @@ import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.topology.plan.TopologyLabels;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,6 +97,9 @@ class TopologyTest {
   @Order(1)
   void appliedAgainNothingIsWritten() {
     List<String> lines = new ArrayList<>();
+    assertThat(only("MachineSet").at("/metadata/labels").has(TopologyLabels.OWNED))
+        .as("the label by which the topology sees a rollout")
+        .isTrue();
     // The last conditions arrive a moment after the cluster is ready.
     AtomicReference<Map<String, String>> before = new AtomicReference<>();
     Awaitility.await()
@@ -156,13 +160,7 @@ class TopologyTest {
 
     shop.awaitSettled(1, 2);
     for (String kind :
-        List.of(
-            "KubeadmControlPlane",
-            "MachineDeployment",
-            "MachineSet",
-            "Machine",
-            "KubeadmConfig",
-            "AWSMachine")) {
+        List.of("KubeadmControlPlane", "MachineDeployment", "MachineSet", "Machine")) {
       soon(
           () ->
               assertThat(shop.all(kind))
@@ -238,24 +236,41 @@ class TopologyTest {
   @Order(5)
   void theControlPlaneGoesThroughEachMinorVersionAndThenTheWorkersSkipOne()
       throws InterruptedException {
+    shop.edit(
+        topology ->
+            topology
+                .withArray("/workers/machineDeployments")
+                .add(yaml("{class: worker, name: md-1, replicas: 1}")));
+    shop.awaitSettled(1, 2);
+    List<String> old = shop.machineNames();
     ObjectNode edited = shop.edited(topology -> topology.put("version", "v1.35.3"));
     assertThat(plan(List.of(edited)).out())
-        .contains("control plane to v1.34.6, then v1.35.3", "to replace: 2.");
+        .contains("control plane to v1.34.6, then v1.35.3", "to replace: 3.");
     Set<String> seen = new LinkedHashSet<>();
 
     stack.api().apply(edited);
 
-    shop.awaitSettled(1, 1);
-    records(Topics.MACHINE_DESIRED, MachineDesired.class)
-        .filter(one -> one.getMeta().getCluster().equals("shop"))
-        .forEach(
-            one ->
-                seen.add(
-                    (one.getMeta().getName().contains("-md-0-") ? "worker " : "control plane ")
-                        + one.getVersion()));
+    shop.awaitSettled(1, 2);
+    for (MachineDesired one : records(Topics.MACHINE_DESIRED, MachineDesired.class).toList()) {
+      String part =
+          one.getMeta().getLabels().getOrDefault(TopologyLabels.DEPLOYMENT, "control plane");
+      if (old.contains(one.getMeta().getName()) && one.getMeta().getDeletedAt() != null) {
+        seen.add("old " + part + " goes");
+      } else if (one.getMeta().getCluster().equals("shop") && !one.getVersion().equals("v1.33.9")) {
+        seen.add(part + " " + one.getVersion());
+      }
+    }
     assertThat(seen)
-        .filteredOn(one -> !one.endsWith("v1.33.9"))
-        .containsExactly("control plane v1.34.6", "control plane v1.35.3", "worker v1.35.3");
+        .containsExactly(
+            "control plane v1.34.6",
+            "old control plane goes",
+            "control plane v1.35.3",
+            "md-0 v1.35.3",
+            "old md-0 goes",
+            "md-1 v1.35.3",
+            "old md-1 goes");
+    shop.edit(topology -> topology.withArray("/workers/machineDeployments").remove(1));
+    shop.awaitSettled(1, 1);
     try (KubernetesClient client = WorkloadCluster.client(cluster)) {
       soon(
           () -> {

@@ -261,15 +261,46 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     spec.machineNaming = deployment.getSpec().machineNaming;
     set.setSpec(spec);
     order(deployment, spec);
+    metadata(deployment, null, set);
     return set;
   }
 
   /** Passes on what changes without new Machines: labels, timeouts, gates, deletion order. */
   private static void handDown(MachineDeployment deployment, MachineSet set) {
     String hash = Objects.labels(set).get(Labels.TEMPLATE_HASH);
+    TemplateMetadata before = set.getSpec().template.metadata;
     set.getSpec().template = template(deployment, hash);
+    metadata(deployment, before, set);
     set.getSpec().machineNaming = deployment.getSpec().machineNaming;
     order(deployment, set.getSpec());
+  }
+
+  /**
+   * A set has the labels of its template, so that the deployment's selector finds it, and the
+   * annotations that template and deployment share.
+   *
+   * @param before of the set's last template; may be null
+   */
+  private static void metadata(
+      MachineDeployment deployment, TemplateMetadata before, MachineSet set) {
+    TemplateMetadata now = set.getSpec().template.metadata;
+    Map<String, String> labels = new HashMap<>(Objects.labels(set));
+    if (before != null && before.labels != null) {
+      labels.keySet().removeAll(before.labels.keySet());
+    }
+    labels.putAll(now.labels);
+    labels.put(Labels.CLUSTER, deployment.getSpec().clusterName);
+    set.getMetadata().setLabels(labels);
+    Map<String, String> annotations = new HashMap<>(Objects.annotations(set));
+    Map<String, String> shared =
+        new HashMap<>(now.annotations == null ? Map.of() : now.annotations);
+    shared.entrySet().retainAll(Objects.annotations(deployment).entrySet());
+    if (before != null && before.annotations != null) {
+      annotations.entrySet().removeAll(before.annotations.entrySet());
+    }
+    annotations.putAll(shared);
+    annotations.compute(Labels.REVISION, (key, any) -> Objects.annotations(set).get(key));
+    set.getMetadata().setAnnotations(annotations);
   }
 
   private static void order(MachineDeployment deployment, MachineSetSpec spec) {

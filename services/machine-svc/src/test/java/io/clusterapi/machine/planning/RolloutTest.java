@@ -57,6 +57,20 @@ class RolloutTest {
   }
 
   @Test
+  void aSetHasTheLabelsOfItsTemplateAsLongAsTheTemplateHasThem() {
+    MachineDeployment md = World.deployment(1, "null");
+    md.getSpec().template.metadata.labels.put("team", "a");
+    world.cluster.put(md);
+    world.settle();
+    assertThat(world.sets().get(0).getMetadata().getLabels()).containsEntry("team", "a");
+    md = world.deployment();
+    md.getSpec().template.metadata.labels.remove("team");
+    world.cluster.put(md);
+    world.settle();
+    assertThat(world.sets().get(0).getMetadata().getLabels()).doesNotContainKey("team");
+  }
+
+  @Test
   void labelsAndTimeoutsAreHandedDownWithoutARollout() {
     world.cluster.put(World.deployment(2, "null"));
     world.settle();
