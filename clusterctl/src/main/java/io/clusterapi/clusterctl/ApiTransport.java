@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -93,7 +94,10 @@ final class ApiTransport {
     HttpRequest.Builder builder =
         HttpRequest.newBuilder(URI.create(kubeconfig.server() + path))
             .header("Accept", "application/json");
-    kubeconfig.token().ifPresent(token -> builder.header("Authorization", "Bearer " + token));
+    kubeconfig
+        .token()
+        .or(() -> kubeconfig.plugin().map(plugin -> plugin.token(Instant.now())))
+        .ifPresent(token -> builder.header("Authorization", "Bearer " + token));
     return builder;
   }
 

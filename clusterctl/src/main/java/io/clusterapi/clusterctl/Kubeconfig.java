@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestText;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param token bearer token; empty when a client certificate is used
  * @param insecure whether the server's certificate is not checked
  * @param serverName the name in the server's certificate, for a server given by its address
+ * @param plugin gives the token when the file has none
  */
 public record Kubeconfig(
     Path file,
@@ -38,7 +40,8 @@ public record Kubeconfig(
     Optional<String> clientKey,
     Optional<String> token,
     boolean insecure,
-    Optional<String> serverName) {
+    Optional<String> serverName,
+    Optional<CredentialPlugin> plugin) {
 
   /** Omits key and token. */
   @Override
@@ -124,18 +127,14 @@ public record Kubeconfig(
         userName.isEmpty()
             ? new Part(MissingNode.getInstance(), entry.file())
             : named(all, "users", "user", userName);
-    for (String plugin : new String[] {"exec", "auth-provider"}) {
-      if (user.value().hasNonNull(plugin)) {
-        throw new Failure(
-            "The user "
-                + userName
-                + " of "
-                + user.file()
-                + " gets its credentials from a plug-in ("
-                + plugin
-                + "), which is not supported.",
-            "Use a kubeconfig with a client certificate or a token.");
-      }
+    if (user.value().hasNonNull("auth-provider")) {
+      throw new Failure(
+          "The user "
+              + userName
+              + " of "
+              + user.file()
+              + " has an auth-provider, which is not supported.",
+          "Use a kubeconfig with a client certificate, a token or exec.");
     }
     String server = cluster.value().path("server").asText("");
     if (!server.startsWith("https://") && !server.startsWith("http://")) {
@@ -161,12 +160,30 @@ public record Kubeconfig(
         token(user),
         cluster.value().path("insecure-skip-tls-verify").asBoolean(false),
         Optional.of(cluster.value().path("tls-server-name").asText(""))
-            .filter(name -> !name.isEmpty()));
+            .filter(name -> !name.isEmpty()),
+        plugin(user, cluster));
+  }
+
+  private static Optional<CredentialPlugin> plugin(Part user, Part cluster) {
+    if (!user.value().hasNonNull("exec")) {
+      return Optional.empty();
+    }
+    ObjectNode told = cluster.value().deepCopy();
+    told.retain("server", "tls-server-name", "insecure-skip-tls-verify");
+    pem(cluster, "certificate-authority")
+        .ifPresent(
+            pem -> told.put("certificate-authority-data", pem.getBytes(StandardCharsets.UTF_8)));
+    for (JsonNode extension : cluster.value().path("extensions")) {
+      if (extension.path("name").asText().equals("client.authentication.k8s.io/exec")) {
+        told.set("config", extension.get("extension"));
+      }
+    }
+    return Optional.of(new CredentialPlugin(user.value().get("exec"), told, user.file()));
   }
 
   /**
    * Reads the kubeconfig in a cluster's Secret. Others can write that Secret, so it may not name
-   * files of this machine.
+   * files or programs of this machine.
    */
   public static Kubeconfig ofSecret(JsonNode secret) {
     Path name = Path.of(secret.at("/metadata/name").asText());
@@ -184,6 +201,11 @@ public record Kubeconfig(
             "The kubeconfig in the Secret " + name + " names a file in " + field + ".",
             "Put the file's content into the kubeconfig.");
       }
+    }
+    if (content.findValue("exec") != null) {
+      throw new Failure(
+          "The kubeconfig in the Secret " + name + " names a program in exec.",
+          "Put a token or a client certificate into the kubeconfig.");
     }
     return merge(List.of(new Part(content, name)), Optional.empty());
   }
@@ -211,6 +233,7 @@ public record Kubeconfig(
         Optional.empty(),
         Optional.of(text(token, "token").strip()),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 

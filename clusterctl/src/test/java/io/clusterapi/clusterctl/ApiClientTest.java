@@ -326,9 +326,9 @@ class ApiClientTest {
             + " needed.");
     refused(
         "{current-context: x, contexts: [{name: x, context: {cluster: c, user: u}}], clusters:"
-            + " [{name: c, cluster: {server: 'https://a'}}], users: [{name: u, user: {exec:"
-            + " {command: aws}}}]}",
-        "The user u of %s gets its credentials from a plug-in (exec), which is not supported.");
+            + " [{name: c, cluster: {server: 'https://a'}}], users: [{name: u, user:"
+            + " {auth-provider: {name: gcp}}}]}",
+        "The user u of %s has an auth-provider, which is not supported.");
   }
 
   @Test

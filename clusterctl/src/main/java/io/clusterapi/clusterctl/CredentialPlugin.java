@@ -1,0 +1,111 @@
+package io.clusterapi.clusterctl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The program of a kubeconfig's {@code exec}, which prints a token. EKS, AKS and GKE need one. */
+public final class CredentialPlugin {
+  private static final Duration RENEW_BEFORE = Duration.ofSeconds(30);
+
+  private final JsonNode exec;
+  private final ObjectNode cluster;
+  private final Path kubeconfig;
+  private String token;
+  private Instant renewAt = Instant.MIN;
+
+  /**
+   * @param cluster what the program learns with {@code provideClusterInfo}
+   */
+  CredentialPlugin(JsonNode exec, ObjectNode cluster, Path kubeconfig) {
+    this.exec = exec;
+    this.cluster = cluster;
+    this.kubeconfig = kubeconfig;
+  }
+
+  /** Runs the program at the first call, and again when its token is about to expire. */
+  synchronized String token(Instant now) {
+    if (!now.isBefore(renewAt)) {
+      JsonNode status = ApiTransport.tree(run()).path("status");
+      token = status.path("token").asText("");
+      if (!token.matches("\\p{Graph}+")) {
+        throw failure(
+            "printed no status.token",
+            "Use a plugin that prints a token, or put a client certificate in the kubeconfig.");
+      }
+      renewAt = expiry(status.path("expirationTimestamp").asText("")).minus(RENEW_BEFORE);
+    }
+    return token;
+  }
+
+  private Instant expiry(String text) {
+    try {
+      return text.isEmpty() ? Instant.MAX : OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeParseException e) {
+      throw failure("printed a status.expirationTimestamp that is no time", "Update the plugin.");
+    }
+  }
+
+  private String run() {
+    String program = exec.path("command").asText();
+    List<String> command = new ArrayList<>();
+    command.add(
+        program.contains("/")
+            ? kubeconfig.toAbsolutePath().resolveSibling(program).toString()
+            : program);
+    exec.path("args").forEach(argument -> command.add(argument.asText()));
+    boolean interactive =
+        System.console() != null && !exec.path("interactiveMode").asText().equals("Never");
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .redirectInput(
+                interactive ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.PIPE);
+    for (JsonNode variable : exec.path("env")) {
+      builder.environment().put(variable.path("name").asText(), variable.path("value").asText());
+    }
+    builder.environment().put("KUBERNETES_EXEC_INFO", request(interactive));
+    try {
+      Process process = builder.start();
+      process.getOutputStream().close();
+      byte[] output = process.getInputStream().readAllBytes();
+      int code = process.onExit().join().exitValue();
+      if (code != 0) {
+        throw failure("ended with exit code " + code, "Log in again, then repeat the command.");
+      }
+      return new String(output, StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw failure(
+          "cannot be started",
+          exec.path("installHint").asText("Install it, or correct exec.command."));
+    }
+  }
+
+  private String request(boolean interactive) {
+    ObjectNode request =
+        cluster
+            .objectNode()
+            .put("apiVersion", exec.path("apiVersion").asText())
+            .put("kind", "ExecCredential");
+    ObjectNode spec = request.putObject("spec").put("interactive", interactive);
+    if (exec.path("provideClusterInfo").asBoolean()) {
+      spec.set("cluster", cluster);
+    }
+    return request.toString();
+  }
+
+  private Failure failure(String what, String next) {
+    return new Failure(
+        "The credential plugin \"%s\" of %s %s."
+            .formatted(exec.path("command").asText(), kubeconfig, what),
+        next);
+  }
+}
