@@ -2,7 +2,9 @@ package io.clusterapi.clusterctl.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Applied;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.Watch;
 import io.clusterapi.clusterctl.setup.Installation;
 import java.time.Clock;
@@ -23,6 +25,32 @@ import java.util.function.Supplier;
  * @param out gets a line for each step
  */
 public record Host(ApiClient api, Clock clock, Duration patience, Consumer<String> out) {
+
+  private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
+
+  /** Ends a wait for something that will not come. */
+  static final class Hopeless extends Failure {
+    private static final long serialVersionUID = 1L;
+
+    Hopeless(String what) {
+      super(what, "Remove the cause, then run the command again.");
+    }
+  }
+
+  /** What is missing, or why the API did not tell. */
+  private record Look(List<String> missing, boolean answered) {
+    static Look at(Supplier<List<String>> pending) {
+      try {
+        return new Look(pending.get(), true);
+      } catch (Failure failure) {
+        if (failure instanceof Hopeless
+            || (failure instanceof ApiFailure refusal && refusal.code() < 429)) {
+          throw failure;
+        }
+        return new Look(List.of(failure.getMessage()), false);
+      }
+    }
+  }
 
   void say(String text) {
     Text.wrapped(text).lines().forEach(out);
@@ -69,13 +97,15 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
   }
 
   /**
-   * Waits until nothing is pending. It looks again whenever an object of the watched kinds changes.
+   * Waits until nothing is pending. It looks again whenever an object of the watched kinds changes,
+   * and outlasts an outage of the API.
    *
    * @param pending says what is missing, a line each
    */
   void await(List<ObjectId> watched, Supplier<List<String>> pending) {
     long deadline = System.nanoTime() + patience.toNanos();
-    if (pending.get().isEmpty()) {
+    Look look = Look.at(pending);
+    if (look.missing().isEmpty()) {
       return;
     }
     Semaphore changed = new Semaphore(0);
@@ -95,9 +125,12 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
                           changed::release,
                           event -> changed.release())));
       while (true) {
-        changed.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        changed.tryAcquire(
+            look.answered() ? deadline - System.nanoTime() : TRY_AGAIN.toNanos(),
+            TimeUnit.NANOSECONDS);
         changed.drainPermits();
-        List<String> missing = pending.get();
+        look = Look.at(pending);
+        List<String> missing = look.missing();
         if (missing.isEmpty()) {
           return;
         }

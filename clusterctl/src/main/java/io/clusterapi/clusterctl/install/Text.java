@@ -23,7 +23,7 @@ public final class Text {
   }
 
   /** The first few names, and how many more there are. */
-  static String some(List<String> names) {
+  public static String some(List<String> names) {
     return names.size() <= NAMED
         ? String.join(", ", names)
         : String.join(", ", names.subList(0, NAMED)) + " and " + (names.size() - NAMED) + " more";

@@ -116,10 +116,7 @@ public final class Upgrader {
   }
 
   private void start(Release release) {
-    workloads.awaitRollout(
-        host.apply(release, id -> id.kind().equals("StatefulSet")).stream()
-            .map(server -> ObjectId.of(server.object()))
-            .toList());
+    workloads.startServers(release);
     host.apply(release, id -> id.kind().equals("Deployment"));
     workloads.awaitReady(release);
   }

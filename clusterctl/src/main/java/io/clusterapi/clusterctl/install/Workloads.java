@@ -26,7 +26,20 @@ record Workloads(Host host) {
                 .toList());
   }
 
-  void awaitRollout(List<ObjectId> workloads) {
+  /** Applies Kafka and PostgreSQL, where the release has them, and waits for them. */
+  void startServers(Release release) {
+    List<ObjectId> servers = release.ofKind("StatefulSet").stream().map(ObjectId::of).toList();
+    host.apply(release, servers::contains);
+    // A StatefulSet does not replace a Pod that never started, even when its template is mended.
+    servers.stream()
+        .flatMap(server -> host.pods(NAME + "=" + server.name()).stream())
+        .filter(Readiness::failed)
+        .map(ObjectId::of)
+        .forEach(host::delete);
+    awaitRollout(servers);
+  }
+
+  private void awaitRollout(List<ObjectId> workloads) {
     host.await(
         workloads,
         () ->
@@ -45,8 +58,7 @@ record Workloads(Host host) {
   }
 
   private ObjectNode read(ObjectId id) {
-    return host.get(id)
-        .orElseThrow(() -> Text.failure(id + " was deleted meanwhile.", "Run the command again."));
+    return host.get(id).orElseThrow(() -> new Host.Hopeless(id + " was deleted meanwhile."));
   }
 
   /** Scales the services among the objects to zero, and waits until their processes have ended. */
@@ -83,7 +95,8 @@ record Workloads(Host host) {
         () -> {
           ObjectNode pod = read(TRIAL_POD);
           if (Readiness.failed(pod)) {
-            throw Text.failure("The new " + service + " does not start: " + Readiness.why(pod), "");
+            throw new Host.Hopeless(
+                "The new " + service + " does not start: " + Readiness.why(pod));
           }
           return Readiness.has(pod, "Ready")
               ? List.of()

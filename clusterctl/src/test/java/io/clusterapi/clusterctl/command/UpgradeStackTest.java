@@ -59,6 +59,16 @@ class UpgradeStackTest extends HostClusterTest {
   }
 
   @Test
+  void aWaitOutlastsAnOutageOfTheApi() {
+    ok("init");
+    AtomicInteger lists = new AtomicInteger();
+    server.unavailable =
+        request -> request.equals("GET " + CORE + "pods") && lists.incrementAndGet() < 3;
+    ok("upgrade apply --image-tag next");
+    assertThat(runningTags()).containsExactly("next");
+  }
+
+  @Test
   void noNewServiceStartsWhileAnOldPodShutsDown() {
     ok("init");
     ObjectNode pod = object("v1", "Pod", "slow");

@@ -6,18 +6,25 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.clusterctl.command.Terminal;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.cluster.Recipe;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manifests that people apply, on a simulated cluster whose Pods run the built programs. */
+/** The life of an installation, on a simulated cluster whose Pods run the built programs. */
 @Tag("full")
 class OverlayTest {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -27,15 +34,25 @@ class OverlayTest {
   @TempDir Path folder;
 
   @Test
-  void theEvaluationOverlayMakesAClusterWhileItsPodsAreKilled() throws Exception {
+  void anInstallationKeepsItsClusterThroughKillsAndUpgrades() throws Exception {
     try (SimulatedHost host = SimulatedHost.start(folder)) {
       Kubectl kubectl = Kubectl.orSkip(folder, host.kubeconfig());
-      String overlay = Settings.root().resolve("deploy/kubernetes/overlays/evaluation").toString();
-      kubectl.ok("apply", "-k", overlay);
-      pointToTheSimulatedClouds(kubectl, host);
-      awaitRollout(kubectl);
-      awaitSuccess(
-          kubectl, "wait", "--for=condition=Available", "apiservices", "--all", "--timeout=30s");
+      pointToTheSimulatedClouds(kubectl);
+      String init =
+          "init --infrastructure aws --wait-providers --set capi.aws.endpoint=http://clouds:"
+              + host.cloudPort();
+      clusterctl(host, 0, init);
+      String versions = versions(kubectl);
+      assertThat(clusterctl(host, 0, init)).contains("Nothing changed.");
+      assertThat(versions(kubectl)).isEqualTo(versions);
+      Path overlay = Settings.root().resolve("deploy/kubernetes/overlays/evaluation");
+      kubectl.ok(
+          "apply",
+          "--server-side",
+          "--force-conflicts",
+          "--dry-run=server",
+          "-k",
+          overlay.toString());
 
       kubectl.file("cluster.json", cluster());
       kubectl.ok("apply", "-f", "cluster.json");
@@ -43,15 +60,79 @@ class OverlayTest {
       awaitSuccess(kubectl, "wait", "--for=condition=Available", "cluster/demo", "--timeout=30s");
       awaitRollout(kubectl);
 
+      int inTheCloud = host.live().size();
+      upgradeAndGoBack(host, kubectl);
+      assertThat(clusterctl(host, 1, "delete --all")).contains("Cluster default/demo");
+      if (Settings.thorough()) {
+        clusterctl(host, 0, "delete --all --orphan-clusters");
+        clusterctl(host, 0, "init --wait-providers");
+      }
+      awaitSuccess(kubectl, "wait", "--for=condition=Available", "cluster/demo", "--timeout=30s");
+      assertThat(host.live()).hasSize(inTheCloud);
+
       awaitSuccess(kubectl, "delete", "cluster", "demo", "--ignore-not-found", "--timeout=30s");
       assertThat(host.live()).isEmpty();
 
       List<ProcessHandle> processes = processes(kubectl);
       assertThat(processes).hasSizeGreaterThan(5).allMatch(ProcessHandle::isAlive);
-      // Most objects go with their namespace, which is the first.
-      kubectl.ok("delete", "-k", overlay, "--ignore-not-found");
+      clusterctl(host, 0, "delete --all --include-namespace");
       await().atMost(patience()).until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
     }
+  }
+
+  /** The simulated cluster runs the same programs under every tag. */
+  private static void upgradeAndGoBack(SimulatedHost host, Kubectl kubectl) throws Exception {
+    assertThat(clusterctl(host, 1, "upgrade apply --set capi.postgres.username=nobody"))
+        .contains("The new cluster-svc does not start", "The upgrade is undone")
+        .doesNotContain("2. Stop");
+    clusterctl(host, 0, "upgrade apply --image-tag next");
+    assertThat(images(kubectl)).hasSize(5).allMatch(image -> image.endsWith(":next"));
+    if (Settings.thorough()) {
+      clusterctl(host, 0, "upgrade rollback");
+      assertThat(images(kubectl))
+          .hasSize(5)
+          .allMatch(image -> image.endsWith(":" + Clusterctl.version()));
+    }
+  }
+
+  private static String[] images(Kubectl kubectl) throws Exception {
+    return kubectl
+        .ok(
+            "get",
+            "pods",
+            SYSTEM,
+            SERVICES,
+            "--output=jsonpath={.items[*].spec.containers[*].image}")
+        .split(" ");
+  }
+
+  private static String versions(Kubectl kubectl) throws Exception {
+    return kubectl.ok(
+            "get",
+            SYSTEM,
+            "secrets,configmaps,services,cronjobs,clusterroles",
+            "--output=jsonpath={..resourceVersion}")
+        + kubectl.ok("get", SYSTEM, "deployments,statefulsets", "--output=jsonpath={..generation}");
+  }
+
+  private static String clusterctl(SimulatedHost host, int exitCode, String line) {
+    StringWriter output = new StringWriter();
+    PrintWriter both = new PrintWriter(output, true);
+    Terminal terminal =
+        new Terminal(
+            both,
+            both,
+            InputStream.nullInputStream(),
+            false,
+            Map.of("KUBECONFIG", host.kubeconfig().toString()),
+            host.kubeconfig().getParent(),
+            Clock.systemUTC());
+    int code =
+        Clusterctl.run(
+            terminal, (line + " --wait-provider-timeout=" + patience().toSeconds()).split(" "));
+    System.out.printf("$ clusterctl %s%n%s", line, output);
+    assertThat(code).as("%s", output).isEqualTo(exitCode);
+    return output.toString();
   }
 
   /** Several JVMs start at once on what may be a small machine. */
@@ -66,7 +147,7 @@ class OverlayTest {
   }
 
   /** They answer on the machine's own loopback address, which no Pod has. */
-  private static void pointToTheSimulatedClouds(Kubectl kubectl, SimulatedHost host)
+  private static void pointToTheSimulatedClouds(Kubectl kubectl)
       throws IOException, InterruptedException {
     kubectl.file(
         "clouds.yaml",
@@ -76,16 +157,17 @@ class OverlayTest {
         metadata: {name: clouds, namespace: capi-system}
         spec: {type: ExternalName, externalName: localhost}
         """);
+    kubectl.ok("create", "namespace", "capi-system");
     kubectl.ok("apply", "-f", "clouds.yaml");
     kubectl.ok(
-        "set",
-        "env",
+        "create",
+        "secret",
+        "generic",
         SYSTEM,
-        "deployment/provider-aws",
-        "capi.aws.endpoint=http://clouds:" + host.cloudPort(),
-        "AWS_ACCESS_KEY_ID=AKIASIMULATED0000000",
-        "AWS_SECRET_ACCESS_KEY=simulated",
-        "AWS_EC2_METADATA_DISABLED=true");
+        "provider-aws-credentials",
+        "--from-literal=AWS_ACCESS_KEY_ID=AKIASIMULATED0000000",
+        "--from-literal=AWS_SECRET_ACCESS_KEY=simulated",
+        "--from-literal=AWS_EC2_METADATA_DISABLED=true");
   }
 
   private static void awaitRollout(Kubectl kubectl) throws IOException, InterruptedException {
