@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
       EventsCommand.class,
       LedgerCommand.class,
       DeadLetterCommand.class,
+      UpgradeCommand.class,
       BuildCommand.class,
       PackageCommand.class,
       ImagesCommand.class,

@@ -1,0 +1,90 @@
+package io.clusterapi.local.command;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.clusterctl.install.DataFormat;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.Options;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.upgrade.LocalUpgrade;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+    name = "upgrade",
+    description = "Brings the data of an earlier version to this one, or back.",
+    synopsisSubcommandLabel = "COMMAND",
+    mixinStandardHelpOptions = true)
+final class UpgradeCommand {
+  @ParentCommand private Capi capi;
+
+  @Command(
+      name = "plan",
+      description = "Shows the migrations and the steps. Changes no data.",
+      mixinStandardHelpOptions = true)
+  void plan() {
+    upgrade(stack().options()).plan();
+  }
+
+  @Command(
+      name = "apply",
+      description =
+          "Stops the stack, copies its data, and leaves this version running, which migrates the tables.",
+      mixinStandardHelpOptions = true)
+  void apply(
+      @Option(
+              names = "--cloud",
+              paramLabel = "sim|real",
+              description =
+                  "The clouds to run with. Default: those of the running stack, or else sim.")
+          CloudChoice cloud)
+      throws IOException {
+    Options before = stack().options();
+    upgrade(before).apply(bringUp((cloud == null ? cloudInUse() : cloud).on(before))::run);
+  }
+
+  @Command(
+      name = "rollback",
+      description =
+          "Stops the stack and restores the data from before the upgrade. Later changes of objects are lost.",
+      mixinStandardHelpOptions = true)
+  void rollback(
+      @Option(
+              names = "--force",
+              description =
+                  "Also when Clusters or Machines have come or gone since, or the database does not start.")
+          boolean force)
+      throws IOException {
+    upgrade(stack().options()).rollBack(force);
+  }
+
+  /** With the wrong clouds, the providers would take every machine for lost. */
+  private CloudChoice cloudInUse() {
+    Set<Component> recorded = new StackRecords(capi.state()).recorded();
+    if (recorded.contains(Component.GATEWAY)) {
+      return recorded.contains(Component.SIMULATOR) ? CloudChoice.sim : CloudChoice.real;
+    }
+    if (Files.exists(capi.state().data(Component.POSTGRES))
+        && !Files.exists(capi.state().data(Component.SIMULATOR))) {
+      throw new Failure("This stack has never run with simulated clouds.", "Add --cloud real.");
+    }
+    return CloudChoice.sim;
+  }
+
+  private BringUp stack() {
+    return bringUp(Options.of(capi.project(), capi.settings()).withEndsWithThisJvm(false));
+  }
+
+  private BringUp bringUp(Options options) {
+    return new BringUp(options, capi.terminal(), (component, exitCode) -> {});
+  }
+
+  private LocalUpgrade upgrade(Options options) {
+    return new LocalUpgrade(
+        options, Clusterctl.version(), DataFormat.builtIn(), capi.terminal()::line);
+  }
+}
