@@ -142,7 +142,7 @@ final class WorkloadCluster implements ServedCluster {
         images,
         files.folder(),
         PodAddresses.get()::next,
-        new ApiAddress(around.endpoints().address(host).orElse(host), port, authorityPem),
+        new ApiAddress(host, around.endpoints().address(host).orElse(host), port, authorityPem),
         keys().map(own -> new ServiceAccountTokens(store, around.clock(), own)),
         this::runs);
   }

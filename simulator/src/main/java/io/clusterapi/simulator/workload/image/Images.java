@@ -6,6 +6,7 @@ import io.clusterapi.simulator.workload.store.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,9 @@ public record Images(Map<String, Image> byName) {
     }
   }
 
-  /** How the image of a container is run; empty when nobody said so. */
+  /**
+   * How the image of a container is run, by the longest name that fits; empty when nobody said so.
+   */
   public Optional<Image> find(String reference) {
     String name = name(reference);
     Image exact = byName.get(name);
@@ -47,8 +50,8 @@ public record Images(Map<String, Image> byName) {
         ? Optional.of(exact)
         : byName.entrySet().stream()
             .filter(entry -> new WildcardPattern(entry.getKey()).matches(name))
-            .map(Map.Entry::getValue)
-            .findFirst();
+            .max(Comparator.comparingInt(entry -> entry.getKey().length()))
+            .map(Map.Entry::getValue);
   }
 
   /** {@code docker.io/library/postgres:18.1} is {@code postgres}. */

@@ -64,7 +64,7 @@ record Launch(List<String> command, Map<String, String> environment, Path folder
     variables.put("HOME", folder.toString());
     variables.put("HOSTNAME", pod.at("/metadata/name").asText());
     variables.put("LC_ALL", "C.UTF-8");
-    variables.put("KUBERNETES_SERVICE_HOST", host.api().host());
+    variables.put("KUBERNETES_SERVICE_HOST", host.api().serviceHost());
     variables.put("KUBERNETES_SERVICE_PORT", Integer.toString(host.api().port()));
     variables.put("KUBERNETES_SERVICE_PORT_HTTPS", Integer.toString(host.api().port()));
     return variables;
