@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
       Delete.class,
       Rollout.class,
       Topology.class,
+      Bootstrap.class,
       Setup.class,
       Alpha.class,
       Version.class,

@@ -12,6 +12,7 @@ import io.clusterapi.embedded.Running;
 import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.pki.ManagementPki;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,15 +68,7 @@ public final class LocalStack implements AutoCloseable {
     try (StackRecords.Lock lock = new StackRecords(options.state()).lock()) {
       LocalStack stack = new LocalStack(options, listener);
       stack.refuseWhatRuns();
-      stack.requireProgramsAndPorts(options.components());
-      stack.finishTraining();
-      stack.pki.ensure(stack.port(Component.GATEWAY), Instant.now());
-      try {
-        stack.startAll(options.components(), Together::allOrNone);
-      } catch (RuntimeException e) {
-        stack.close();
-        throw e;
-      }
+      stack.startOrNone(options.components());
       return stack;
     }
   }
@@ -99,6 +92,28 @@ public final class LocalStack implements AutoCloseable {
       stack.requireProgramsAndPorts(missing);
       stack.pki.ensure(stack.port(Component.GATEWAY), Instant.now());
       stack.startAll(missing, Together::all);
+    }
+  }
+
+  /**
+   * Starts some components of a stack whose others run from another state folder, or not at all.
+   * After a failure none of them stays.
+   */
+  public static void startOnly(Set<Component> components, Options options, StackListener listener) {
+    try (StackRecords.Lock lock = new StackRecords(options.state()).lock()) {
+      new LocalStack(options, listener).startOrNone(components);
+    }
+  }
+
+  private void startOrNone(Set<Component> components) {
+    requireProgramsAndPorts(components);
+    finishTraining();
+    pki.ensure(port(Component.GATEWAY), Instant.now());
+    try {
+      startAll(components, Together::allOrNone);
+    } catch (RuntimeException e) {
+      close();
+      throw e;
     }
   }
 
@@ -249,6 +264,11 @@ public final class LocalStack implements AutoCloseable {
     List<String> properties = new ArrayList<>();
     properties.add("-Dcapi.simulator.port=" + port(Component.SIMULATOR));
     properties.add("-Dcapi.simulator.data=" + options.state().data(Component.SIMULATOR));
+    if (Files.exists(options.state().simulatedImages())) {
+      // Written again, since ports and programs may have changed.
+      SimulatedImages.write(options);
+      properties.add("-Dcapi.simulator.workload.images=" + options.state().simulatedImages());
+    }
     options
         .simulatorSettings()
         .forEach((key, value) -> properties.add("-D%s=%s".formatted(key, value)));

@@ -1,5 +1,6 @@
 package io.clusterapi.local;
 
+import io.clusterapi.clusterctl.command.Clusterctl;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -13,6 +14,13 @@ public final class ProgramFiles {
   /** Whether the folder is an unpacked package, without sources. */
   public static boolean isPackage(Path project) {
     return Files.isDirectory(project.resolve("programs"));
+  }
+
+  /** The jar of clusterctl. */
+  public static Path clusterctl(Path project) {
+    return project
+        .resolve(isPackage(project) ? "clusterctl" : "clusterctl/target")
+        .resolve("capi-clusterctl-" + Clusterctl.version() + ".jar");
   }
 
   /** The jar to run. */

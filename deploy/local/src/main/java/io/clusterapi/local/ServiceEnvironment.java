@@ -51,29 +51,12 @@ final class ServiceEnvironment {
       keys.put("capi.gateway.tokens-file", state.apiTokens().toString());
     }
     boolean simulated = options.components().contains(Component.SIMULATOR);
-    if (simulated && service == Component.AWS) {
-      keys.put("capi.aws.endpoint", "http://127.0.0.1:" + port(options, Component.SIMULATOR));
+    if (simulated) {
+      keys.putAll(simulatedCloud(service, options));
     }
     if (simulated && options.components().contains(Component.MAAS)) {
       // The simulated MAAS is the DNS server of its machines only.
       keys.put("capi.workload.dns-servers", options.simulatedDns());
-    }
-    if (simulated && service == Component.VSPHERE) {
-      keys.put("capi.vsphere.endpoint", "http://127.0.0.1:" + port(options, Component.SIMULATOR));
-    }
-    if (simulated && service == Component.MAAS) {
-      keys.put(
-          "capi.maas.endpoint", "http://127.0.0.1:" + port(options, Component.SIMULATOR) + "/MAAS");
-      keys.put("capi.maas.api-key", "simulated-consumer:simulated-token:simulated-secret");
-    }
-    if (simulated && service == Component.AZURE) {
-      String simulator = "http://127.0.0.1:" + port(options, Component.SIMULATOR);
-      keys.put("capi.azure.endpoint", simulator);
-      keys.put("capi.azure.authority-host", simulator);
-      keys.put("capi.azure.metadata-endpoint", simulator);
-      // Workload identity needs the token of a Kubernetes service account, which does not exist
-      // here.
-      keys.put("capi.azure.federated-token-file", state.simulatedFederatedToken().toString());
     }
     keys.putAll(options.serviceSettings());
 
@@ -83,6 +66,34 @@ final class ServiceEnvironment {
       environment.putAll(simulatedCredentials());
     }
     return environment;
+  }
+
+  /** The settings that lead a provider to its simulated cloud. */
+  static Map<String, String> simulatedCloud(Component service, Options options) {
+    String simulator = "http://127.0.0.1:" + port(options, Component.SIMULATOR);
+    return switch (service) {
+      case AWS -> Map.of("capi.aws.endpoint", simulator);
+      case VSPHERE -> Map.of("capi.vsphere.endpoint", simulator);
+      case MAAS ->
+          Map.of(
+              "capi.maas.endpoint",
+              simulator + "/MAAS",
+              "capi.maas.api-key",
+              SimulatedImages.MAAS_KEY);
+      case AZURE ->
+          Map.of(
+              "capi.azure.endpoint",
+              simulator,
+              "capi.azure.authority-host",
+              simulator,
+              "capi.azure.metadata-endpoint",
+              simulator,
+              // Stands for the token of a Kubernetes service account, which workload identity
+              // needs.
+              "capi.azure.federated-token-file",
+              options.state().simulatedFederatedToken().toString());
+      default -> Map.of();
+    };
   }
 
   // Requests to a simulator must not be signed with the user's real credentials. An empty value

@@ -107,7 +107,7 @@ public record StackRecords(StateFolder state) {
   }
 
   /** Stops those of the components that run, and removes the records of those that have ended. */
-  void stop(Set<Component> components, StackListener listener) {
+  public void stop(Set<Component> components, StackListener listener) {
     Map<Component, ProcessRecord> left = running();
     stopInOrder(
         component -> {

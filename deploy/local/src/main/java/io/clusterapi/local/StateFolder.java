@@ -69,6 +69,11 @@ public record StateFolder(Path root) {
     return root.resolve("data").resolve("infrastructures");
   }
 
+  /** The images that simulated clusters run as processes. Without the file all Pods pretend. */
+  public Path simulatedImages() {
+    return root.resolve("data").resolve("simulated-images.json");
+  }
+
   /** The log folder. */
   public Path logs() {
     return root.resolve("logs");

@@ -28,6 +28,17 @@ public record ClusterKubeconfig(Path file, Optional<String> hiddenName) {
    */
   public static ClusterKubeconfig write(
       ApiClient api, StateFolder state, String namespace, String name, Optional<String> dns) {
+    String given = text(api, state, namespace, name, Optional.empty());
+    String written = reachable(given, dns);
+    Path file = state.clusterKubeconfig(namespace, name);
+    StateFolder.writePrivately(file, written);
+    return new ClusterKubeconfig(
+        file, written.equals(given) ? Optional.empty() : ReachableKubeconfig.host(given));
+  }
+
+  /** The text that {@link #write} writes. */
+  public static String text(
+      ApiClient api, StateFolder state, String namespace, String name, Optional<String> dns) {
     Optional<ObjectNode> secret = api.get("v1", "Secret", namespace, name + "-kubeconfig");
     if (secret.isEmpty()) {
       throw api.get("cluster.x-k8s.io/v1beta2", "Cluster", namespace, name).isEmpty()
@@ -45,10 +56,10 @@ public record ClusterKubeconfig(Path file, Optional<String> hiddenName) {
         new String(
             Base64.getDecoder().decode(secret.get().at("/data/value").asText("")),
             StandardCharsets.UTF_8);
-    String written = dns.map(server -> ReachableKubeconfig.of(given, server)).orElse(given);
-    Path file = state.clusterKubeconfig(namespace, name);
-    StateFolder.writePrivately(file, written);
-    return new ClusterKubeconfig(
-        file, written.equals(given) ? Optional.empty() : ReachableKubeconfig.host(given));
+    return reachable(given, dns);
+  }
+
+  private static String reachable(String kubeconfig, Optional<String> dns) {
+    return dns.map(server -> ReachableKubeconfig.of(kubeconfig, server)).orElse(kubeconfig);
   }
 }

@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       QuickstartCommand.class,
+      BootstrapCommand.class,
       UpCommand.class,
       DownCommand.class,
       StatusCommand.class,

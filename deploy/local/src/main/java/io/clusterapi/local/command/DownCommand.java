@@ -1,6 +1,7 @@
 package io.clusterapi.local.command;
 
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.bootstrap.BootstrapFolder;
 import io.clusterapi.local.terminal.StopProgress;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -18,6 +19,9 @@ final class DownCommand implements Callable<Integer> {
     StackRecords records = new StackRecords(capi.state());
     try (StackRecords.Lock lock = records.lock()) {
       boolean anything = records.stopAll(new StopProgress(capi.terminal()));
+      for (BootstrapFolder bootstrap : BootstrapFolder.all(capi.state())) {
+        anything |= new StackRecords(bootstrap.plane()).stopAll(new StopProgress(capi.terminal()));
+      }
       capi.terminal().line(anything ? "Stopped. Data is kept." : "Nothing was running.");
     }
     return 0;

@@ -1,0 +1,398 @@
+package io.clusterapi.local.bootstrap;
+
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.command.BootstrapOptions;
+import io.clusterapi.clusterctl.progress.ClusterFollower;
+import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.clusterctl.progress.StatusConditions;
+import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.embedded.StartException;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.Options;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.cluster.ClusterKubeconfig;
+import io.clusterapi.local.terminal.ShellWord;
+import io.clusterapi.local.terminal.Terminal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Takes a bootstrap through its steps, from the one that an earlier call has reached. */
+public final class Bootstrap {
+  private static final String CORE = "cluster.x-k8s.io/v1beta2";
+
+  private final ManagementManifest manifest;
+  private final BootstrapOptions asked;
+  private final Map<String, String> environment;
+  private final Terminal terminal;
+  private final boolean simulated;
+  private final Duration patience;
+  private final BootstrapFolder folder;
+  private final TemporaryPlane plane;
+  private final ClusterctlCalls clusterctl;
+  private final CloudAccess access;
+  private final Installer installer;
+  private Options stack;
+  private Progress progress;
+  private ApiClient temporary;
+
+  /**
+   * @param stack the options of the user's stack, whose state folder and simulator it uses
+   */
+  public Bootstrap(
+      ManagementManifest manifest,
+      BootstrapOptions asked,
+      Options stack,
+      Map<String, String> environment,
+      Terminal terminal) {
+    this.manifest = manifest;
+    this.asked = asked;
+    this.environment = environment;
+    this.terminal = terminal;
+    this.simulated = asked.cloud == BootstrapOptions.Cloud.sim;
+    this.patience = Duration.ofSeconds(asked.timeout);
+    this.stack = simulated ? stack : stack.withRealClouds();
+    this.folder = BootstrapFolder.of(stack.state(), manifest.namespace(), manifest.name());
+    this.plane = new TemporaryPlane(folder.plane());
+    this.clusterctl = new ClusterctlCalls(environment);
+    this.access = new CloudAccess(simulated, stack.serviceSettings(), environment);
+    Set<String> providers = new TreeSet<>(manifest.infrastructures());
+    providers.addAll(asked.infrastructures);
+    this.installer = new Installer(clusterctl, access, providers, asked.initOptions);
+  }
+
+  /** Returns when the cluster manages itself and the temporary plane is gone. */
+  public void run() {
+    installer.check();
+    try (StackRecords.Lock lock = folder.lock()) {
+      load();
+      announce();
+      startCloud();
+      try (StepView view = new StepView(terminal, Clock.systemUTC())) {
+        for (Step step : Step.values()) {
+          take(step, view);
+        }
+      } catch (Failure failure) {
+        throw new Failure(failure.text(), advice());
+      }
+    }
+    terminal.line("");
+    terminal.line("Cluster %s manages itself. Keep its kubeconfig safe:".formatted(manifest.id()));
+    terminal.line("  export KUBECONFIG=" + shown(folder.kubeconfig()));
+    if (simulated) {
+      terminal.line("The simulator is its cloud and keeps running. Stop it with ./capi down.");
+    }
+  }
+
+  /** Deletes the unfinished cluster, then the temporary plane. */
+  public void abort() {
+    if (folder.read().isEmpty()) {
+      terminal.line("No bootstrap of cluster %s has begun here.".formatted(manifest.id()));
+      return;
+    }
+    try (StackRecords.Lock lock = folder.lock()) {
+      load();
+      if (progress.step().isAfter(Step.MOVE)) {
+        throw new Failure(
+            "Cluster %s has moved to its own plane, and cannot delete itself."
+                .formatted(manifest.id()),
+            "Move it to another plane with clusterctl move, and delete it there.");
+      }
+      if (progress.step() != Step.START) {
+        startCloud();
+        start(terminal::line);
+        deleteCluster();
+      }
+      discard();
+    }
+    terminal.line("Cluster %s and the temporary plane are gone.".formatted(manifest.id()));
+  }
+
+  private void load() {
+    progress = folder.read().orElse(Progress.first(simulated, manifest.infrastructures()));
+    if (progress.simulated() != simulated
+        || !progress.infrastructures().equals(manifest.infrastructures())) {
+      throw new Failure(
+          "Cluster %s has begun on %s with --cloud %s."
+              .formatted(
+                  manifest.id(),
+                  String.join(", ", progress.infrastructures()),
+                  progress.simulated() ? "sim" : "real"),
+          "Use the same options again, or give the new cluster another name.");
+    }
+    if (progress.step() != Step.START
+        && needs(Step.START)
+        && Files.notExists(folder.plane().data(Component.POSTGRES))) {
+      throw new Failure(
+          "The data of the temporary plane is missing, and machines may exist.",
+          "Restore it, or clean up the cloud and remove " + shown(folder.root()));
+    }
+    store(progress);
+  }
+
+  private void announce() {
+    terminal.line(
+        "Management cluster %s on %s (%s)"
+            .formatted(
+                manifest.id(),
+                String.join(", ", manifest.infrastructures()),
+                simulated ? "simulated" : "real"));
+    if (manifest.infrastructures().contains("aws") && access.credentials("aws").isEmpty()) {
+      terminal.paragraph(
+          "Warning: the environment has no lasting AWS keys to copy. The cluster needs a static identity, or workers whose role may manage clusters.",
+          0);
+    }
+  }
+
+  private void startCloud() {
+    if (simulated) {
+      stack = SimulatedCloud.ensure(stack);
+    }
+  }
+
+  /** Until the move begins the manifest is applied again, so that the user can correct it. */
+  private boolean needs(Step step) {
+    return !progress
+        .step()
+        .isAfter(
+            switch (step) {
+              case START -> Step.MOVE;
+              case CREATE -> Step.INSTALL;
+              default -> step;
+            });
+  }
+
+  private void take(Step step, StepView view) {
+    if (!needs(step)) {
+      view.skip(step);
+      return;
+    }
+    if (step.isAfter(progress.step())) {
+      store(progress.at(step));
+    }
+    view.begin(step);
+    switch (step) {
+      case START -> start(view::detail);
+      case CREATE -> create(view::detail);
+      case INSTALL -> installer.install(folder.kubeconfig(), patience, view::detail);
+      case MOVE -> handOver(view::detail);
+      case CHECK -> check(view::detail);
+      case REMOVE -> remove(view::detail);
+    }
+    view.end();
+  }
+
+  private void start(Consumer<String> out) {
+    Set<String> providers = manifest.infrastructures();
+    try {
+      Tries.repeat(
+          () ->
+              temporary =
+                  plane.start(
+                      stack.withServiceSettings(access.ofTemporaryPlane(providers)),
+                      providers,
+                      environment,
+                      out),
+          out);
+    } catch (StartException e) {
+      // Its own advice is about the logs of the user's stack.
+      throw new Failure(
+          (e.getCause() instanceof StartException cause ? cause : e).getMessage(), "");
+    }
+  }
+
+  private void create(Consumer<String> out) {
+    try {
+      Tries.repeat(() -> manifest.bundle().tryOut(temporary, line -> {}), out);
+    } catch (Failure refused) {
+      if (clustersLeft().isEmpty()) {
+        discard();
+      }
+      throw refused;
+    }
+    Tries.repeat(() -> manifest.bundle().apply(temporary, line -> {}), out);
+    store(progress.withUid(uid(follow(temporary).until(Bootstrap::pending, out))));
+    folder.writeKubeconfig(
+        ClusterKubeconfig.text(
+            temporary,
+            folder.plane(),
+            manifest.namespace(),
+            manifest.name(),
+            simulated ? Optional.of(stack.simulatedDns()) : Optional.empty()));
+  }
+
+  private static Optional<String> pending(ClusterObjects objects) {
+    List<MachineGroup> groups = MachineGroup.of(objects);
+    if (objects.available()
+        && groups.size() > 1
+        && groups.stream().allMatch(MachineGroup::isComplete)) {
+      return Optional.empty();
+    }
+    if (!StatusConditions.isTrue(objects.cluster(), "InfrastructureReady")) {
+      return Optional.of("waiting for the infrastructure");
+    }
+    return Optional.of(
+        "%d of %d Machines ready"
+            .formatted(
+                groups.stream().mapToInt(group -> group.ready().size()).sum(),
+                groups.stream().mapToInt(MachineGroup::replicas).sum()));
+  }
+
+  private void handOver(Consumer<String> out) {
+    permanent(out);
+    move(out);
+    if (!clustersLeft().isEmpty()) {
+      throw new Failure(
+          "The temporary plane still has the clusters " + String.join(", ", clustersLeft()) + ".",
+          "");
+    }
+  }
+
+  private void move(Consumer<String> out, String... more) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "move",
+                "--all-namespaces",
+                "--kubeconfig=" + folder.plane().adminKubeconfig(),
+                "--to-kubeconfig=" + folder.kubeconfig()));
+    arguments.addAll(List.of(more));
+    clusterctl.run(arguments, out);
+  }
+
+  /** The temporary plane stops first, so only the new one can do the work. */
+  private void check(Consumer<String> out) {
+    plane.stop();
+    ClusterFollower cluster = follow(permanent(out));
+    if (progress.scaling() == null) {
+      ClusterObjects objects = cluster.until(Bootstrap::pending, out);
+      if (asked.skipScaling) {
+        return;
+      }
+      store(progress.withScaling(ScalingCheck.Intent.of(objects)));
+    }
+    ScalingCheck scaling = new ScalingCheck(cluster, out);
+    if (!progress.scaling().grown() && !asked.skipScaling) {
+      scaling.grow(progress.scaling());
+      store(progress.withScaling(progress.scaling().afterGrowing()));
+    }
+    scaling.shrink(progress.scaling());
+  }
+
+  private void remove(Consumer<String> out) {
+    if (!uid(follow(permanent(out)).until(Bootstrap::pending, out)).equals(progress.uid())) {
+      throw new Failure(
+          "The new plane has another Cluster " + manifest.id() + " than the one made here.", "");
+    }
+    plane.stop();
+    folder.deletePlane();
+  }
+
+  /** The new plane, once it answers: its Pods start anew with a simulator that was stopped. */
+  private ApiClient permanent(Consumer<String> out) {
+    Instant end = Instant.now().plus(patience);
+    for (boolean first = true; ; first = false) {
+      ApiClient api = ApiClient.of(folder.kubeconfig());
+      try {
+        ClusterObjects.fetch(api, manifest.namespace(), manifest.name());
+        return api;
+      } catch (Failure notYet) {
+        if (Instant.now().isAfter(end)) {
+          throw new Failure(
+              notYet.getMessage(), "If the cluster is gone, remove " + shown(folder.root()));
+        }
+        if (first) {
+          out.accept("waiting for the new plane at " + api.server());
+        }
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
+      }
+    }
+  }
+
+  private void deleteCluster() {
+    if (progress.step() == Step.MOVE) {
+      move(terminal::line, "--abort");
+      if (!clustersLeft().contains(manifest.id())) {
+        throw new Failure("The cluster has moved already.", "Finish without --abort.");
+      }
+    }
+    store(progress.at(Step.CREATE));
+    if (clustersLeft().contains(manifest.id())) {
+      clusterctl.run(
+          List.of(
+              "delete",
+              "cluster",
+              manifest.name(),
+              "--namespace=" + manifest.namespace(),
+              "--timeout=" + asked.timeout,
+              "--kubeconfig=" + folder.plane().adminKubeconfig()),
+          terminal::line);
+    }
+    if (!clustersLeft().isEmpty()) {
+      throw new Failure(
+          "The temporary plane has other clusters: " + String.join(", ", clustersLeft()) + ".",
+          "Delete or move them first.");
+    }
+  }
+
+  private void discard() {
+    store(progress.at(Step.START));
+    plane.stop();
+    folder.deleteAll();
+  }
+
+  private List<String> clustersLeft() {
+    return temporary.list(CORE, "Cluster", "").items().stream()
+        .map(
+            cluster ->
+                cluster.at("/metadata/namespace").asText() + "/" + MachineGroup.nameOf(cluster))
+        .toList();
+  }
+
+  private String advice() {
+    if (progress.step() == Step.START) {
+      return "Nothing was created in the cloud.";
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "The same bootstrap command goes on"
+            + (needs(Step.START) ? "; with --abort it deletes the cluster." : "."));
+    if (plane.runs()) {
+      lines.add("Temporary plane: --kubeconfig " + shown(folder.plane().adminKubeconfig()));
+    }
+    if (Files.exists(folder.kubeconfig())) {
+      lines.add("New cluster: --kubeconfig " + shown(folder.kubeconfig()));
+    }
+    return String.join("\n", lines);
+  }
+
+  private ClusterFollower follow(ApiClient api) {
+    return new ClusterFollower(api, manifest.namespace(), manifest.name(), patience);
+  }
+
+  private void store(Progress next) {
+    folder.write(next);
+    progress = next;
+  }
+
+  private static String uid(ClusterObjects objects) {
+    return objects.cluster().at("/metadata/uid").asText();
+  }
+
+  private static String shown(Path file) {
+    Path here = Path.of("").toAbsolutePath();
+    return ShellWord.of(file.startsWith(here) ? here.relativize(file) : file);
+  }
+}

@@ -1,0 +1,76 @@
+package io.clusterapi.local.bootstrap;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Installs the services in the new cluster.
+ *
+ * @param userOptions the user's own options of {@code clusterctl init}
+ */
+record Installer(
+    ClusterctlCalls clusterctl,
+    CloudAccess access,
+    Set<String> providers,
+    List<String> userOptions) {
+  private static final String NAMESPACE = "capi-system";
+
+  /** Refuses wrong options and missing credentials before any machine exists. */
+  void check() {
+    providers.forEach(access::credentials);
+    for (String option : userOptions) {
+      if (option.matches("(--kubeconfig|--wait-provider|--dry-run|--help|-h).*")) {
+        throw new Failure(
+            "bootstrap cannot pass %s on to init.".formatted(option), "Leave it out.");
+      }
+    }
+    clusterctl.run(arguments("list-images"), line -> {});
+  }
+
+  void install(Path kubeconfig, Duration patience, Consumer<String> progress) {
+    ApiClient cluster = ApiClient.of(kubeconfig);
+    cluster.create(object("Namespace", NAMESPACE));
+    for (String provider : providers) {
+      Map<String, String> credentials = access.credentials(provider);
+      if (!credentials.isEmpty()) {
+        ObjectNode secret = object("Secret", "provider-" + provider + "-credentials");
+        secret.withObjectProperty("metadata").put("namespace", NAMESPACE);
+        credentials.forEach(secret.putObject("stringData")::put);
+        cluster.apply(secret);
+      }
+    }
+    clusterctl.run(
+        arguments(
+            "--kubeconfig=" + kubeconfig,
+            "--wait-providers",
+            "--wait-provider-timeout=" + patience.toSeconds()),
+        progress);
+  }
+
+  private List<String> arguments(String... first) {
+    return Stream.of(
+            List.of("init"),
+            List.of(first),
+            List.of("--infrastructure=" + String.join(",", providers)),
+            access.initOptions(),
+            userOptions)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static ObjectNode object(String kind, String name) {
+    ObjectNode object =
+        JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", kind);
+    object.putObject("metadata").put("name", name);
+    return object;
+  }
+}

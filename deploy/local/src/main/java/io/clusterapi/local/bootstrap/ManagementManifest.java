@@ -1,0 +1,81 @@
+package io.clusterapi.local.bootstrap;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.cluster.Bundle;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The manifest of a management cluster.
+ *
+ * @param infrastructures the providers that its objects need
+ */
+public record ManagementManifest(
+    Bundle bundle, String namespace, String name, Set<String> infrastructures) {
+  private static final String NAME = "[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?";
+
+  /** Refuses a manifest that cannot become a management cluster. */
+  public static ManagementManifest of(Bundle bundle) {
+    List<ObjectNode> clusters = ofKind(bundle, "Cluster").toList();
+    if (clusters.size() != 1) {
+      throw new Failure(
+          "The manifest has %d Clusters, and bootstrap needs one.".formatted(clusters.size()),
+          "Apply other clusters to the management cluster afterwards.");
+    }
+    ObjectNode cluster = clusters.get(0);
+    String name = checked(cluster, "name", "");
+    if (cluster.at("/spec/paused").asBoolean()) {
+      throw new Failure("Cluster %s is paused.".formatted(name), "Remove its spec.paused.");
+    }
+    if (Stream.concat(
+            ofKind(bundle, "MachineDeployment").map(object -> object.path("spec")),
+            cluster.at("/spec/topology/workers/machineDeployments").valueStream())
+        .noneMatch(workers -> workers.path("replicas").asInt(1) > 0)) {
+      throw new Failure(
+          "Cluster %s has no worker, and the services run on workers.".formatted(name),
+          "Give it a MachineDeployment with at least 1 replica.");
+    }
+    Set<String> infrastructures = new TreeSet<>(Component.infrastructures());
+    infrastructures.removeIf(
+        provider ->
+            bundle.objects().stream()
+                .noneMatch(
+                    object ->
+                        object
+                            .path("kind")
+                            .asText()
+                            .toLowerCase(Locale.ROOT)
+                            .startsWith(provider)));
+    if (infrastructures.isEmpty()) {
+      throw new Failure(
+          "The manifest has no object of a provider.",
+          "Add the infrastructure of Cluster %s, or its class with the templates.".formatted(name));
+    }
+    return new ManagementManifest(
+        bundle, checked(cluster, "namespace", "default"), name, infrastructures);
+  }
+
+  private static Stream<ObjectNode> ofKind(Bundle bundle, String kind) {
+    return bundle.objects().stream().filter(object -> object.path("kind").asText().equals(kind));
+  }
+
+  /** Names become those of files before any API has seen them. */
+  private static String checked(ObjectNode cluster, String field, String absent) {
+    String value = cluster.path("metadata").path(field).asText(absent);
+    if (!value.matches(NAME)) {
+      throw new Failure(
+          "metadata.%s of the Cluster is \"%s\".".formatted(field, value),
+          "Use up to 63 lower-case letters, digits and hyphens.");
+    }
+    return value;
+  }
+
+  String id() {
+    return namespace + "/" + name;
+  }
+}

@@ -1,0 +1,88 @@
+package io.clusterapi.local.bootstrap;
+
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.LocalStack;
+import io.clusterapi.local.Options;
+import io.clusterapi.local.StackListener;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.StateFolder;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The management plane that makes the cluster. It has free ports and data of its own. It outlives
+ * an interrupted command, so that the user can ask it what went wrong.
+ */
+record TemporaryPlane(StateFolder state) {
+  /**
+   * Starts it, unless all of it runs with the same settings and credentials.
+   *
+   * @param user the options of the user's stack
+   */
+  ApiClient start(
+      Options user,
+      Set<String> infrastructures,
+      Map<String, String> environment,
+      Consumer<String> progress) {
+    state.rememberInfrastructures(infrastructures);
+    Options options = options(user);
+    Set<Component> own = EnumSet.copyOf(options.components());
+    own.remove(Component.SIMULATOR);
+    Map<String, String> settings = new TreeMap<>(environment);
+    settings.keySet().removeIf(name -> !name.matches("(CAPI|AWS|AZURE)_.*"));
+    settings.putAll(user.serviceSettings());
+    Path started =
+        state
+            .run()
+            .resolve(
+                "started-%08x".formatted((own + settings.toString() + user.ports()).hashCode()));
+    if (Files.notExists(started) || !new StackRecords(state).running().keySet().containsAll(own)) {
+      stop();
+      LocalStack.startOnly(
+          own,
+          options,
+          new StackListener() {
+            @Override
+            public void ready(Component component, Duration took) {
+              progress.accept(component.id() + " is ready");
+            }
+          });
+      StateFolder.writePrivately(started, "");
+    }
+    return ApiClient.of(state.adminKubeconfig());
+  }
+
+  void stop() {
+    File[] marks = state.run().toFile().listFiles((folder, name) -> name.startsWith("started-"));
+    Stream.ofNullable(marks).flatMap(Stream::of).forEach(File::delete);
+    new StackRecords(state).stopAll(StackListener.NONE);
+  }
+
+  boolean runs() {
+    return new StackRecords(state).running().containsKey(Component.GATEWAY);
+  }
+
+  private Options options(Options user) {
+    Map<Component, Integer> ports =
+        new EnumMap<>(Options.onFreePorts(user.project(), state.root()).ports());
+    ports.put(Component.SIMULATOR, user.ports().get(Component.SIMULATOR));
+    Set<Component> core = EnumSet.copyOf(user.components());
+    core.removeIf(component -> component.infrastructure().isPresent());
+    Options options =
+        user.withState(state).withPorts(ports).withComponents(core).withEndsWithThisJvm(false);
+    for (String infrastructure : state.infrastructures()) {
+      options = options.withInfrastructure(infrastructure);
+    }
+    return options;
+  }
+}
