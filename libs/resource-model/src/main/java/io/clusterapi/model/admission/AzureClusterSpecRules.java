@@ -144,7 +144,8 @@ final class AzureClusterSpecRules {
       boolean hasPrivate = frontends.get(i).has("privateIP");
       if (!internal && hasPrivate) {
         problems.forbidden(
-            path + ".frontendIPs[" + i + "].privateIP", "a public load balancer has none");
+            path + ".frontendIPs[" + i + "].privateIP",
+            "an internal address beside the public one is not supported: leave it out");
       }
       if (internal && frontends.get(i).has("publicIP")) {
         problems.forbidden(

@@ -118,6 +118,7 @@ class AzureRulesTest {
         "spec.networkSpec.subnets | [{name: n, role: node}] | spec.networkSpec.subnets: Required value: one subnet must have the role control-plane",
         "spec.networkSpec.apiServerLB | {sku: Basic} | spec.networkSpec.apiServerLB.sku: Invalid value",
         "spec.networkSpec.apiServerLB | {idleTimeoutInMinutes: 3} | spec.networkSpec.apiServerLB.idleTimeoutInMinutes: Invalid value",
+        "spec.networkSpec.apiServerLB | {frontendIPs: [{name: a, privateIP: 10.0.0.9}]} | spec.networkSpec.apiServerLB.frontendIPs[0].privateIP: Forbidden: an internal address",
         "spec.networkSpec.nodeOutboundLB | {frontendIPsCount: 17} | spec.networkSpec.nodeOutboundLB.frontendIPsCount: Invalid value",
         "spec.networkSpec.controlPlaneOutboundLB | {} | spec.networkSpec.controlPlaneOutboundLB: Forbidden",
         "spec.networkSpec.privateDNSZoneName | a.io | spec.networkSpec.privateDNSZoneName: Forbidden",

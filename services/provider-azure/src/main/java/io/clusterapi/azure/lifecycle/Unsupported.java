@@ -65,7 +65,8 @@ final class Unsupported {
       }
       if (subnet.cidrBlocks == null || subnet.cidrBlocks.size() != 1) {
         return refuse(
-            "spec.networkSpec.subnets: wanted one range of %s, found %s"
+            ("spec.networkSpec.subnets: wanted one range in cidrBlocks of %s, found %s:"
+                    + " IPv6 and further ranges are not supported")
                 .formatted(subnet.name, subnet.cidrBlocks));
       }
     }
