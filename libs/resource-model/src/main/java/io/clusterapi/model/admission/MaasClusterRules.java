@@ -2,9 +2,7 @@ package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Upstream's webhook for MaasCluster, and checks that MAAS itself would make too late. */
@@ -32,15 +30,11 @@ final class MaasClusterRules implements Rules {
           domain,
           "must be a domain name in lower case, such as maas.example.org");
     }
-    Set<String> zones = new HashSet<>();
     JsonNode domains = spec.path("failureDomains");
     for (int i = 0; i < domains.size(); i++) {
       String zone = domains.get(i).asText();
-      if (zone.isEmpty() || !zones.add(zone)) {
-        problems.invalid(
-            path + ".failureDomains[" + i + "]",
-            zone,
-            "must be the name of a zone, each named once");
+      if (zone.isEmpty()) {
+        problems.invalid(path + ".failureDomains[" + i + "]", zone, "must be the name of a zone");
       }
     }
   }

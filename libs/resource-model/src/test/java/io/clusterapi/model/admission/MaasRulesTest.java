@@ -31,7 +31,7 @@ class MaasRulesTest {
         "MaasCluster | spec.dnsDomain | | spec.dnsDomain: Required value",
         "MaasCluster | spec.dnsDomain | '' | spec.dnsDomain: Required value",
         "MaasCluster | spec.dnsDomain | not_a_domain | spec.dnsDomain: Invalid value",
-        "MaasCluster | spec.failureDomains | [z1, z1] | spec.failureDomains[1]: Invalid value",
+        "MaasCluster | spec.failureDomains | [z1, ''] | spec.failureDomains[1]: Invalid value",
         "MaasMachine | spec.minCPU | | spec.minCPU: Required value",
         "MaasMachine | spec.minMemory | | spec.minMemory: Required value",
         "MaasMachine | spec.minMemory | -1 | spec.minMemory: Invalid value",
@@ -66,6 +66,12 @@ class MaasRulesTest {
         .singleElement()
         .asString()
         .startsWith(path + ": ");
+  }
+
+  @Test
+  void aZoneMayBeNamedTwice() {
+    assertThat(refusals(with("MaasCluster", "spec.failureDomains", "[default, default]")))
+        .isEmpty();
   }
 
   @Test

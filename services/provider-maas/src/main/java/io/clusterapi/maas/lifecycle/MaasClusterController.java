@@ -19,6 +19,7 @@ import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -158,7 +159,8 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
       return null;
     }
     List<FailureDomain> domains = new ArrayList<>();
-    for (String zone : zones) {
+    // Upstream's templates name the user's zone and "default", which may be the same.
+    for (String zone : new LinkedHashSet<>(zones)) {
       FailureDomain domain = new FailureDomain();
       domain.name = zone;
       domain.controlPlane = true;
