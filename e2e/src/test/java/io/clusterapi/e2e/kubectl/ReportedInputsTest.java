@@ -78,6 +78,15 @@ class ReportedInputsTest {
     kubectl.ok("label", "cluster", "old", "-n", NAMESPACE, "addons=yes");
     kubectl.ok("apply", "-f", input("resource-set-with-missing-parts"));
     await("clusterresourceset/creds", "--for=condition=ResourcesApplied=false");
+    assertThat(
+            kubectl.ok(
+                "get",
+                "clusterresourceset/creds",
+                "-n",
+                NAMESPACE,
+                "-o",
+                "jsonpath={.status.conditions[*].message}"))
+        .containsAnyOf("opaque-one", "mistyped");
 
     kubectl.ok("delete", "namespace", NAMESPACE, "--timeout=110s");
     assertThat(kubectl.ok("get", "cluster-api,secrets,configmaps", "-n", NAMESPACE))

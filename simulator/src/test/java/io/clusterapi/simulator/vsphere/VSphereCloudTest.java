@@ -99,6 +99,21 @@ class VSphereCloudTest {
   }
 
   @Test
+  void aDiskThatIsEditedWithoutItsBackingIsRefused() {
+    client.ended(clone("m1", UUID, ""));
+
+    String task =
+        client.call(
+            "ReconfigVM_Task",
+            "VirtualMachine",
+            client.find(UUID),
+            "<spec><deviceChange><operation>edit</operation><device xsi:type=\"VirtualDisk\">"
+                + "<key>2000</key><capacityInKB>99999999</capacityInKB></device></deviceChange></spec>");
+
+    assertThat(client.ended(task)).contains("InvalidDeviceSpec");
+  }
+
+  @Test
   void whatIsSwitchedOnIsNotDestroyed() {
     client.ended(clone("m1", UUID, ""));
     String vm = client.find(UUID);

@@ -10,6 +10,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineNamingSpec;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineStatus;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -52,6 +53,19 @@ class MachineSetControllerTest {
         .allSatisfy(
             write ->
                 assertThat(write.notes()).extracting(n -> n.reason().name()).contains("ScalingUp"));
+  }
+
+  @Test
+  void theSelectorOfTheStatusHasTheExpressionsToo() {
+    MachineSet set = set(0);
+    set.getSpec()
+        .selector
+        .setMatchExpressions(
+            List.of(new LabelSelectorRequirement("tier", "NotIn", List.of("gpu"))));
+    world.cluster.put(set);
+    world.reconcile();
+    assertThat(world.cluster.get(MachineSet.class, "ms").getStatus().selector)
+        .endsWith(",tier notin (gpu)");
   }
 
   @Test
