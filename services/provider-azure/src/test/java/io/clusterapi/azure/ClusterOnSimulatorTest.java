@@ -324,6 +324,21 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
   }
 
   @Test
+  void anIdentityThatNoLongerAllowsTheNamespaceMakesNoMachine() {
+    ProviderRun run = declared(AzureFixture.IDENTITY);
+    run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
+    run.snapshot().all(AzureClusterIdentity.class).get(0).getSpec().allowedNamespaces = null;
+    run.provision("cp-0", true, "");
+    run.until(
+        "the machine says so",
+        () ->
+            run.complaints().stream()
+                .anyMatch(text -> text.startsWith("VMRunning") && text.contains("does not allow")));
+    assertThat(run.surroundings().judge().hosts()).isZero();
+    run.delete();
+  }
+
+  @Test
   void missingCredentialsAreReportedWithoutRevealingSecrets() {
     ProviderRun run = declared(AzureFixture.IDENTITY.replace("-000000000003", "-000000000009"));
     run.until(

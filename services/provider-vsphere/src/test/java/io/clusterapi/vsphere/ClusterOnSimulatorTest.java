@@ -97,6 +97,24 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
   }
 
   @Test
+  void anIdentityThatNoLongerAllowsTheNamespaceMakesNoMachine() {
+    ProviderRun run = run(everybody(), ofEverybody(), VSphereFixture.template());
+    run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
+    run.object(VSphereClusterIdentity.class, "everybody").getSpec().allowedNamespaces = null;
+    run.provision("cp-0", true, "");
+    run.until(
+        "the machine says so",
+        () ->
+            run.complaints().stream()
+                .anyMatch(
+                    text ->
+                        text.startsWith("VirtualMachineProvisioned")
+                            && text.contains("does not allow")));
+    assertThat(run.surroundings().judge().hosts()).isZero();
+    run.delete();
+  }
+
+  @Test
   void anIdentityShowsWhetherVCenterAcceptsIt() {
     fixture.password("guessed");
     ProviderRun run = run(everybody(), ofEverybody(), VSphereFixture.template());

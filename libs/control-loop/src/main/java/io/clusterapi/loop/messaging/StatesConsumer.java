@@ -52,7 +52,10 @@ public class StatesConsumer {
     List<Uni<Void>> unreadable = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {
       try {
-        read.add(new Read(record, read(record)));
+        ReceivedState received = read(record);
+        if (definition.usesKind(received.topic(), received.key().kind())) {
+          read.add(new Read(record, received));
+        }
       } catch (RuntimeException e) {
         unreadable.add(deadLetters.send(record, e.getMessage()));
       }

@@ -47,6 +47,11 @@ public interface ServiceDefinition {
     return true;
   }
 
+  /** Whether this service uses the states of this kind on a topic. It drops the others. */
+  default boolean usesKind(String topic, String kind) {
+    return true;
+  }
+
   default List<CommandHandler<?>> commandHandlers() {
     return List.of();
   }

@@ -3,6 +3,7 @@ package io.clusterapi.provider.lifecycle;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -205,7 +206,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
       return Marks.deleting(object);
     }
     if (change instanceof org.apache.avro.specific.SpecificRecord) {
-      return change instanceof ClusterDesired || change instanceof ClusterObserved;
+      return change instanceof ClusterDesired
+          || change instanceof ClusterObserved
+          || change instanceof ResourceChanged;
     }
     return true;
   }

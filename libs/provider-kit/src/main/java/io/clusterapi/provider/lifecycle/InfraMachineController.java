@@ -4,6 +4,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
+import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -290,7 +291,9 @@ public abstract class InfraMachineController<
       return observed.getMeta().getName().equals(machine);
     }
     if (change instanceof org.apache.avro.specific.SpecificRecord) {
-      return change instanceof ClusterDesired || change instanceof ClusterObserved;
+      return change instanceof ClusterDesired
+          || change instanceof ClusterObserved
+          || change instanceof ResourceChanged;
     }
     return true;
   }

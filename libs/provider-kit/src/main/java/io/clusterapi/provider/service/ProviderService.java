@@ -15,6 +15,7 @@ import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.InfraPublishing;
 import io.clusterapi.provider.lifecycle.InfraPublishing.HostDetails;
 import io.clusterapi.provider.lifecycle.MachineCloning;
+import io.clusterapi.provider.lifecycle.NamespacePermission;
 import io.clusterapi.provider.lifecycle.ProvisionMachineHandler;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
@@ -95,7 +96,14 @@ public abstract class ProviderService<
         Topics.CLUSTER_DESIRED,
         Topics.CLUSTER_OBSERVED,
         Topics.MACHINE_DESIRED,
-        Topics.MACHINE_OBSERVED);
+        Topics.MACHINE_OBSERVED,
+        Topics.RESOURCE_CHANGED);
+  }
+
+  /** Of the kinds without a topic, a provider needs Namespaces: identities select them by label. */
+  @Override
+  public final boolean usesKind(String topic, String kind) {
+    return !topic.equals(Topics.RESOURCE_CHANGED.name()) || kind.equals(NamespacePermission.KIND);
   }
 
   @Override

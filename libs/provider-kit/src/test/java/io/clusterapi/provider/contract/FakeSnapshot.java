@@ -364,6 +364,12 @@ public final class FakeSnapshot implements ClusterSnapshot {
   }
 
   @Override
+  public <V extends SpecificRecord> Optional<V> sharedViewIn(
+      String namespace, Class<V> record, String kind, String name) {
+    return view(record, kind, name);
+  }
+
+  @Override
   public <M> Optional<M> memory(HasMetadata owner, Class<M> type) {
     String text = memories.get(owner.getMetadata().getUid());
     try {

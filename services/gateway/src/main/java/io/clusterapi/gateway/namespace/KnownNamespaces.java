@@ -51,6 +51,7 @@ public class KnownNamespaces implements Namespaces {
   private static final Logger LOG = Logger.getLogger(KnownNamespaces.class);
   private static final String COLLECTION = "/api/v1/namespaces";
   private static final long AGAIN_MILLIS = 1_000;
+  private static final String NAME_LABEL = "kubernetes.io/metadata.name";
   private static final String DEFAULT = "default";
 
   private final Vertx vertx;
@@ -61,6 +62,9 @@ public class KnownNamespaces implements Namespaces {
 
   /** Whether each namespace is being deleted. */
   private final Map<String, Boolean> terminating = new ConcurrentHashMap<>();
+
+  /** The metadata of each stored namespace. */
+  private final Map<String, JsonNode> stored = new ConcurrentHashMap<>();
 
   private final Map<String, Future<Void>> making = new ConcurrentHashMap<>();
   private Optional<HostNamespaces> host = Optional.empty();
@@ -89,9 +93,50 @@ public class KnownNamespaces implements Namespaces {
    * Goes by the namespaces of a host cluster: objects are made in those only, and leave with them.
    */
   public void followHost(CollectionApi api) {
-    HostNamespaces namespaces = new HostNamespaces(vertx, api, this::leave);
+    HostNamespaces namespaces = new HostNamespaces(vertx, api, this::leave, this::copyLabels);
     host = Optional.of(namespaces);
     namespaces.start();
+  }
+
+  /** Gives a namespace the labels it has in the host cluster, since identities select by them. */
+  private void copyLabels(String namespace) {
+    JsonNode metadata = stored.get(namespace);
+    Optional<ObjectNode> wanted = hostLabels(namespace);
+    if (metadata == null || wanted.isEmpty() || wanted.get().equals(metadata.path("labels"))) {
+      return;
+    }
+    ObjectNode patch = Mapper.json().createObjectNode();
+    ObjectNode labels =
+        patch
+            .putObject("metadata")
+            .put("resourceVersion", metadata.path("resourceVersion").asText())
+            .putObject("labels");
+    metadata.path("labels").fieldNames().forEachRemaining(labels::putNull);
+    labels.setAll(wanted.get());
+    client
+        .send(
+            KIND,
+            HttpMethod.PATCH,
+            COLLECTION + "/" + namespace,
+            "application/merge-patch+json",
+            Mapper.toBytes(patch),
+            SELF.name())
+        .onComplete(
+            reply -> {
+              if (reply.failed() || !reply.result().ok()) {
+                later(() -> copyLabels(namespace));
+              }
+            });
+  }
+
+  private Optional<ObjectNode> hostLabels(String namespace) {
+    return host.flatMap(cluster -> cluster.labels(namespace))
+        .map(
+            labels ->
+                labels instanceof ObjectNode some
+                    ? some.deepCopy()
+                    : Mapper.json().createObjectNode())
+        .map(labels -> labels.put(NAME_LABEL, namespace));
   }
 
   /** Begins to empty a namespace that the host cluster deletes. */
@@ -143,13 +188,19 @@ public class KnownNamespaces implements Namespaces {
     if (terminating.containsKey(namespace)) {
       return;
     }
+    if (host.isPresent() && !host.get().isListed()) {
+      // Without the host's labels it could pass a selector that is meant to keep it out.
+      later(() -> used(namespace));
+      return;
+    }
     Promise<Void> made = Promise.promise();
     if (making.putIfAbsent(namespace, made.future()) != null) {
       return;
     }
     ObjectNode object = Mapper.json().createObjectNode();
     object.put("apiVersion", "v1").put("kind", "Namespace");
-    object.putObject("metadata").put("name", namespace);
+    ObjectNode metadata = object.putObject("metadata").put("name", namespace);
+    hostLabels(namespace).ifPresent(labels -> metadata.set("labels", labels));
     client
         .send(
             KIND,
@@ -219,6 +270,9 @@ public class KnownNamespaces implements Namespaces {
         boolean leaving = metadata.has("deletionTimestamp");
         current.add(name);
         terminating.put(name, leaving);
+        stored.put(name, metadata);
+        // Not at once: two gateways that see different labels would overwrite each other in a loop.
+        host.ifPresent(cluster -> later(() -> copyLabels(name)));
         if (leaving) {
           deletion.begin(name, metadata.path("uid").asText());
         }
@@ -226,11 +280,13 @@ public class KnownNamespaces implements Namespaces {
       case "DELETED" -> {
         current.remove(name);
         terminating.remove(name);
+        stored.remove(name);
       }
       case "BOOKMARK" -> {
         if (metadata.path("annotations").has("k8s.io/initial-events-end")) {
           // Others went while nobody listened.
           terminating.keySet().retainAll(current);
+          stored.keySet().retainAll(current);
         }
       }
       default -> LOG.debugf("the watch of namespaces ends: %s", event);

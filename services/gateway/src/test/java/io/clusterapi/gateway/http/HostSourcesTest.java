@@ -164,6 +164,23 @@ class HostSourcesTest {
   }
 
   @Test
+  void aNamespaceHasTheLabelsThatItHasInTheHost() {
+    String path = "/api/v1/namespaces/team";
+    String labelled =
+        """
+    {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team", "labels": {"%s": "a"}}}
+    """;
+    host.send("PUT", path, labelled.formatted("first"));
+    client.post(CLUSTERS, cluster("demo"));
+    await().until(() -> client.get(path).body().at("/metadata/labels").has("first"));
+
+    host.send("PUT", path, labelled.formatted("second"));
+
+    await().until(() -> client.get(path).body().at("/metadata/labels").has("second"));
+    assertThat(client.get(path).body().at("/metadata/labels").has("first")).isFalse();
+  }
+
+  @Test
   void aNamespaceTheHostDeletesIsEmptiedClustersFirst() {
     host.send("POST", SECRETS, secret("csi", "one"));
     client.post(SETS, set("csi"));

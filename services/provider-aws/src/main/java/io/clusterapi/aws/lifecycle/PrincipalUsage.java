@@ -96,8 +96,7 @@ final class PrincipalUsage {
   private static Optional<Refusal> permission(
       AwsIdentity identity, AllowedNamespaces allowed, ClusterSnapshot snapshot) {
     boolean permitted =
-        allowed != null
-            && NamespacePermission.permits(allowed.list, allowed.selector, snapshot.namespace());
+        allowed != null && NamespacePermission.permits(allowed.list, allowed.selector, snapshot);
     return permitted
         ? Optional.empty()
         : refuse(

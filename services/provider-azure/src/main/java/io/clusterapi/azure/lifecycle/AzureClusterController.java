@@ -76,7 +76,7 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
     return Unsupported.in(object.getSpec()).or(() -> identity(object, snapshot));
   }
 
-  private static Optional<Refusal> identity(AzureCluster object, ClusterSnapshot snapshot) {
+  static Optional<Refusal> identity(AzureCluster object, ClusterSnapshot snapshot) {
     ObjectReference reference = object.getSpec().identityRef;
     if (reference == null || reference.name == null) {
       return refuse("NotSupported", "spec.identityRef: wanted an AzureClusterIdentity, found none");
@@ -99,8 +99,7 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
               .formatted(reference.name));
     }
     AzureClusterIdentitySpec.AllowedNamespaces allowed = identity.get().getSpec().allowedNamespaces;
-    if (allowed == null
-        || !NamespacePermission.permits(allowed.list, allowed.selector, namespace)) {
+    if (allowed == null || !NamespacePermission.permits(allowed.list, allowed.selector, snapshot)) {
       return refuse(
           "NamespaceNotAllowedByIdentity",
           ("AzureClusterIdentity %s does not allow the namespace %s: add it to"

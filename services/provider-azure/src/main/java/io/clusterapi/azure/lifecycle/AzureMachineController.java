@@ -10,6 +10,7 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineStatus;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
+import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions.Severity;
@@ -46,6 +47,12 @@ public final class AzureMachineController
   @Override
   protected Optional<String> refusal(AzureMachine object) {
     return Unsupported.in(object.getSpec());
+  }
+
+  @Override
+  protected Optional<String> refusal(
+      AzureMachine object, AzureCluster cluster, ClusterSnapshot snapshot) {
+    return AzureClusterController.identity(cluster, snapshot).map(Refusal::message);
   }
 
   @Override

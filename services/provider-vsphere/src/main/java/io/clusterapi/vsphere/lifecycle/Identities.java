@@ -54,8 +54,7 @@ final class Identities {
               .formatted(reference.name));
     }
     var allowed = identity.get().getSpec().allowedNamespaces;
-    if (allowed == null
-        || !NamespacePermission.permits(null, allowed.selector, snapshot.namespace())) {
+    if (allowed == null || !NamespacePermission.permits(null, allowed.selector, snapshot)) {
       return refuse(
           "VSphereClusterIdentity %s does not allow the namespace %s: have spec.allowedNamespaces"
                   .formatted(reference.name, snapshot.namespace())

@@ -8,6 +8,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineStatus;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.provider.lifecycle.HostRequest;
+import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -46,9 +47,16 @@ public final class VSphereMachineController
     return Unsupported.in(object.getSpec());
   }
 
-  /** Refuses a failure domain that the cluster has not selected or whose check failed. */
   @Override
   protected Optional<String> refusal(
+      VSphereMachine object, VSphereCluster cluster, ClusterSnapshot snapshot) {
+    return Identities.refusal(cluster, snapshot)
+        .map(Refusal::message)
+        .or(() -> zoneRefusal(object, cluster, snapshot));
+  }
+
+  /** Refuses a failure domain that the cluster has not selected or whose check failed. */
+  private static Optional<String> zoneRefusal(
       VSphereMachine object, VSphereCluster cluster, ClusterSnapshot snapshot) {
     String zone = HostRequest.of(object, snapshot).map(HostRequest::failureDomain).orElse("");
     if (zone.isEmpty()) {
