@@ -7,8 +7,10 @@ import io.clusterapi.events.CreateMachine;
 import io.clusterapi.planning.FixedPoint;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -133,8 +135,10 @@ class ManySeedsTest {
   }
 
   private static void settle(FakeCluster cluster, long seed) {
+    Map<String, BooleanSupplier> actors = cluster.actors();
+    actors.put("plan", cluster.table::settleIfChanged);
     new FixedPoint(
-            cluster.actors().entrySet().stream()
+            actors.entrySet().stream()
                 .map(actor -> new FixedPoint.Actor(actor.getKey(), actor.getValue()))
                 .toList(),
             () -> check(cluster),

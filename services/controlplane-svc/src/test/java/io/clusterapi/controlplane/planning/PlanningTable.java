@@ -1,6 +1,7 @@
 package io.clusterapi.controlplane.planning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -40,6 +41,26 @@ final class PlanningTable implements ClusterSnapshot {
   private final List<Controller<?>> controllers =
       List.of(new KubeadmControlPlaneController(), new KubeadmConfigController());
   private int uids;
+  private List<Object> settled = List.of();
+
+  /** As {@link #settle}, but planners are pure: what they have settled on needs no second look. */
+  boolean settleIfChanged() {
+    if (inputs().equals(settled)) {
+      return false;
+    }
+    boolean changed = settle();
+    settled = inputs();
+    return changed;
+  }
+
+  private List<Object> inputs() {
+    return List.of(
+        now,
+        List.copyOf(objects.values()),
+        List.copyOf(views.values()),
+        List.copyOf(operations.values()),
+        List.copyOf(memories.values()));
+  }
 
   /** Plans until nothing changes any more. Answers whether anything did. */
   boolean settle() {
@@ -71,9 +92,8 @@ final class PlanningTable implements ClusterSnapshot {
     if (!objects.containsKey(id(object))) {
       return false;
     }
-    ResourcePlan<T> plan =
-        controller.plan(
-            Mapper.copy(controller.type().cast(objects.get(id(object))), controller.type()), this);
+    ObjectNode before = Mapper.toTree(objects.get(id(object)));
+    ResourcePlan<T> plan = controller.plan(Mapper.fromTree(before, controller.type()), this);
     boolean changed = false;
     for (Effect effect : plan.effects()) {
       changed |= apply(effect);
@@ -81,7 +101,7 @@ final class PlanningTable implements ClusterSnapshot {
     plan.wakeAt()
         .ifPresentOrElse(
             at -> wakes.put(Metadata.uid(object), at), () -> wakes.remove(Metadata.uid(object)));
-    return update(plan.next()) | changed;
+    return (!Mapper.toTree(plan.next()).equals(before) && update(plan.next())) || changed;
   }
 
   boolean apply(Effect effect) {

@@ -25,6 +25,11 @@ class ManyRolloutsTest {
     run(0, 40);
   }
 
+  @Test
+  void scalingUpWhileMachinesLeaveAddsNoneBeyondTheSurge() {
+    LongStream.of(4127, 4302, 4704).forEach(ManyRolloutsTest::run);
+  }
+
   /** {@code -Dcapi.test.seeds=10000} plays more of them. */
   @RepeatedTest(SHARES)
   @Tag("full")

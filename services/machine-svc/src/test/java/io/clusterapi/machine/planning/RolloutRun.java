@@ -6,7 +6,9 @@ import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachineSet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,9 @@ final class RolloutRun {
   /** The planners take a turn, and must stay within the limits. */
   boolean plan() {
     List<Machine> before = world.machines();
-    Map<String, Integer> sizes = sizes();
+    Map<String, Integer> sizes = new HashMap<>(sizes());
+    // A set that is scaled up again while its Machines leave adds none up to their number.
+    world.sets().forEach(set -> sizes.merge(set.getMetadata().getName(), existing(set), Math::max));
     Reconciliation result = world.react();
     List<Machine> after = world.machines();
     int desired = RolloutPlanner.replicas(world.deployment());
@@ -103,12 +107,13 @@ final class RolloutRun {
         .mapToInt(
             set ->
                 Math.max(
-                    Objects.isDeleting(set) ? 0 : MachineSetController.desired(set),
-                    (int)
-                        world.machines().stream()
-                            .filter(machine -> Objects.isControlledBy(machine, set))
-                            .count()))
+                    Objects.isDeleting(set) ? 0 : MachineSetController.desired(set), existing(set)))
         .sum();
+  }
+
+  private int existing(MachineSet set) {
+    return (int)
+        world.machines().stream().filter(machine -> Objects.isControlledBy(machine, set)).count();
   }
 
   /** How many available Machines the planners have begun to delete. */
