@@ -131,7 +131,15 @@ public final class ClusterTree {
               .orElse(""));
     }
     state.add(Boolean.toString(deleting(machine)));
+    state.add(failedHealthCheck(machine).orElse(""));
     return state;
+  }
+
+  /** Why a machine counts as unhealthy, and what keeps it from being replaced. */
+  private static Optional<String> failedHealthCheck(ObjectNode machine) {
+    return Rows.condition(machine, "HealthCheckSucceeded")
+        .filter(found -> "False".equals(found.getStatus()))
+        .map(Condition::getMessage);
   }
 
   private static TreeNode group(List<ObjectNode> machines) {
@@ -160,7 +168,7 @@ public final class ClusterTree {
         deleting(machines.get(0)),
         counters,
         ready,
-        see,
+        see + failedHealthCheck(machines.get(0)).map(why -> "\n" + why).orElse(""),
         List.of(),
         List.of());
   }

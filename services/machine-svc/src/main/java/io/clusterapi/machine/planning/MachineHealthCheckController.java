@@ -208,13 +208,18 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       Sick sick, boolean remediate, PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     MachineHealthCheck check = scope.object();
     Machine machine = sick.machine();
+    List<String> messages = new ArrayList<>(sick.health().messages());
+    if (!remediate && !Objects.isDeleting(machine) && !Remediation.isWanted(machine)) {
+      // The tree of a cluster shows Machines, but no health checks.
+      messages.add(RemediationBudget.restriction(check));
+    }
     List<Condition> conditions = new ArrayList<>();
     conditions.add(
         Conditions.of(
             SUCCEEDED,
             false,
             sick.health().reason().name(),
-            "Health check failed:\n  * " + String.join("\n  * ", sick.health().messages())));
+            "Health check failed:\n  * " + String.join("\n  * ", messages)));
     if (remediate && !Objects.isDeleting(machine)) {
       if (ExternalRemediation.isWanted(check)) {
         new ExternalRemediation(scope).request(machine).ifPresent(conditions::add);

@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachineHealthCheckSpec;
 import io.fabric8.kubernetes.api.model.IntOrString;
 
@@ -38,5 +39,18 @@ record RemediationBudget(int left, String objection) {
             "Remediation is not allowed, the number of not started or unhealthy machines exceeds"
                 + " unhealthyLessThanOrEqualTo (total: %d, unhealthy: %d, limit: %s)"
                     .formatted(total, unhealthy, limit.getValue()));
+  }
+
+  /**
+   * The objection as a Machine shows it. With counts, each sick Machine would change all others.
+   */
+  static String restriction(MachineHealthCheck check) {
+    MachineHealthCheckSpec.TriggerIf trigger = check.getSpec().remediation.triggerIf;
+    return "Not remediated: MachineHealthCheck %s acts only while %s of its Machines are unhealthy"
+        .formatted(
+            check.getMetadata().getName(),
+            trigger.unhealthyInRange != null
+                ? trigger.unhealthyInRange
+                : "at most " + trigger.unhealthyLessThanOrEqualTo.getValue());
   }
 }
