@@ -192,6 +192,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     if (replicas != null) {
       next.getSpec().replicas = replicas;
     }
+    // The Machines of old sets are those whose drain a new timeout is meant for.
+    next.getSpec().template.spec.deletion = deployment.getSpec().template.spec.deletion;
     if (isCurrent) {
       handDown(deployment, next);
       // It may have been an old one before the template went back.

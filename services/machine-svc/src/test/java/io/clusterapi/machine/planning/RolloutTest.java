@@ -44,6 +44,22 @@ class RolloutTest {
   }
 
   @Test
+  void aTimeoutSetDuringARolloutReachesTheOldMachines() {
+    world.cluster.put(World.deployment(2, "null"));
+    world.settle();
+    MachineDeployment md = world.deployment();
+    MachineSpec template = md.getSpec().template.spec;
+    template.version = "v1.34.9";
+    template.deletion = new MachineSpec.Deletion();
+    template.deletion.nodeDrainTimeoutSeconds = 7;
+    world.cluster.put(md);
+    world.reconcile();
+    assertThat(world.machines())
+        .extracting(machine -> machine.getSpec().deletion.nodeDrainTimeoutSeconds)
+        .containsExactly(7, 7, 7);
+  }
+
+  @Test
   void scalingKeepsTheSet() {
     world.cluster.put(World.deployment(2, "null"));
     world.settle();
