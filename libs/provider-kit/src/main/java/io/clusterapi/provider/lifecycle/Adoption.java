@@ -61,7 +61,12 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
             && !owned
             && cluster.getMeta().getDeletedAt() == null
             && !Marks.owner(object, "Cluster").get().getName().equals(snapshot.cluster());
-    if ((labelled && owned) || strangers) {
+    // A user pauses it and removes its owner so that it outlives the Cluster.
+    boolean released =
+        Marks.paused(object, Optional.of(cluster))
+            && Marks.owner(object, "Cluster").isEmpty()
+            && snapshot.named(clusterType, reference.getName()).isPresent();
+    if ((labelled && owned) || strangers || released) {
       return;
     }
     C next = Mapper.copy(object, clusterType);

@@ -1,10 +1,15 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
+import io.clusterapi.events.Meta;
+import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.Optional;
 
 /**
@@ -57,5 +62,35 @@ public record HostRequest(
                 .or(() -> desired.map(MachineDesired::getDataSecretName))
                 .orElse(""),
             observed.map(o -> !o.getNodeName().isEmpty()).orElse(false)));
+  }
+
+  /** Gives a host that was requested, and has lost its owner since, back to its Machine. */
+  static Optional<Note> restoreOwner(HasMetadata object, ClusterSnapshot snapshot) {
+    if (Marks.owner(object, "Machine").isPresent()
+        || Marks.annotation(object, Marks.DATA_SECRET).isEmpty()
+        || snapshot.view(ClusterDesired.class).isEmpty()) {
+      return Optional.empty();
+    }
+    for (MachineDesired machine : snapshot.views(MachineDesired.class)) {
+      Reference host = machine.getInfrastructureRef();
+      Meta meta = machine.getMeta();
+      if (host != null
+          && host.getKind().equals(object.getKind())
+          && host.getName().equals(object.getMetadata().getName())) {
+        Marks.addOwner(
+            object,
+            new OwnerReferenceBuilder()
+                .withApiVersion(meta.getApiVersion())
+                .withKind(meta.getKind())
+                .withName(meta.getName())
+                .withUid(meta.getUid())
+                .withController(true)
+                .withBlockOwnerDeletion(true)
+                .build());
+        return Optional.of(
+            Note.of(LifecycleReason.MachineRequested, "Machine %s refers to it", meta.getName()));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -115,6 +115,7 @@ public abstract class InfraMachineController<
     if (!cloning.complete(object) && !fillIn(object, snapshot, plan)) {
       return plan.build();
     }
+    HostRequest.restoreOwner(object, snapshot).ifPresent(plan::because);
     Optional<HostRequest> request = HostRequest.of(object, snapshot);
     if (request.isEmpty()) {
       return plan.build();
