@@ -109,6 +109,7 @@ public final class KnownConditions {
               CertificatesAvailable: True=Available False=NotAvailable
               KubeconfigAvailable: True=Available False=NotAvailable
               AddOnsUpToDate: False=NotUpToDate
+              MachinesAdopted: False=AdoptionFailed
               EtcdClusterHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
               ControlPlaneComponentsHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
               Deleting: False=NotDeleting True=WaitingForWorkersDeletion,WaitingForMachineDeletion,DeletionCompleted

@@ -40,6 +40,16 @@ public final class Adoption implements ClusterPlanner {
     if (reference == null || !reference.getKind().equals("KubeadmControlPlane")) {
       return Optional.empty();
     }
+    // A user pauses it and removes its owner so that it outlives the Cluster.
+    if (snapshot
+        .named(KubeadmControlPlane.class, reference.getName())
+        .filter(
+            found ->
+                Metadata.owners(found).isEmpty()
+                    && KnownCluster.of(snapshot).orElseThrow().pauses(found))
+        .isPresent()) {
+      return Optional.empty();
+    }
     String clusterName = cluster.getMeta().getName();
     return snapshot
         .sharedNamed(KubeadmControlPlane.class, reference.getName())
@@ -78,9 +88,6 @@ public final class Adoption implements ClusterPlanner {
               found -> {
                 KubeadmConfig next = Mapper.copy(found, KubeadmConfig.class);
                 Metadata.label(next, Labels.CLUSTER, snapshot.cluster());
-                if (machine.getControlPlane()) {
-                  Metadata.label(next, Labels.CONTROL_PLANE, "");
-                }
                 effects.add(
                     new Effect.Update(
                         next,

@@ -56,11 +56,11 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
             .flatMap(found -> snapshot().memory(found, ControlPlaneMemory.class))
             .map(memory -> Metadata.name(object()).equals(memory.initConfig()))
             .orElse(false);
-    return first ? Role.INIT : Role.JOIN_CONTROL_PLANE;
+    return first || memory().initializes() ? Role.INIT : Role.JOIN_CONTROL_PLANE;
   }
 
   /** The control plane the configuration was made for. */
-  Optional<KubeadmControlPlane> controlPlane() {
+  private Optional<KubeadmControlPlane> controlPlane() {
     String name = Metadata.labels(object()).get(Labels.CONTROL_PLANE_NAME);
     return snapshot().all(KubeadmControlPlane.class).stream()
         .filter(found -> Metadata.labelValue(Metadata.name(found)).equals(name))

@@ -8,6 +8,7 @@ import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.pki.PkiException;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Operation;
+import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.planning.ChildNames;
@@ -59,10 +60,28 @@ public final class Certificates {
         && externalEtcd(controlPlane.getSpec().kubeadmConfigSpec.clusterConfiguration);
   }
 
+  /** Whether the user supplies it if etcd is external. */
+  static boolean isOfEtcd(CertificatePurpose purpose) {
+    return purpose == CertificatePurpose.ETCD_CA
+        || purpose == CertificatePurpose.API_SERVER_ETCD_CLIENT;
+  }
+
   static State plan(ControlPlaneScope scope) {
-    String cluster = scope.cluster().name();
-    boolean external = !scope.stackedEtcd();
-    boolean inUse = inUse(scope);
+    return plan(configuration(scope.object()), inUse(scope), scope.request(), scope);
+  }
+
+  /**
+   * Looks the certificates up, and makes the missing ones unless a Machine may use them.
+   *
+   * @param request names the owner of new Secrets
+   */
+  static State plan(
+      ClusterConfiguration configuration,
+      boolean inUse,
+      ObjectNode request,
+      PlanningScope<?, ?> scope) {
+    String cluster = scope.snapshot().cluster();
+    boolean external = externalEtcd(configuration);
     ClusterCertificates found;
     try {
       found = read(cluster, scope.snapshot());
@@ -94,11 +113,7 @@ public final class Certificates {
               + "; restore them: the Machines use them, so they cannot be replaced by new ones");
     }
     for (CertificatePurpose purpose : missing) {
-      boolean users =
-          found.get(purpose).isPresent()
-              || (external
-                  && (purpose == CertificatePurpose.ETCD_CA
-                      || purpose == CertificatePurpose.API_SERVER_ETCD_CLIENT));
+      boolean users = found.get(purpose).isPresent() || (external && isOfEtcd(purpose));
       if (users) {
         return new State(
             found,
@@ -114,7 +129,7 @@ public final class Certificates {
       scope.wakeAfter(Requests.AFTER_FAILURE);
     } else if (!generation.isUnderWay()) {
       generation.begin(
-          request(scope),
+          request(request, configuration),
           Note.of(ControlPlaneReason.GeneratingCertificates, "creating Secrets %s", names));
     }
     return new State(found, false, generation.problem().orElse("Generating " + names));
@@ -122,33 +137,29 @@ public final class Certificates {
 
   /** Whether the cluster is initialized, or has a Machine that may be doing it. */
   private static boolean inUse(ControlPlaneScope scope) {
-    return scope.initialized() || !scope.machines().isEmpty();
+    return scope.initialized() || !scope.machines().isEmpty() || !scope.adoption().isDone();
   }
 
-  private static void forgetAllBut(String id, ControlPlaneScope scope) {
+  private static void forgetAllBut(String id, PlanningScope<?, ?> scope) {
     scope.operations(GENERATE).stream()
         .filter(generation -> !generation.id().equals(id))
         .forEach(Operation::forget);
   }
 
-  private static String request(ControlPlaneScope scope) {
-    KubeadmControlPlane controlPlane = scope.object();
-    ObjectNode request = scope.request();
-    algorithm(controlPlane).ifPresent(name -> request.put("algorithm", name));
-    ClusterConfiguration configuration = configuration(controlPlane);
+  private static String request(ObjectNode request, ClusterConfiguration configuration) {
+    algorithm(configuration).ifPresent(name -> request.put("algorithm", name));
     if (configuration != null && configuration.caCertificateValidityPeriodDays != null) {
       request.put("validityDays", configuration.caCertificateValidityPeriodDays);
     }
-    request.put("externalEtcd", externalEtcd(controlPlane));
+    request.put("externalEtcd", externalEtcd(configuration));
     return request.toString();
   }
 
-  static Optional<String> algorithm(KubeadmControlPlane controlPlane) {
-    return Optional.ofNullable(configuration(controlPlane))
-        .map(configuration -> configuration.encryptionAlgorithm);
+  static Optional<String> algorithm(ClusterConfiguration configuration) {
+    return Optional.ofNullable(configuration).map(given -> given.encryptionAlgorithm);
   }
 
-  private static ClusterConfiguration configuration(KubeadmControlPlane controlPlane) {
+  static ClusterConfiguration configuration(KubeadmControlPlane controlPlane) {
     return controlPlane.getSpec().kubeadmConfigSpec == null
         ? null
         : controlPlane.getSpec().kubeadmConfigSpec.clusterConfiguration;

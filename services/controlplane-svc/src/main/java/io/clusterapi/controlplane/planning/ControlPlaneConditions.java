@@ -11,6 +11,7 @@ import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus.LastRemediation;
 import io.clusterapi.model.core.StatusVersion;
+import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
@@ -28,6 +29,7 @@ final class ControlPlaneConditions {
   private static final Duration ETCD_GRACE = Duration.ofMinutes(2);
 
   private static final String ADD_ONS = "AddOnsUpToDate";
+  private static final String ADOPTED = "MachinesAdopted";
 
   private final ControlPlaneScope scope;
   private final KubeadmControlPlane controlPlane;
@@ -96,6 +98,7 @@ final class ControlPlaneConditions {
     set(shrinking());
     set(remediating());
     addOns();
+    adoption();
     set(
         deleting != null
             ? deleting
@@ -187,6 +190,19 @@ final class ControlPlaneConditions {
         && scope.addOns().values().stream().allMatch(Optional::isPresent)) {
       status.conditions = Conditions.remove(status.conditions, ADD_ONS);
     }
+  }
+
+  /** Upstream has only the Event. Absent while there is no problem. */
+  private void adoption() {
+    List<String> refusals = scope.adoption().refusals();
+    if (refusals.isEmpty()) {
+      status.conditions = Conditions.remove(status.conditions, ADOPTED);
+      return;
+    }
+    if (!Conditions.has(status.conditions, ADOPTED)) {
+      scope.because(new Note(ControlPlaneReason.AdoptionFailed, String.join("; ", refusals)));
+    }
+    set(Conditions.of(ADOPTED, false, ControlPlaneReason.AdoptionFailed.name(), bullets(refusals)));
   }
 
   /** Which Machines are being replaced for their health, and why others wait. */

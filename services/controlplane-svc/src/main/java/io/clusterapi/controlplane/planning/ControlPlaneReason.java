@@ -7,6 +7,7 @@ import io.clusterapi.planning.Reason;
  */
 public enum ControlPlaneReason implements Reason {
   Adopted,
+  AdoptionFailed,
   Requested,
   ClusterDeleting,
   // certificates and kubeconfig

@@ -21,6 +21,7 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
   private final KnownCluster cluster;
   private final List<ControlPlaneMachine> machines;
   private final UpToDate upToDate;
+  private final MachineAdoption adoption;
   private final List<String> blockers = new ArrayList<>();
   private final Map<String, Condition> remediations = new HashMap<>();
   private final Map<String, Optional<String>> addOns = new TreeMap<>();
@@ -31,6 +32,13 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     this.cluster = cluster;
     this.machines = ControlPlaneMachine.all(controlPlane, memory(), snapshot);
     this.upToDate = UpToDate.of(controlPlane, memory(), machines, now());
+    this.adoption =
+        MachineAdoption.of(controlPlane, initialized() || cluster.initialized(), snapshot);
+  }
+
+  /** The Cluster's control-plane Machines that are not its own yet. */
+  MachineAdoption adoption() {
+    return adoption;
   }
 
   KnownCluster cluster() {

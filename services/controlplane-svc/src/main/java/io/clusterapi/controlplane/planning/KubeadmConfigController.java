@@ -31,7 +31,8 @@ import java.util.Optional;
 
 /**
  * The bootstrap data of one Machine. The first control-plane Machine gets {@code kubeadm init},
- * decided by its control plane; everyone else joins, once the control plane is initialized.
+ * decided by its control plane or by {@link StandaloneInit}; everyone else joins, once the control
+ * plane is initialized.
  */
 public final class KubeadmConfigController implements Controller<KubeadmConfig> {
 
@@ -58,6 +59,13 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     }
     if (change instanceof ClusterDesired || change instanceof ClusterObserved) {
       return true;
+    }
+    if (change instanceof Secret secret && Metadata.name(secret).equals(Metadata.name(config))) {
+      return true;
+    }
+    if (change instanceof KubeadmConfig || change instanceof Gone) {
+      // The Machine that was to initialize the cluster may be gone.
+      return !created(config) && Metadata.labels(config).containsKey(Labels.CONTROL_PLANE);
     }
     return !created(config)
         && (change instanceof KubeadmControlPlane
@@ -93,14 +101,35 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
       scope.wakeAfter(LOOK_AGAIN);
       return scope.build();
     }
+    if (!created(config)) {
+      takeExistingData(scope);
+      StandaloneInit.choose(scope);
+    }
+    if (created(config)) {
+      SecretAdoption.plan(scope);
+    }
     prepare(scope);
     return scope.build();
+  }
+
+  /** A Machine that comes out of a backup has its data already; its host has booted from it. */
+  private static void takeExistingData(BootstrapScope scope) {
+    scope
+        .machine()
+        .map(MachineDesired::getDataSecretName)
+        .filter(
+            name -> !name.isEmpty() && scope.snapshot().sharedNamed(Secret.class, name).isPresent())
+        .ifPresent(name -> markCreated(scope.object(), name));
   }
 
   private static void prepare(BootstrapScope scope) {
     KubeadmConfig config = scope.object();
     BootstrapConditions conditions = scope.conditions();
     BootstrapScope.Role role = scope.role();
+    Optional<String> lacking =
+        scope.memory().initializes() && !scope.cluster().deleting()
+            ? StandaloneInit.secrets(created(config), scope)
+            : Optional.empty();
     ClusterCertificates certificates;
     try {
       certificates = Certificates.read(scope.cluster().name(), scope.snapshot());
@@ -126,7 +155,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
       }
       return;
     }
-    Optional<String> waiting = waiting(role, certified, scope);
+    Optional<String> waiting = lacking.or(() -> waiting(role, certified, scope));
     if (waiting.isPresent()) {
       conditions.waiting(waiting.get());
       return;
@@ -154,11 +183,6 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     if (!scope.cluster().infrastructureProvisioned()) {
       return Optional.of(
           "Waiting for Cluster status.initialization.infrastructureProvisioned to be true");
-    }
-    if (role == BootstrapScope.Role.JOIN_CONTROL_PLANE && scope.controlPlane().isEmpty()) {
-      return Optional.of(
-          "A control-plane Machine needs a KubeadmControlPlane, which decides "
-              + "which Machine initializes the cluster");
     }
     if (role != BootstrapScope.Role.INIT && !scope.initialized()) {
       return Optional.of("Waiting for Cluster control plane to be initialized");
@@ -241,9 +265,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
         },
         () -> scope.effect(new Effect.Create(secret, because)));
     scope.because(because);
-    config.getStatus().dataSecretName = name;
-    config.getStatus().initialization = new KubeadmConfigStatus.Initialization();
-    config.getStatus().initialization.dataSecretCreated = true;
+    markCreated(config, name);
     conditions.available();
   }
 
@@ -264,6 +286,9 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
   }
 
   private static void own(KubeadmConfig config, MachineDesired machine) {
+    if (machine.getControlPlane() && !Metadata.labels(config).containsKey(Labels.CONTROL_PLANE)) {
+      Metadata.label(config, Labels.CONTROL_PLANE, "");
+    }
     Metadata.controlledBy(
         config,
         Metadata.controllerReference(
@@ -271,6 +296,12 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
             "Machine",
             machine.getMeta().getName(),
             machine.getMeta().getUid()));
+  }
+
+  private static void markCreated(KubeadmConfig config, String name) {
+    config.getStatus().dataSecretName = name;
+    config.getStatus().initialization = new KubeadmConfigStatus.Initialization();
+    config.getStatus().initialization.dataSecretCreated = true;
   }
 
   private static boolean created(KubeadmConfig config) {

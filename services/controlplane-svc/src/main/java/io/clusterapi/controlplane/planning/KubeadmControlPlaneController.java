@@ -107,10 +107,16 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
 
   /** The steps in their order. Each reads what earlier ones remembered. */
   private static void build(ControlPlaneScope scope, ControlPlaneConditions conditions) {
+    SecretAdoption.plan(scope);
     Certificates.State certificates = Certificates.plan(scope);
     conditions.certificates(certificates);
     KubeconfigUpkeep.plan(certificates.complete(), scope);
     EtcdWatch.plan(scope);
+    if (!scope.adoption().isDone()) {
+      scope.block("control-plane Machines without a controller are adopted first");
+      MemberRemoval.hold(scope);
+      return;
+    }
     StrayMembers.Step strays = StrayMembers.plan(scope);
     if (!strays.removing()) {
       MemberRemoval.plan(scope);

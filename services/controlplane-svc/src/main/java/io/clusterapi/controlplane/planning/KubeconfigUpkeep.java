@@ -6,7 +6,7 @@ import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.PkiException;
 import io.clusterapi.events.Endpoint;
 import io.clusterapi.loop.plan.Operation;
-import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -45,7 +45,7 @@ public final class KubeconfigUpkeep {
     if (secret.isEmpty()) {
       scope.remember(scope.memory().withKubeconfigRenewAt(0));
     } else if (isDue(scope)) {
-      scope.remember(scope.memory().withKubeconfigRenewAt(renewAt(secret.get(), scope.object())));
+      scope.remember(scope.memory().withKubeconfigRenewAt(renewAt(secret.get(), scope)));
     }
     if (!isDue(scope)) {
       // Its user supplied one since it was begun, and what is made would replace that.
@@ -69,24 +69,24 @@ public final class KubeconfigUpkeep {
   }
 
   private static void begin(Endpoint endpoint, boolean renewal, ControlPlaneScope scope) {
-    ObjectNode request = scope.request();
-    request.put("server", AdminKubeconfig.server(endpoint.getHost(), endpoint.getPort()));
-    Certificates.algorithm(scope.object()).ifPresent(name -> request.put("algorithm", name));
+
     String token =
         ChildNames.token(scope.uid(), ISSUE, Long.toString(scope.memory().kubeconfigRenewAt()));
     scope
         .operation(ISSUE, token)
         .begin(
             token,
-            request.toString(),
+            request(scope.request(), endpoint, Certificates.configuration(scope.object())),
             Note.of(
                 ControlPlaneReason.IssuingKubeconfig,
                 renewal ? "renewing Secret %s" : "creating Secret %s",
                 ClusterSecrets.kubeconfigName(scope.cluster().name())));
   }
 
-  private static long renewAt(Secret secret, KubeadmControlPlane controlPlane) {
-    if (!ClusterSecrets.generated(secret) || !Metadata.isControlledBy(secret, controlPlane)) {
+  private static long renewAt(Secret secret, ControlPlaneScope scope) {
+    boolean ours =
+        Metadata.isControlledBy(secret, scope.object()) || SecretAdoption.takes(secret, scope);
+    if (!ClusterSecrets.generated(secret) || !ours) {
       return NEVER;
     }
     try {
@@ -97,5 +97,11 @@ public final class KubeconfigUpkeep {
       // Ours and spoilt: due at once.
       return 1;
     }
+  }
+
+  static String request(ObjectNode request, Endpoint endpoint, ClusterConfiguration configuration) {
+    request.put("server", AdminKubeconfig.server(endpoint.getHost(), endpoint.getPort()));
+    Certificates.algorithm(configuration).ifPresent(name -> request.put("algorithm", name));
+    return request.toString();
   }
 }

@@ -16,6 +16,11 @@ import java.util.Map;
 final class MachineConfigs {
   private MachineConfigs() {}
 
+  /** Any spec but one that was written for joining only. */
+  static boolean canInitialize(KubeadmConfigSpec spec) {
+    return spec == null || spec.initConfiguration != null || spec.joinConfiguration == null;
+  }
+
   /** The control plane's spec as the first Machine gets it. */
   static KubeadmConfigSpec initSpec(KubeadmControlPlane controlPlane) {
     KubeadmConfigSpec spec = copy(controlPlane.getSpec().kubeadmConfigSpec);

@@ -3,6 +3,7 @@ package io.clusterapi.controlplane.planning;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.ControlPlaneMachinesObserved;
+import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineReport;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ReportedCondition;
@@ -30,6 +31,13 @@ public final class MachineReports implements ClusterPlanner {
       if (!machine.pending()) {
         reports.add(report(machine, scope));
       }
+    }
+    for (MachineDesired machine : scope.adoption().claimed()) {
+      reports.add(
+          MachineReport.newBuilder()
+              .setName(machine.getMeta().getName())
+              .setUid(machine.getMeta().getUid())
+              .build());
     }
     boolean told =
         scope

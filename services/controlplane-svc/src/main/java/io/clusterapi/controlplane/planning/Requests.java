@@ -3,6 +3,7 @@ package io.clusterapi.controlplane.planning;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Duration;
 
 /** Requests of operations: which cluster, and the object on whose behalf. */
@@ -13,6 +14,18 @@ final class Requests {
   private Requests() {}
 
   static ObjectNode of(KnownCluster cluster, HasMetadata owner) {
+    return of(cluster, Metadata.controllerReference(owner));
+  }
+
+  /** On behalf of the Cluster itself. */
+  static ObjectNode of(KnownCluster cluster) {
+    return of(
+        cluster,
+        Metadata.controllerReference(
+            "cluster.x-k8s.io/v1beta2", "Cluster", cluster.name(), cluster.uid()));
+  }
+
+  private static ObjectNode of(KnownCluster cluster, OwnerReference owner) {
     ObjectNode request = Mapper.json().createObjectNode();
     request.put("namespace", cluster.namespace());
     request.put("cluster", cluster.name());
@@ -20,8 +33,8 @@ final class Requests {
         .putObject("owner")
         .put("apiVersion", owner.getApiVersion())
         .put("kind", owner.getKind())
-        .put("name", Metadata.name(owner))
-        .put("uid", Metadata.uid(owner));
+        .put("name", owner.getName())
+        .put("uid", owner.getUid());
     return request;
   }
 }

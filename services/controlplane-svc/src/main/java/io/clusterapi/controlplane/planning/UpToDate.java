@@ -29,7 +29,10 @@ record UpToDate(Map<String, List<String>> differences) {
     ObjectNode join = comparable(MachineConfigs.joinSpec(controlPlane));
     for (ControlPlaneMachine machine : machines) {
       boolean first =
-          machine.config().map(Metadata::name).orElse(machine.name()).equals(memory.initConfig());
+          machine
+              .config()
+              .filter(config -> MachineConfigs.canInitialize(config.getSpec()))
+              .isPresent();
       differences.put(
           machine.name(), differences(controlPlane, memory, machine, first ? init : join, now));
     }
@@ -127,6 +130,13 @@ record UpToDate(Map<String, List<String>> differences) {
     ObjectNode tree = Mapper.valueToTree(spec == null ? new KubeadmConfigSpec() : spec);
     if (tree.path("clusterConfiguration") instanceof ObjectNode cluster) {
       cluster.remove("dns");
+    }
+    // The configuration of an adopted Machine may have both parts, and the token that it joined
+    // with.
+    if (MachineConfigs.canInitialize(spec)) {
+      tree.remove("joinConfiguration");
+    } else if (tree.path("joinConfiguration") instanceof ObjectNode join) {
+      join.remove("discovery");
     }
     return withoutEmpty(tree);
   }

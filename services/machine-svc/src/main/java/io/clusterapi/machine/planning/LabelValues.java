@@ -5,12 +5,22 @@ import io.clusterapi.planning.ChildNames;
 /** Names as label values: longer than 63 characters they become a hash, as upstream. */
 final class LabelValues {
   private static final int HASH_LENGTH = 12;
+  private static final int CONTROL_PLANE_HASH_LENGTH = 8;
 
   private LabelValues() {}
 
   static String of(String name) {
+    return of(name, HASH_LENGTH);
+  }
+
+  /** The value by which a control plane selects its Machines. */
+  static String ofControlPlane(String name) {
+    return of(name, CONTROL_PLANE_HASH_LENGTH);
+  }
+
+  private static String of(String name, int hashLength) {
     return name.length() <= ChildNames.MAX_LENGTH
         ? name
-        : "hash_" + ChildNames.suffix(HASH_LENGTH, name) + "_z";
+        : "hash_" + ChildNames.suffix(hashLength, name) + "_z";
   }
 }

@@ -7,6 +7,7 @@ package io.clusterapi.machine.planning;
 public final class Labels {
   public static final String CLUSTER = "cluster.x-k8s.io/cluster-name";
   public static final String CONTROL_PLANE = "cluster.x-k8s.io/control-plane";
+  public static final String CONTROL_PLANE_NAME = "cluster.x-k8s.io/control-plane-name";
   public static final String SET = "cluster.x-k8s.io/set-name";
   public static final String DEPLOYMENT = "cluster.x-k8s.io/deployment-name";
   public static final String TEMPLATE_HASH = "machine-template-hash";
@@ -27,6 +28,9 @@ public final class Labels {
   public static final String PRE_DRAIN_HOOK = "pre-drain.delete.hook.machine.cluster.x-k8s.io";
   public static final String PRE_TERMINATE_HOOK =
       "pre-terminate.delete.hook.machine.cluster.x-k8s.io";
+
+  /** Holds a control-plane Machine until its etcd member is removed. */
+  public static final String KCP_HOOK = PRE_TERMINATE_HOOK + "/kcp-cleanup";
 
   /**
    * On a Machine: template its infrastructure machine is cloned from, as {@code Kind.group/name}.

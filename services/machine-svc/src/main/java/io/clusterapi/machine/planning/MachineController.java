@@ -79,6 +79,7 @@ public final class MachineController implements Controller<Machine> {
     if (change instanceof ControlPlaneDesired controlPlane) {
       // The command to delete the Machine may have come before.
       return isOf(machine, controlPlane)
+          || Adoption.standsAlone(machine)
           || (controlPlane.getMeta().getDeletedAt() != null && Objects.isDeleting(machine));
     }
     if (change instanceof ControlPlaneMachinesObserved told) {
@@ -153,6 +154,7 @@ public final class MachineController implements Controller<Machine> {
       return hold(machine, snapshot);
     }
     MachineScope scope = new MachineScope(machine, cluster, snapshot);
+    Adoption.byControlPlane(scope);
     cluster.ifPresent(known -> owner(machine, known));
     followControlPlane(scope);
     if (cluster.map(known -> dissolves(machine, known)).orElse(false)
@@ -215,7 +217,10 @@ public final class MachineController implements Controller<Machine> {
           || controlPlane.getMeta().getAnnotations().containsKey(Labels.PAUSED)) {
         continue;
       }
-      InPlaceChanges changes = InPlaceChanges.of(controlPlane.getMachineTemplate(), machine);
+      InPlaceChanges changes =
+          InPlaceChanges.of(
+              controlPlane.getMachineTemplate(), machine, scope.memory().handedDown());
+      scope.remember(scope.memory().withHandedDown(changes.keys()));
       if (!changes.areMade(machine)) {
         changes.make(machine);
         scope.because(

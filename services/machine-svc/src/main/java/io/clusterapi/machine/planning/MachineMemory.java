@@ -20,6 +20,7 @@ import java.time.Instant;
  * @param nodeDeletionBegunAt epoch milliseconds when its deletion was begun, 0 before
  * @param nodeSynced what was last written to the Node, as a hash; null before
  * @param asked when the last of configuration, host and the configuration's end was asked for
+ * @param handedDown what it has from the template of its control plane
  */
 @RecordBuilder
 public record MachineMemory(
@@ -34,7 +35,8 @@ public record MachineMemory(
     boolean nodeDeleted,
     long nodeDeletionBegunAt,
     String nodeSynced,
-    Unanswered asked)
+    Unanswered asked,
+    TemplateKeys handedDown)
     implements MachineMemoryBuilder.With {
 
   /** Times are missing in what was remembered before they were kept. */
@@ -42,13 +44,16 @@ public record MachineMemory(
     if (hostFirstReturnedAt == 0) {
       hostFirstReturnedAt = hostReturnedAt;
     }
+    if (handedDown == null) {
+      handedDown = TemplateKeys.NONE;
+    }
     if (asked == null) {
       asked = Unanswered.NOTHING;
     }
   }
 
   static final MachineMemory NOTHING =
-      new MachineMemory(false, false, false, false, 0, 0, false, 0, false, 0, null, null);
+      new MachineMemory(false, false, false, false, 0, 0, false, 0, false, 0, null, null, null);
 
   MachineMemory askingForBootstrap(Instant now) {
     return with(next -> next.bootstrapRequested(true).asked(asked(bootstrapRequested, now)));

@@ -127,7 +127,10 @@ public final class MachineSetController implements Controller<MachineSet> {
 
   private static void handDown(List<Machine> machines, PlanningScope<MachineSet, SetMemory> scope) {
     MachineSet set = scope.object();
-    InPlaceChanges changes = InPlaceChanges.of(set, machine(set, 0));
+    InPlaceChanges changes = InPlaceChanges.of(set, machine(set, 0), scope.memory().handedDown());
+    if (!changes.keys().equals(changes.before())) {
+      scope.remember(new SetMemory(scope.memory().nextOrdinal(), changes.keys()));
+    }
     for (Machine machine : machines) {
       if (!changes.areMade(machine)) {
         Machine next = Mapper.copy(machine, Machine.class);
@@ -203,7 +206,7 @@ public final class MachineSetController implements Controller<MachineSet> {
                   existing + i,
                   existing + count)));
     }
-    scope.remember(new SetMemory(ordinal + count));
+    scope.remember(new SetMemory(ordinal + count, scope.memory().handedDown()));
   }
 
   /** The Machine with that number. It refers to the objects that will be cloned for it. */

@@ -3,6 +3,7 @@ package io.clusterapi.machine.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.ControlPlaneMachinesObserved;
 import io.clusterapi.events.MachineReport;
 import io.clusterapi.events.ReportedCondition;
@@ -10,6 +11,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineReadinessGate;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,24 @@ class ControlPlaneReportsTest {
     mark(true);
     tell(List.of(), waits);
     assertThat(Conditions.has(conditions(), "OwnerRemediated")).isFalse();
+  }
+
+  @Test
+  void aMachineWithoutAControllerGoesToTheLivingControlPlaneThatReportsIt() {
+    tell(List.of());
+    assertThat(Objects.controller(world.machine("m"))).isEmpty();
+    ControlPlaneDesired controlPlane =
+        ControlPlaneDesired.newBuilder()
+            .setMeta(World.meta("KubeadmControlPlane", "kcp", "uid-kcp", null))
+            .setReplicas(1)
+            .setVersion("v1.35.3")
+            .build();
+    world.cluster.publish(controlPlane);
+    world.cluster.reconcile(List.of(), List.of(controlPlane), Set.of(), false);
+    assertThat(world.machine("m").getMetadata().getOwnerReferences())
+        .extracting(OwnerReference::getUid)
+        .containsExactly("uid-kcp");
+    assertThat(Objects.annotations(world.machine("m"))).containsKey(Labels.KCP_HOOK);
   }
 
   private void mark(boolean healthy) {

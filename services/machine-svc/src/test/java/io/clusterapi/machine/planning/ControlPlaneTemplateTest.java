@@ -103,6 +103,16 @@ class ControlPlaneTemplateTest {
     assertThat(world.machine("m").getSpec().taints).hasSize(1);
   }
 
+  @Test
+  void whatLeavesTheTemplateLeavesTheMachine() {
+    hear(controlPlane(Map.of()));
+    ControlPlaneDesired bare = controlPlane(Map.of());
+    bare.setMachineTemplate(MachineTemplate.newBuilder().build());
+    hear(bare);
+    assertThat(labels()).doesNotContainKey("team").containsEntry("own", "x");
+    assertThat(Objects.annotations(world.machine("m"))).doesNotContainKey("note");
+  }
+
   private Reconciliation hear(ControlPlaneDesired state) {
     world.cluster.publish(state);
     return world.cluster.reconcile(List.of(), List.of(state), Set.of(), false);

@@ -1,0 +1,88 @@
+package io.clusterapi.controlplane.planning;
+
+import io.clusterapi.controlplane.pki.CertificatePurpose;
+import io.clusterapi.controlplane.pki.ClusterSecrets;
+import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.planning.Note;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gives generated Secrets their owner, after an adoption or a restore from a backup. A Secret of
+ * another type, or without the cluster's label, is the user's and outlives the cluster.
+ */
+final class SecretAdoption {
+  /** Who owns the Secrets of a cluster that has no control plane object, here and upstream. */
+  private static final Set<String> FIRST_OWNERS = Set.of("Cluster", "KubeadmConfig");
+
+  private SecretAdoption() {}
+
+  /** Certificates and kubeconfig belong to the control plane. */
+  static void plan(ControlPlaneScope scope) {
+    if (!MachineAdoption.isReferredTo(scope.object(), scope.snapshot())) {
+      return;
+    }
+    String cluster = scope.cluster().name();
+    for (CertificatePurpose purpose : CertificatePurpose.values()) {
+      if (scope.stackedEtcd() || !Certificates.isOfEtcd(purpose)) {
+        free(purpose.secretName(cluster), scope)
+            .filter(secret -> takes(secret, scope))
+            .ifPresent(secret -> adopt(secret, scope));
+      }
+    }
+    free(ClusterSecrets.kubeconfigName(cluster), scope)
+        .filter(secret -> takes(secret, scope))
+        .ifPresent(
+            secret -> {
+              adopt(secret, scope);
+              scope.remember(scope.memory().withKubeconfigRenewAt(0));
+            });
+  }
+
+  /** Bootstrap data belongs to its configuration. */
+  static void plan(BootstrapScope scope) {
+    free(Metadata.name(scope.object()), scope)
+        .filter(secret -> Metadata.controller(secret).isEmpty())
+        .ifPresent(secret -> adopt(secret, scope));
+  }
+
+  /**
+   * Whether a control plane takes over this Secret. Users keep a Secret by leaving it without an
+   * owner, so only a new control plane takes such a one, together with the Machines of a running
+   * cluster.
+   */
+  static boolean takes(Secret secret, ControlPlaneScope scope) {
+    boolean inherits = scope.memory().nextOrdinal() == 0 && !scope.adoption().claimed().isEmpty();
+    return isFree(secret) && (inherits || Metadata.controller(secret).isPresent());
+  }
+
+  private static boolean isFree(Secret secret) {
+    return ClusterSecrets.generated(secret)
+        && Metadata.labels(secret).containsKey(Labels.CLUSTER)
+        && Metadata.controller(secret)
+            .map(owner -> FIRST_OWNERS.contains(owner.getKind()))
+            .orElse(true);
+  }
+
+  private static Optional<Secret> free(String name, PlanningScope<?, ?> scope) {
+    return scope.snapshot().named(Secret.class, name).filter(SecretAdoption::isFree);
+  }
+
+  private static void adopt(Secret secret, PlanningScope<?, ?> scope) {
+    HasMetadata owner = scope.object();
+    Secret next = Mapper.copy(secret, Secret.class);
+    Metadata.controlledBy(next, Metadata.controllerReference(owner));
+    scope.effect(
+        new Effect.Update(
+            next,
+            Note.of(
+                ControlPlaneReason.Adopted,
+                "%s %s uses it",
+                owner.getKind(),
+                Metadata.name(owner))));
+  }
+}

@@ -1,0 +1,93 @@
+package io.clusterapi.controlplane.planning;
+
+import io.clusterapi.controlplane.pki.ClusterSecrets;
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.MachineDesired;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Operation;
+import io.clusterapi.model.bootstrap.ClusterConfiguration;
+import io.clusterapi.model.bootstrap.KubeadmConfig;
+import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.planning.Note;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Optional;
+
+/**
+ * Starts a Cluster that has no control plane object. One of its control-plane Machines is chosen to
+ * run {@code kubeadm init}, and its configuration makes certificates and kubeconfig. The Cluster
+ * owns these Secrets, so that they outlive that Machine.
+ */
+final class StandaloneInit {
+  private StandaloneInit() {}
+
+  /**
+   * Chooses this configuration if no other is chosen. The objects of a cluster are planned one
+   * after the other, so its memory is the lock. It ends with the configuration, which outlives the
+   * host.
+   */
+  static void choose(BootstrapScope scope) {
+    ClusterSnapshot snapshot = scope.snapshot();
+    if (isCandidate(scope)
+        && snapshot.view(ClusterDesired.class).map(ClusterDesired::getControlPlaneRef).isEmpty()
+        && snapshot.all(KubeadmControlPlane.class).isEmpty()
+        && !scope.initialized()
+        && snapshot.all(KubeadmConfig.class).stream()
+            .noneMatch(config -> isChosen(config, snapshot))
+        && snapshot.views(MachineDesired.class).stream()
+            .noneMatch(
+                machine -> machine.getControlPlane() && !machine.getDataSecretName().isEmpty())) {
+      scope.remember(scope.memory().initializing());
+      scope.because(
+          new Note(ControlPlaneReason.Initializing, "its Machine initializes the cluster"));
+    }
+  }
+
+  static boolean isChosen(KubeadmConfig config, ClusterSnapshot snapshot) {
+    return snapshot
+        .memory(config, BootstrapMemory.class)
+        .map(BootstrapMemory::initializes)
+        .orElse(false);
+  }
+
+  private static boolean isCandidate(BootstrapScope scope) {
+    return MachineConfigs.canInitialize(scope.object().getSpec())
+        && scope
+            .machine()
+            .filter(MachineDesired::getControlPlane)
+            .filter(machine -> machine.getMeta().getDeletedAt() == null)
+            .isPresent();
+  }
+
+  /**
+   * Makes the Secrets that the cluster lacks.
+   *
+   * @param rendered the Machine has its bootstrap data, and the certificates with it
+   * @return what the bootstrap data waits for
+   */
+  static Optional<String> secrets(boolean rendered, BootstrapScope scope) {
+    KnownCluster cluster = scope.cluster();
+    ClusterConfiguration configuration = scope.object().getSpec().clusterConfiguration;
+    Certificates.State certificates =
+        Certificates.plan(configuration, rendered, Requests.of(cluster), scope);
+    if (!certificates.complete()) {
+      return Optional.of(certificates.problem());
+    }
+    String name = ClusterSecrets.kubeconfigName(cluster.name());
+    Operation issue = scope.operation(KubeconfigUpkeep.ISSUE);
+    if (rendered
+        || cluster.endpoint().isEmpty()
+        || scope.snapshot().sharedNamed(Secret.class, name).isPresent()) {
+      issue.forget();
+      return Optional.empty();
+    }
+    if (issue.hasEnded()) {
+      issue.forget();
+      scope.wakeAfter(Requests.AFTER_FAILURE);
+    } else {
+      issue.begin(
+          KubeconfigUpkeep.request(Requests.of(cluster), cluster.endpoint().get(), configuration),
+          Note.of(ControlPlaneReason.IssuingKubeconfig, "creating Secret %s", name));
+    }
+    return Optional.of(issue.describe("Creating Secret " + name));
+  }
+}
