@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Unhealthy control-plane Machines are replaced, each by one other: the first before the cluster is
- * initialized, then one of three.
+ * initialized, the second while the control plane grows, then one of three.
  */
 @Tag("full")
 @OnTheStack
@@ -46,16 +46,14 @@ class ControlPlaneRepairTest {
     cluster.await("Machine " + first + " replaced", () -> !names().contains(first));
     // Its kubeadm may have started an etcd of one member, which went with it.
     int replaced = stack.ledger().history(cluster.name()).size();
+    cluster.await("a second Machine", () -> names().size() > 1);
+    String joining = original();
+    mark(joining);
+    cluster.await("Machine " + joining + " replaced", () -> !names().contains(joining));
     cluster.awaitReady(3, 1);
 
     Set<String> before = names();
-    // One that replaced the first would count as a retry.
-    String second =
-        cluster.controlPlaneMachines().stream()
-            .filter(machine -> !machine.at("/metadata/annotations").has(REPLACES))
-            .map(machine -> machine.at("/metadata/name").asText())
-            .findFirst()
-            .orElseThrow();
+    String second = original();
     mark(second);
     cluster.await("Machine " + second + " replaced", () -> !names().contains(second));
     cluster.awaitReady(3, 1);
@@ -70,11 +68,20 @@ class ControlPlaneRepairTest {
         .noneMatch(value -> value.asText().contains(second));
     assertThat(stack.ledger().history(cluster.name()).stream().filter(this::isControlPlane))
         .as("instances ever made for the control plane")
-        .hasSizeLessThanOrEqualTo(5);
+        .hasSizeLessThanOrEqualTo(6);
     List<CloudLedger.Entry> history = stack.ledger().history(cluster.name());
     Invariants.oneInstancePerMachine(history);
     Invariants.etcdAlwaysHadItsQuorum(history.subList(replaced, history.size()));
     cluster.deleteAndAwaitGone(bundle);
+  }
+
+  /** A Machine that replaced none: remediating a replacement would count as a retry. */
+  private String original() {
+    return cluster.controlPlaneMachines().stream()
+        .filter(machine -> !machine.at("/metadata/annotations").has(REPLACES))
+        .map(machine -> machine.at("/metadata/name").asText())
+        .findFirst()
+        .orElseThrow();
   }
 
   private boolean isControlPlane(CloudLedger.Entry entry) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -172,6 +174,45 @@ class WorkersTest {
     for (String rule : List.of("first", "second", "stays", "completes")) {
       stack.api().delete(TestCluster.CORE, "MachineDrainRule", cluster.namespace(), rule);
     }
+  }
+
+  @Test
+  void aDisruptionBudgetHoldsTheDrainUntilATimeoutIsSet() throws InterruptedException {
+    String leaving = names().iterator().next();
+    pod("guarded", machine(leaving).at("/status/nodeRef/name").asText());
+    workload
+        .pods()
+        .inNamespace("default")
+        .withName("guarded")
+        .waitUntilReady(Settings.patience().toSeconds(), TimeUnit.SECONDS);
+    workload
+        .resource(
+            """
+            apiVersion: policy/v1
+            kind: PodDisruptionBudget
+            metadata: {name: guarded, namespace: default}
+            spec: {minAvailable: 1, selector: {matchLabels: {app: guarded}}}
+            """)
+        .create();
+    stack.api().delete(TestCluster.CORE, "Machine", cluster.namespace(), leaving);
+    awaitDeleting(leaving, "DrainingNode", "disruption budget");
+    assertThat(deleted("guarded")).isFalse();
+
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    ObjectNode timeouts = patch.putObject("spec").putObject("deletion");
+    timeouts.put("nodeDrainTimeoutSeconds", 1);
+    deploymentTemplate(patch);
+    cluster.await("the machine gone", () -> !names().contains(leaving));
+    timeouts.put("nodeDrainTimeoutSeconds", 0);
+    deploymentTemplate(patch);
+    release("guarded");
+    cluster.await(
+        "its successor",
+        () ->
+            cluster.workerMachines().stream()
+                    .filter(machine -> machine.path("status").has("nodeRef"))
+                    .count()
+                == 3);
   }
 
   @Test
