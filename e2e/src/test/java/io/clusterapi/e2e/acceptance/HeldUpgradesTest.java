@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -53,10 +54,12 @@ class HeldUpgradesTest {
       upgrade("v1.34.2", 1, "3.6.5-0", workload);
       upgrade("v1.35.3", 0, "3.6.6-0", workload);
     }
-    anOldWorkerIsMadeOnceTheCheckIsSkipped();
-    List<String> old = names(cluster.workerMachines());
-    user.patch(user.the("MachineDeployment"), "spec: {template: {spec: {version: v1.35.3}}}");
-    user.awaitReplaced(old, 3, 2);
+    if (Settings.thorough()) {
+      anOldWorkerIsMadeOnceTheCheckIsSkipped();
+      List<String> old = names(cluster.workerMachines());
+      user.patch(user.the("MachineDeployment"), "spec: {template: {spec: {version: v1.35.3}}}");
+      user.awaitReplaced(old, 3, 2);
+    }
     Invariants.etcdAlwaysHadItsQuorum(stack.ledger().history(cluster.name()));
   }
 
