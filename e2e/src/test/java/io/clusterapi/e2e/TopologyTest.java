@@ -160,7 +160,13 @@ class TopologyTest {
 
     shop.awaitSettled(1, 2);
     for (String kind :
-        List.of("KubeadmControlPlane", "MachineDeployment", "MachineSet", "Machine")) {
+        List.of(
+            "KubeadmControlPlane",
+            "MachineDeployment",
+            "MachineSet",
+            "Machine",
+            "AWSMachine",
+            "KubeadmConfig")) {
       soon(
           () ->
               assertThat(shop.all(kind))

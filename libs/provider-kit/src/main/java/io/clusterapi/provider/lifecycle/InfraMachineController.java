@@ -8,6 +8,7 @@ import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.InheritedMetadata;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.Account;
@@ -120,6 +121,7 @@ public abstract class InfraMachineController<
     if (request.isEmpty()) {
       return plan.build();
     }
+    InheritedMetadata.follow(object, snapshot);
     Optional<C> infrastructure = infrastructure(snapshot);
     Parts remembered = snapshot.memory(object, Parts.class).orElse(Parts.NONE);
     if (remembered.empty()) {

@@ -16,6 +16,7 @@ import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.InheritedMetadata;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
@@ -89,6 +90,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     }
     BootstrapScope scope = new BootstrapScope(config, known.get(), conditions, snapshot);
     scope.machine().ifPresent(found -> own(config, found));
+    InheritedMetadata.follow(config, snapshot);
     if (!fill(config, snapshot)) {
       conditions.waiting(
           "KubeadmConfigTemplate "
