@@ -20,9 +20,11 @@ public final class InheritedMetadata {
   private static final String LABELS = "capi.clusterapi.io/labels-from-machine";
   private static final String ANNOTATIONS = "capi.clusterapi.io/annotations-from-machine";
 
-  /** These keys instruct a controller about one object, such as a pause or a hook. */
+  /** Keys of the controllers, such as a pause or a hook. The domain for Nodes is the users'. */
   private static final Pattern RESERVED =
-      Pattern.compile("([^/]*\\.)?(cluster\\.x-k8s\\.io|clusterapi\\.io)/.*");
+      Pattern.compile(
+          "machine-template-hash|(?!([^/]*\\.)?node\\.cluster\\.x-k8s\\.io/)"
+              + "([^/]*\\.)?(cluster\\.x-k8s\\.io|clusterapi\\.io)/.*");
 
   private InheritedMetadata() {}
 

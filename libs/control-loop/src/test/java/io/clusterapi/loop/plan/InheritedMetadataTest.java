@@ -24,6 +24,14 @@ class InheritedMetadataTest {
   }
 
   @Test
+  void labelsForNodesAreInheritedToo() {
+    InheritedMetadata.follow(
+        host, Map.of("node.cluster.x-k8s.io/team", "a", "machine-template-hash", "h"), Map.of());
+
+    assertThat(host.getLabels()).containsOnlyKeys("own", "node.cluster.x-k8s.io/team");
+  }
+
+  @Test
   void pausesAndHooksStayWithTheMachine() {
     InheritedMetadata.follow(
         host,
