@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code clusterctl move} between two management planes that share the simulated clouds. */
 @OnTheStack
 @Tag("full")
+@Tag("lengthy")
 class MoveTest {
   private static final String NAMESPACE = "moving";
   private static final int CLUSTERS = Settings.thorough() ? 20 : 4;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Upgrades of three control-plane Machines that hooks hold, and an old worker that comes later. */
 @Tag("full")
+@Tag("lengthy")
 @OnTheStack
 class HeldUpgradesTest {
   private final Stack stack;
