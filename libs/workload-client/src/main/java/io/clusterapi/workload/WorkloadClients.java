@@ -82,17 +82,20 @@ public final class WorkloadClients implements AutoCloseable {
     Config config = Kubeconfig.parse(kubeconfig, settings);
     // As requests among others on one connection: a WebSocket is a connection of its own.
     config.setOnlyHttpWatches(watchesAsRequests);
+    WatchOutages outages = new WatchOutages();
     try {
       KubernetesClient client =
           new KubernetesClientBuilder()
               .withConfig(config)
               .withHttpClientFactory(
                   new MultiplexedHttp(vertx, config.getMasterUrl().startsWith("https:")))
+              .withHttpClientBuilderConsumer(
+                  http -> http.addOrReplaceInterceptor("outages", outages))
               .withTaskExecutor(executor)
               .withKubernetesSerialization(serialization)
               .build();
       forgetCredentials(config);
-      return new WorkloadConnection(cluster, client, executor, settings);
+      return new WorkloadConnection(cluster, client, executor, settings, outages);
     } catch (RuntimeException unusable) {
       // The cause's message may repeat key material it could not decode.
       throw new WorkloadException(

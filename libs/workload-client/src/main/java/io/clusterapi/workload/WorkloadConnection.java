@@ -20,16 +20,19 @@ public final class WorkloadConnection implements AutoCloseable {
   private final KubernetesClient client;
   private final ExecutorService executor;
   private final WorkloadSettings settings;
+  private final WatchOutages outages;
 
   WorkloadConnection(
       String cluster,
       KubernetesClient client,
       ExecutorService executor,
-      WorkloadSettings settings) {
+      WorkloadSettings settings,
+      WatchOutages outages) {
     this.cluster = cluster;
     this.client = client;
     this.executor = executor;
     this.settings = settings;
+    this.outages = outages;
   }
 
   /** {@code namespace/name}, for messages. */
@@ -79,6 +82,15 @@ public final class WorkloadConnection implements AutoCloseable {
   /** Starts watching Nodes and control-plane Pods; see {@link NodeWatch}. */
   public NodeWatch watchNodes(NodeWatch.Listener listener) {
     return NodeWatch.start(this, listener);
+  }
+
+  /**
+   * Runs the action when a watch resumes after an outage. Meanwhile etcd may have been restored or
+   * made anew. The watch would then silently miss every change below its old resource version, so
+   * the caller should start another. Called on shared threads: hand over and return.
+   */
+  public void whenWatchResumes(Runnable action) {
+    outages.whenResumed(action);
   }
 
   public BootstrapTokens bootstrapTokens() {

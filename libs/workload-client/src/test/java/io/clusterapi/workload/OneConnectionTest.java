@@ -74,10 +74,34 @@ class OneConnectionTest {
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
         NodeWatch watch = follow(connection)) {
       HttpServerResponse first = watches.get("nodes");
+      AtomicInteger outages = new AtomicInteger();
+      connection.whenWatchResumes(outages::incrementAndGet);
       first.reset();
       await().atMost(PATIENCE).until(() -> watches.get("nodes") != first);
       hearOf("n2");
       assertThat(watch.nodes()).extracting(NodeObservation::name).contains("n2");
+      assertThat(outages).hasValue(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWatchThatEitherSideEndsIsNoOutage(boolean http2) throws Exception {
+    HttpServer server = serve(http2);
+    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+        WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server))) {
+      AtomicInteger outages = new AtomicInteger();
+      connection.whenWatchResumes(outages::incrementAndGet);
+      follow(connection).close();
+      watches.clear();
+      try (NodeWatch watch = follow(connection)) {
+        watches.remove("nodes").end();
+        await().atMost(PATIENCE).until(() -> watches.containsKey("nodes"));
+        hearOf("n1");
+
+        assertThat(watch.nodes()).hasSize(1);
+        assertThat(outages).hasValue(0);
+      }
     }
   }
 

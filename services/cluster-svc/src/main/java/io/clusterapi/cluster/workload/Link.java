@@ -221,10 +221,9 @@ final class Link {
       everConnected = true;
       retry = FIRST_RETRY;
       lastSuccess = clock.instant();
-      nodesKnown = false;
       probes = probes(mine);
-      watch = mine.watchNodes(new Listener(probes));
-      watch.synced().thenAccept(nodes -> workers.execute(() -> guarded(() -> nodesKnown(mine))));
+      mine.whenWatchResumes(() -> workers.execute(() -> guarded(() -> listAndWatch(mine))));
+      listAndWatch(mine);
       probes.start();
     }
     if (!known) {
@@ -232,9 +231,22 @@ final class Link {
     }
   }
 
-  private void nodesKnown(WorkloadConnection mine) {
+  private synchronized void listAndWatch(WorkloadConnection mine) {
+    if (closed || connection != mine) {
+      return;
+    }
+    if (watch != null) {
+      watch.close();
+    }
+    nodesKnown = false;
+    NodeWatch started = mine.watchNodes(new Listener(probes));
+    watch = started;
+    started.synced().thenAccept(nodes -> workers.execute(() -> guarded(() -> nodesKnown(started))));
+  }
+
+  private void nodesKnown(NodeWatch listed) {
     synchronized (this) {
-      if (closed || connection != mine) {
+      if (closed || watch != listed) {
         return;
       }
       nodesKnown = true;

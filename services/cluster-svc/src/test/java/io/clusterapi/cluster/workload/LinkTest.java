@@ -94,6 +94,35 @@ class LinkTest {
     assertThat(secretsRead).as("it is open").hasValue(1);
   }
 
+  /** The cluster comes back with another history: its etcd was restored or made anew. */
+  @Test
+  void nodesAreListedAgainAfterTheWatchWasCut() throws Exception {
+    listen();
+    link = link(SETTLED);
+    link.open();
+    await().atMost(PATIENCE).until(() -> nodeWatch != null);
+    nodeWatch.write(
+        """
+        {"type":"ADDED","object":{"apiVersion":"v1","kind":"Node","metadata":{"name":"lost","uid":"u","resourceVersion":"90"}}}
+        """);
+    await().atMost(PATIENCE).until(() -> toldNodes().contains("lost"));
+
+    nodeWatch.reset();
+
+    await().atMost(PATIENCE).until(() -> toldNodes().equals(List.of("n1", "n2")));
+  }
+
+  private List<String> toldNodes() {
+    return told.stream()
+        .filter(NodesObservation.class::isInstance)
+        .map(seen -> ((NodesObservation) seen).nodes())
+        .reduce(List.of(), (earlier, later) -> later)
+        .stream()
+        .map(NodeObservation::name)
+        .sorted()
+        .toList();
+  }
+
   @Test
   void itIsOpenedAtItsPlaceWithinTheInterval() throws Exception {
     listen();
