@@ -116,7 +116,17 @@ public final class MachineDeletion {
         && scope.summary().node().isPresent()
         && scope.cluster().isPresent()
         && !scope.cluster().get().deleting()
-        && !goesWithControlPlane(scope);
+        && !goesWithControlPlane(scope)
+        && !isLastOfControlPlane(scope);
+  }
+
+  /** The API server ends with this Machine's host, so nobody could delete the Node. */
+  private static boolean isLastOfControlPlane(MachineScope scope) {
+    return MachineController.isControlPlane(scope.object())
+        && scope.snapshot().all(Machine.class).stream()
+                .filter(MachineController::isControlPlane)
+                .count()
+            == 1;
   }
 
   /**

@@ -243,6 +243,9 @@ class DrainTest {
                     .withController(true)
                     .build()));
     controlPlane(false);
+    Machine other = World.standalone("other");
+    other.getMetadata().setLabels(new HashMap<>(Map.of(Labels.CONTROL_PLANE, "")));
+    world.cluster.put(other);
     world.cluster.delete(running(machine));
     Reconciliation result = world.cluster.reconcile();
     assertThat(result.begun()).as("one Machine of many").hasSize(1);
@@ -253,8 +256,18 @@ class DrainTest {
     assertThat(result.transition().end()).singleElement().asString().endsWith("/drain-node");
     assertThat(world.story).containsExactly("deprovision m");
     world.settle();
-    assertThat(world.machines()).isEmpty();
+    assertThat(world.machines()).hasSize(1);
     assertThat(world.story).doesNotContain("begin delete-node");
+  }
+
+  @Test
+  void theNodeOfTheLastControlPlaneMachineIsNeitherDrainedNorDeleted() {
+    Machine machine = World.standalone("m");
+    machine.getMetadata().setLabels(new HashMap<>(Map.of(Labels.CONTROL_PLANE, "")));
+    world.cluster.delete(running(machine));
+    world.settle();
+    assertThat(world.machines()).isEmpty();
+    assertThat(world.story).doesNotContain("begin drain-node", "begin delete-node");
   }
 
   private ControlPlaneDesired controlPlane(boolean deleted) {
