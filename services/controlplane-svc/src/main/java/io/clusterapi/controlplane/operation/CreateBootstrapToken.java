@@ -1,10 +1,6 @@
 package io.clusterapi.controlplane.operation;
 
 import io.clusterapi.controlplane.operation.WorkloadVisits.Visit;
-import io.clusterapi.controlplane.pki.CertificatePurpose;
-import io.clusterapi.controlplane.pki.Credentials;
-import io.clusterapi.controlplane.pki.PkiException;
-import io.clusterapi.controlplane.planning.JoinToken;
 import io.clusterapi.controlplane.planning.TokenUpkeep;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -36,23 +32,11 @@ class CreateBootstrapToken implements OperationHandler {
   }
 
   private OperationResult create(Visit visit) {
-    Credentials authority =
-        visit
-            .certificates()
-            .get(CertificatePurpose.CLUSTER_CA)
-            .filter(Credentials::hasKey)
-            .orElseThrow(
-                () ->
-                    new PkiException(
-                        "Secret "
-                            + CertificatePurpose.CLUSTER_CA.secretName(visit.request().cluster())
-                            + " has no tls.key"));
     visit
         .connection()
         .bootstrapTokens()
         .create(
-            JoinToken.of(
-                authority.key(), visit.request().json().path("owner").path("uid").asText()),
+            visit.joinToken(),
             clock.instant(),
             Duration.ofSeconds(visit.request().json().path("lifeSeconds").asLong()));
     return OperationResult.done();

@@ -7,9 +7,11 @@ import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.pki.KeyAlgorithm;
 import io.clusterapi.controlplane.pki.PkiException;
+import io.clusterapi.controlplane.planning.JoinToken;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.workload.BootstrapToken;
 import io.clusterapi.workload.Etcd;
 import io.clusterapi.workload.EtcdIdentity;
 import io.clusterapi.workload.Visits;
@@ -45,7 +47,22 @@ public class WorkloadVisits {
   private final EtcdIdentities identities = new EtcdIdentities(System::nanoTime);
 
   /** What an act works with. */
-  record Visit(Request request, WorkloadConnection connection, ClusterCertificates certificates) {}
+  record Visit(Request request, WorkloadConnection connection, ClusterCertificates certificates) {
+    /** The bootstrap token of the KubeadmConfig that made the request. */
+    BootstrapToken joinToken() {
+      Credentials authority =
+          certificates
+              .get(CertificatePurpose.CLUSTER_CA)
+              .filter(Credentials::hasKey)
+              .orElseThrow(
+                  () ->
+                      new PkiException(
+                          "Secret "
+                              + CertificatePurpose.CLUSTER_CA.secretName(request.cluster())
+                              + " has no tls.key"));
+      return JoinToken.of(authority.key(), request.json().path("owner").path("uid").asText());
+    }
+  }
 
   public WorkloadVisits(
       OwnSecrets secrets,

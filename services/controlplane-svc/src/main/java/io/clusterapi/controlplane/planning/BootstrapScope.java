@@ -87,6 +87,14 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
         .orElse(false);
   }
 
+  /** Whether its Machine is deleted from the control plane of a cluster that stays. */
+  boolean leavesControlPlane() {
+    return !cluster.deleting()
+        && machine
+            .filter(found -> found.getControlPlane() && found.getMeta().getDeletedAt() != null)
+            .isPresent();
+  }
+
   /** Version of Kubernetes; empty while nobody says it. */
   String version() {
     String noted = Metadata.annotations(object()).get(Labels.KUBERNETES_VERSION);

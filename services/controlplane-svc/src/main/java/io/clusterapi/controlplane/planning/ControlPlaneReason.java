@@ -61,5 +61,6 @@ public enum ControlPlaneReason implements Reason {
   // bootstrap data
   CreatingBootstrapToken,
   RefreshingBootstrapToken,
+  DeletingBootstrapToken,
   BootstrapDataRendered
 }

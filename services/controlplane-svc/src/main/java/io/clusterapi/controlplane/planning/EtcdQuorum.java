@@ -38,6 +38,11 @@ public final class EtcdQuorum {
             });
   }
 
+  /** Whether etcd keeps its quorum if one more member joins and then fails. */
+  static boolean survivesFailedJoin(EtcdObservation etcd, Set<String> healthy) {
+    return fine(etcd.members(), healthy) >= votes(etcd.members().size() + 1);
+  }
+
   /** Why this Node's member may not be removed now; empty when it may. */
   public static Optional<String> blocksRemoving(
       EtcdObservation etcd, Set<String> healthy, String nodeName) {

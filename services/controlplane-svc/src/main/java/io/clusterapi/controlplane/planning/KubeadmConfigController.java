@@ -182,6 +182,9 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     if (scope.cluster().deleting()) {
       return Optional.of("The Cluster is being deleted");
     }
+    if (scope.leavesControlPlane()) {
+      return Optional.of("The Machine is being deleted");
+    }
     if (!scope.cluster().infrastructureProvisioned()) {
       return Optional.of(
           "Waiting for Cluster status.initialization.infrastructureProvisioned to be true");
@@ -306,7 +309,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     config.getStatus().initialization.dataSecretCreated = true;
   }
 
-  private static boolean created(KubeadmConfig config) {
+  static boolean created(KubeadmConfig config) {
     return config.getStatus() != null
         && config.getStatus().initialization != null
         && Boolean.TRUE.equals(config.getStatus().initialization.dataSecretCreated);

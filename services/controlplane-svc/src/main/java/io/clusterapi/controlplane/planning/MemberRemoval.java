@@ -7,6 +7,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.planning.Note;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,9 @@ public final class MemberRemoval {
 
   /** What etcd has to be looked at for, if it runs beside the Machine to go and others go on. */
   static Optional<String> purpose(ControlPlaneScope scope) {
-    return next(scope).filter(machine -> needsEtcd(machine, scope)).map(MemberRemoval::purpose);
+    return next(scope)
+        .filter(machine -> needsEtcd(machine, scope))
+        .map(machine -> purpose(machine, scope));
   }
 
   private static boolean needsEtcd(ControlPlaneMachine machine, ControlPlaneScope scope) {
@@ -71,8 +74,11 @@ public final class MemberRemoval {
     return scope.machines().stream().filter(other -> !other.name().equals(machine.name())).toList();
   }
 
-  private static String purpose(ControlPlaneMachine machine) {
-    return "remove " + machine.uid();
+  /** Changes when the host cannot join any more: an earlier look may have missed its member. */
+  private static String purpose(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    return "remove "
+        + machine.uid()
+        + (LateJoin.possibleUntil(machine, scope).isPresent() ? " that may join" : "");
   }
 
   /** One member at a time. */
@@ -127,7 +133,7 @@ public final class MemberRemoval {
 
   private static void begin(
       Operation removal, ControlPlaneMachine machine, ControlPlaneScope scope) {
-    Optional<EtcdObservation> etcd = EtcdWatch.current(scope, purpose(machine));
+    Optional<EtcdObservation> etcd = EtcdWatch.current(scope, purpose(machine, scope));
     if (etcd.isEmpty()) {
       scope.block("waiting for the list of etcd members");
       return;
@@ -137,7 +143,7 @@ public final class MemberRemoval {
             ? !StrayMembers.in(etcd.get(), scope.machines(), scope.snapshot()).isEmpty()
             : etcd.get().member(machine.nodeName()).isPresent();
     if (etcd.get().quorate() && !mayHaveOne) {
-      release(machine, "it has no etcd member", scope);
+      releaseUnlessItMayJoin(machine, etcd.get(), scope);
       return;
     }
     Optional<String> unsafe = blocksRemoving(etcd.get(), machine, scope);
@@ -161,6 +167,17 @@ public final class MemberRemoval {
             machine.nodeName(),
             machine.name()));
     scope.block(removing(machine));
+  }
+
+  private static void releaseUnlessItMayJoin(
+      ControlPlaneMachine machine, EtcdObservation etcd, ControlPlaneScope scope) {
+    Optional<Instant> until = LateJoin.possibleUntil(machine, scope);
+    if (until.isEmpty() || EtcdQuorum.survivesFailedJoin(etcd, scope.healthyEtcdNodes())) {
+      release(machine, "it has no etcd member", scope);
+      return;
+    }
+    scope.wakeAt(until.get());
+    scope.block("Machine " + machine.name() + " stays until its host cannot join etcd any more");
   }
 
   private static Optional<String> blocksRemoving(

@@ -15,6 +15,7 @@ import java.util.Optional;
  */
 public final class TokenUpkeep {
   public static final String CREATE = "create-bootstrap-token";
+  public static final String DELETE = "delete-bootstrap-token";
   public static final Duration LIFE = Duration.ofMinutes(15);
 
   private TokenUpkeep() {}
@@ -57,6 +58,10 @@ public final class TokenUpkeep {
     if (running.isPresent()) {
       return step(running.get().problem(), scope);
     }
+    if (scope.leavesControlPlane()) {
+      delete(scope);
+      return step(Optional.empty(), scope);
+    }
     Instant madeAt = Instant.ofEpochMilli(scope.memory().tokenMadeAt());
     Instant due = madeAt.plus(LIFE.dividedBy(3));
     // Made an hour from now: the clock was set back, and the token ends long before it is due.
@@ -67,6 +72,24 @@ public final class TokenUpkeep {
       scope.wakeAt(due);
     }
     return step(Optional.empty(), scope);
+  }
+
+  /** {@link LateJoin} says why. */
+  private static void delete(BootstrapScope scope) {
+    if (scope.memory().tokenDeletedAt() != 0) {
+      return;
+    }
+    Operation deletion = scope.operation(DELETE);
+    switch (deletion.take(Requests.AFTER_FAILURE)) {
+      case NOT_BEGUN ->
+          deletion.begin(
+              scope.request().toString(),
+              Note.of(
+                  ControlPlaneReason.DeletingBootstrapToken,
+                  "the Machine is being deleted and must not join"));
+      case SUCCEEDED -> scope.remember(scope.memory().withoutToken(scope.now().toEpochMilli()));
+      case UNDER_WAY, FAILED -> {}
+    }
   }
 
   private static Step step(Optional<String> problem, BootstrapScope scope) {

@@ -114,6 +114,9 @@ final class FakeCluster {
   /** Machines get stuck before kubeadm while this is set. */
   boolean stuck;
 
+  /** Names of Machines whose bootstrap token was deleted. */
+  final Set<String> revoked = new TreeSet<>();
+
   final List<String> done = new ArrayList<>();
   String leader = "";
   int inits;
@@ -212,6 +215,7 @@ final class FakeCluster {
     for (FakeMachine machine : List.copyOf(machines.values())) {
       if (machine.deletedAt != null) {
         if (!machine.annotations.containsKey(Labels.KCP_HOOK)) {
+          checkLateJoin(machine);
           terminate(machine);
           return true;
         }
@@ -225,6 +229,14 @@ final class FakeCluster {
       }
     }
     return false;
+  }
+
+  /** A host that holds a valid token may join etcd in the moment before it ends. */
+  private void checkLateJoin(FakeMachine machine) {
+    boolean mayJoin = !machine.joined && bootstrapped(machine) && !revoked.contains(machine.name());
+    if (stage == DeletionStage.NONE && mayJoin && members.size() == 1) {
+      throw new AssertionError(machine.name() + " may join etcd and take its quorum along");
+    }
   }
 
   boolean hasQuorum() {
@@ -352,6 +364,10 @@ final class FakeCluster {
         members.remove(gone);
         elect();
         learners.remove(request.path("memberId").asText());
+        table.succeed(intent, "{}", List.of());
+      }
+      case TokenUpkeep.DELETE -> {
+        revoked.add(request.at("/owner/name").asText());
         table.succeed(intent, "{}", List.of());
       }
       case CertificateExpiry.READ -> {

@@ -75,8 +75,10 @@ class ManySeedsTest {
     }
     // A healthy Machine that was to go when another died stays, or etcd would lose its quorum.
     // While it is going nothing else may, as upstream.
-    boolean stuck = cluster.machines.values().stream().anyMatch(m -> m.deletedAt != null);
-    if (cluster.hasQuorum() && !stuck) {
+    boolean stuck =
+        !cluster.dead.isEmpty()
+            && cluster.machines.values().stream().anyMatch(m -> m.deletedAt != null);
+    if (!stuck) {
       assertThat(cluster.machines.values())
           .as(
               "seed %d: dead %s, sick %s, members %s, conditions %s, done %s",
@@ -123,6 +125,7 @@ class ManySeedsTest {
 
   private static void check(FakeCluster cluster) {
     assertThat(cluster.inits).isLessThanOrEqualTo(1);
+    assertThat(cluster.members.isEmpty() || cluster.hasQuorum()).as("etcd has its quorum").isTrue();
     Set<String> replaced = new HashSet<>();
     for (var command : cluster.table.commands) {
       if (command instanceof CreateMachine create

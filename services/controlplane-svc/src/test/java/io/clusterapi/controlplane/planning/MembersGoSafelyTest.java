@@ -49,6 +49,55 @@ class MembersGoSafelyTest {
     assertThat(cluster.members).isEqualTo(cluster.machines.keySet());
   }
 
+  @Test
+  void aSecondMachineThatIsDeletedWhileItBootsGoesOnceItCannotJoin() {
+    FakeCluster cluster = new FakeCluster(1);
+    FakeMachine booting = deletedWhileBooting(cluster, 3);
+
+    assertThat(cluster.revoked).containsExactly(booting.name());
+    assertThat(released(cluster)).isEmpty();
+
+    cluster.table.now = cluster.table.now.plusSeconds(60);
+    play(cluster);
+
+    assertThat(cluster.machines).hasSize(3).doesNotContainKey(booting.name());
+  }
+
+  /** Its kubeadm had used the token already. */
+  @Test
+  void aMemberThatJoinsLateIsRemovedBeforeItsHostEnds() {
+    FakeCluster cluster = new FakeCluster(1);
+    FakeMachine booting = deletedWhileBooting(cluster, 3);
+
+    cluster.members.add(booting.name());
+    cluster.table.now = cluster.table.now.plusSeconds(60);
+    play(cluster);
+
+    assertThat(cluster.done)
+        .containsSubsequence(MemberRemoval.REMOVE, "terminate " + booting.name());
+    assertThat(cluster.members).hasSize(3).isEqualTo(cluster.machines.keySet());
+  }
+
+  @Test
+  void aBootingMachineGoesAtOnceIfEtcdCanLoseItsVote() {
+    FakeCluster cluster = new FakeCluster(3);
+    FakeMachine booting = deletedWhileBooting(cluster, 5);
+
+    assertThat(cluster.machines).hasSize(5).doesNotContainKey(booting.name());
+  }
+
+  private static FakeMachine deletedWhileBooting(FakeCluster cluster, int replicas) {
+    play(cluster);
+    cluster.stuck = true;
+    cluster.change(spec -> spec.replicas = replicas);
+    FakeMachine booting = joining(cluster);
+    play(cluster);
+    delete(cluster, booting);
+    cluster.stuck = false;
+    play(cluster);
+    return booting;
+  }
+
   /** etcd admits no further member while one is down or was never started. */
   @Test
   void aMemberWithoutAMachineIsRemovedBeforeAnotherJoins() {
