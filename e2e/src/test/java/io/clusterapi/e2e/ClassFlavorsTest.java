@@ -40,9 +40,11 @@ class ClassFlavorsTest {
   private static final List<String> VERSIONS = List.of("v1.33.3", "v1.34.3", "v1.35.3");
 
   private final Stack stack;
+  private final List<JsonNode> ofOtherTests;
 
   ClassFlavorsTest(Stack stack) {
     this.stack = stack;
+    this.ofOtherTests = LedgerReader.read(stack.local().port(Component.SIMULATOR), true);
   }
 
   @ParameterizedTest
@@ -123,7 +125,7 @@ class ClassFlavorsTest {
     one.awaitNothingLeft();
     assertThat(LedgerReader.read(stack.local().port(Component.SIMULATOR), true))
         .filteredOn(entry -> entry.path("cloud").asText().equals(provider))
-        .isEmpty();
+        .isSubsetOf(ofOtherTests);
   }
 
   /** Moves the cluster to a copy of its class that labels the workers. Answers the copy. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
@@ -36,16 +37,19 @@ class ControlPlaneRepairTest {
   }
 
   @Test
-  void onlyTheMarkedMachinesAreReplaced() throws InterruptedException {
+  void onlyTheMarkedMachinesAreReplaced() throws Exception {
     stack.api().apply(healthCheck());
     Bundle bundle = cluster.builtIn(3, 1);
-    bundle.apply(stack.api(), line -> {});
-    cluster.await("a first Machine", () -> !names().isEmpty());
-    String first = names().iterator().next();
-    mark(first);
-    cluster.await("Machine " + first + " replaced", () -> !names().contains(first));
-    // Its kubeadm may have started an etcd of one member, which went with it.
-    int replaced = stack.ledger().history(cluster.name()).size();
+    // With a host, the first Machine could initialize the cluster before it is marked.
+    try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
+      clouds.rule("ec2:RunInstances", "error");
+      clouds.begin();
+      bundle.apply(stack.api(), line -> {});
+      cluster.await("a first Machine", () -> !names().isEmpty());
+      String first = names().iterator().next();
+      mark(first);
+      cluster.await("Machine " + first + " replaced", () -> !names().contains(first));
+    }
     cluster.await("a second Machine", () -> names().size() > 1);
     String joining = original();
     mark(joining);
@@ -68,10 +72,10 @@ class ControlPlaneRepairTest {
         .noneMatch(value -> value.asText().contains(second));
     assertThat(stack.ledger().history(cluster.name()).stream().filter(this::isControlPlane))
         .as("instances ever made for the control plane")
-        .hasSizeLessThanOrEqualTo(6);
+        .hasSizeLessThanOrEqualTo(5);
     List<CloudLedger.Entry> history = stack.ledger().history(cluster.name());
     Invariants.oneInstancePerMachine(history);
-    Invariants.etcdAlwaysHadItsQuorum(history.subList(replaced, history.size()));
+    Invariants.etcdAlwaysHadItsQuorum(history);
     cluster.deleteAndAwaitGone(bundle);
   }
 

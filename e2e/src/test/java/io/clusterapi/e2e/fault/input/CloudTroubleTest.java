@@ -7,6 +7,7 @@ import io.clusterapi.e2e.fault.FaultSettings;
 import io.clusterapi.e2e.fault.Recording;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.time.Duration;

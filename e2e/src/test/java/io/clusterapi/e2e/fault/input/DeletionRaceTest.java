@@ -10,6 +10,7 @@ import io.clusterapi.e2e.fault.Recording;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.RawApi.Answer;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;

@@ -8,6 +8,7 @@ import io.clusterapi.e2e.fault.FaultSettings;
 import io.clusterapi.e2e.fault.Recording;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import java.time.Duration;

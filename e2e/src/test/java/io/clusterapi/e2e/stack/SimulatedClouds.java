@@ -1,10 +1,9 @@
-package io.clusterapi.e2e.fault.input;
+package io.clusterapi.e2e.stack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LedgerReader;
 import java.io.IOException;
@@ -20,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The switches of the simulated clouds; closing takes all faults back. */
-final class SimulatedClouds implements AutoCloseable {
+public final class SimulatedClouds implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** What the calls of a cloud are called, up to the colon. */
@@ -35,17 +34,17 @@ final class SimulatedClouds implements AutoCloseable {
   private final int port;
   private final ArrayNode rules = JSON.createArrayNode();
 
-  SimulatedClouds(Stack stack) {
+  public SimulatedClouds(Stack stack) {
     this.port = stack.local().port(Component.SIMULATOR);
   }
 
   /** One more fault for the calls that match, {@code *} for all of all clouds. */
-  ObjectNode rule(String action, String kind) {
+  public ObjectNode rule(String action, String kind) {
     return rules.addObject().put("action", action).put("kind", kind);
   }
 
   /** The same fault for every call of one cloud. */
-  SimulatedClouds every(String cloud, String kind, double probability, long seed) {
+  public SimulatedClouds every(String cloud, String kind, double probability, long seed) {
     for (String service : SERVICES.get(cloud)) {
       rule(service + ":*", kind).put("probability", probability).put("seed", seed);
     }
@@ -53,12 +52,12 @@ final class SimulatedClouds implements AutoCloseable {
   }
 
   /** Puts the rules so far in force. */
-  void begin() throws IOException, InterruptedException {
+  public void begin() throws IOException, InterruptedException {
     send("PUT", rules.toString());
   }
 
   /** How often faults have struck since they are in force, by kind. */
-  Map<String, Integer> struck() throws IOException, InterruptedException {
+  public Map<String, Integer> struck() throws IOException, InterruptedException {
     Map<String, Integer> struck = new java.util.TreeMap<>();
     for (JsonNode rule : JSON.readTree(send("GET", ""))) {
       struck.merge(rule.at("/fault/kind").asText(), rule.path("hits").asInt(), Integer::sum);
@@ -67,13 +66,13 @@ final class SimulatedClouds implements AutoCloseable {
   }
 
   /** From now on everything works. */
-  void end() throws IOException, InterruptedException {
+  public void end() throws IOException, InterruptedException {
     rules.removeAll();
     send("DELETE", "");
   }
 
   /** What exists in one cloud, as type and id. */
-  Set<String> live(String cloud) {
+  public Set<String> live(String cloud) {
     Set<String> live = new HashSet<>();
     for (JsonNode entry : LedgerReader.read(port, true)) {
       if (entry.path("cloud").asText().equals(cloud)) {
