@@ -11,7 +11,9 @@ import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.e2e.stack.WorkloadCluster;
 import io.clusterapi.local.cluster.Bundle;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +41,7 @@ class ControlPlaneRepairTest {
   @Test
   void onlyTheMarkedMachinesAreReplaced() throws Exception {
     stack.api().apply(healthCheck());
-    Bundle bundle = cluster.builtIn(3, 1);
+    Bundle bundle = cluster.builtIn(1, 1);
     // With a host, the first Machine could initialize the cluster before it is marked.
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
       clouds.rule("ec2:RunInstances", "error");
@@ -50,10 +52,20 @@ class ControlPlaneRepairTest {
       mark(first);
       cluster.await("Machine " + first + " replaced", () -> !names().contains(first));
     }
-    cluster.await("a second Machine", () -> names().size() > 1);
-    String joining = original();
-    mark(joining);
-    cluster.await("Machine " + joining + " replaced", () -> !names().contains(joining));
+    cluster.awaitReady(1, 1);
+    try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
+      clouds.rule("ec2:RunInstances", "error");
+      clouds.begin();
+      cluster.scaleControlPlane(3);
+      cluster.await("a second Machine", () -> names().size() > 1);
+      String joining = original();
+      cluster.await("its bootstrap data", () -> cluster.secret(joining, "value").isPresent());
+      int tokens = tokens();
+      mark(joining);
+      cluster.await("its token deleted", () -> tokens() == tokens - 1);
+      assertThat(names()).as("its host could still be joining").contains(joining);
+      cluster.await("Machine " + joining + " replaced", () -> !names().contains(joining));
+    }
     cluster.awaitReady(3, 1);
 
     Set<String> before = names();
@@ -72,7 +84,7 @@ class ControlPlaneRepairTest {
         .noneMatch(value -> value.asText().contains(second));
     assertThat(stack.ledger().history(cluster.name()).stream().filter(this::isControlPlane))
         .as("instances ever made for the control plane")
-        .hasSizeLessThanOrEqualTo(5);
+        .hasSize(4);
     List<CloudLedger.Entry> history = stack.ledger().history(cluster.name());
     Invariants.oneInstancePerMachine(history);
     Invariants.etcdAlwaysHadItsQuorum(history);
@@ -86,6 +98,15 @@ class ControlPlaneRepairTest {
         .map(machine -> machine.at("/metadata/name").asText())
         .findFirst()
         .orElseThrow();
+  }
+
+  private int tokens() {
+    try (KubernetesClient client = WorkloadCluster.client(cluster)) {
+      return (int)
+          client.secrets().inNamespace("kube-system").list().getItems().stream()
+              .filter(secret -> secret.getMetadata().getName().startsWith("bootstrap-token-"))
+              .count();
+    }
   }
 
   private boolean isControlPlane(CloudLedger.Entry entry) {
