@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.planning;
 
+import io.clusterapi.events.DeleteMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.controlplane.planning.FakeCluster.FakeMachine;
@@ -113,7 +114,7 @@ class ManySeedsTest {
         }
       }
       case 3 -> {
-        if (machines.size() > 1 && any.deletedAt == null) {
+        if (any.deletedAt == null && machines.stream().anyMatch(other -> other != any && stays(other, cluster))) {
           any.deletedAt = cluster.table.now;
         }
       }
@@ -121,6 +122,13 @@ class ManySeedsTest {
       default -> cluster.change(spec -> spec.version = "v1.35." + (4 + random.nextInt(3)));
     }
     cluster.publishMachines();
+  }
+
+  /** A user who deletes the last Machine that stays ends the cluster, as upstream. */
+  private static boolean stays(FakeMachine machine, FakeCluster cluster) {
+    return machine.deletedAt == null
+        && cluster.table.commands.stream()
+            .noneMatch(command -> command instanceof DeleteMachine delete && delete.getName().equals(machine.name()));
   }
 
   private static void check(FakeCluster cluster) {
