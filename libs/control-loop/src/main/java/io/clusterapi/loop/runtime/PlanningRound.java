@@ -145,7 +145,7 @@ final class PlanningRound {
       if (dirty.isEmpty()) {
         return;
       }
-      List<String> now = List.copyOf(dirty);
+      List<String> now = Dependencies.controlledFirst(dirty, snapshot);
       dirty.clear();
       for (String uid : now) {
         snapshot.held(uid).ifPresent(held -> changes.addAll(plan(held)));
@@ -527,30 +527,10 @@ final class PlanningRound {
               .anyMatch(
                   one ->
                       !one.cause().equals(held.stored().uid())
-                          && isAffectedBy(controller, held, one.what()))) {
+                          && Dependencies.isAffectedBy(controller, held, one.what()))) {
         uids.add(held.stored().uid());
       }
     }
     return uids;
-  }
-
-  private static <T extends HasMetadata> boolean isAffectedBy(
-      Controller<T> controller, LoadedObject held, Object what) {
-    String uid = held.stored().uid();
-    if (what instanceof HasMetadata object) {
-      if (object.getMetadata().getUid().equals(uid)
-          || owns(uid, object)
-          || owns(object.getMetadata().getUid(), held.typed())) {
-        return true;
-      }
-    } else if (what instanceof OperationState operation) {
-      return operation.intent().ownerUid().equals(uid);
-    }
-    return controller.isAffectedBy(controller.type().cast(held.typed()), what);
-  }
-
-  private static boolean owns(String uid, HasMetadata object) {
-    List<OwnerReference> owners = object.getMetadata().getOwnerReferences();
-    return owners != null && owners.stream().anyMatch(owner -> uid.equals(owner.getUid()));
   }
 }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
@@ -302,7 +303,8 @@ class Reconciler {
             clusters.shared(""),
             clusters::shared,
             readers,
-            clock.instant());
+            clock.instant(),
+            UUID::randomUUID);
     PlanningRound round = new PlanningRound(definition, controllers, working);
     List<Input.Commanded> commands = new ArrayList<>();
     ReconcileInputs.giveMade(round, working, inputs);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -42,6 +43,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
   private final Function<String, ClusterState> sharedOf;
   private final SharedReaders readers;
   private final Instant now;
+  private final Supplier<UUID> uids;
 
   private final Map<String, ObjectChange> touched = new LinkedHashMap<>();
   private final Map<String, Optional<LoadedView>> publishedOver = new LinkedHashMap<>();
@@ -53,18 +55,21 @@ final class WorkingSnapshot implements ClusterSnapshot {
       ClusterState shared,
       ClusterState clusterScoped,
       SharedReaders readers,
-      Instant now) {
+      Instant now,
+      Supplier<UUID> uids) {
     this(
         base,
         shared,
         clusterScoped,
         namespace -> new ClusterState(ClusterKey.shared(namespace)),
         readers,
-        now);
+        now,
+        uids);
   }
 
   /**
    * @param sharedOf the shared objects of another namespace
+   * @param uids of the objects that planners create
    */
   WorkingSnapshot(
       ClusterState base,
@@ -72,7 +77,9 @@ final class WorkingSnapshot implements ClusterSnapshot {
       ClusterState clusterScoped,
       Function<String, ClusterState> sharedOf,
       SharedReaders readers,
-      Instant now) {
+      Instant now,
+      Supplier<UUID> uids) {
+    this.uids = uids;
     this.sharedOf = sharedOf;
     this.base = base;
     this.shared = shared;
@@ -283,7 +290,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
         || held(shared, resource.getClass()).containsKey(name)) {
       return Optional.empty();
     }
-    ObjectNode born = SystemMetadata.born(tree, UUID.randomUUID().toString(), now);
+    ObjectNode born = SystemMetadata.born(tree, uids.get().toString(), now);
     return Optional.of(lay(kind, null, born).typed());
   }
 

@@ -10,6 +10,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomain;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Objects without a namespace, as the planners of a cluster see them. */
@@ -24,7 +25,8 @@ class ClusterScopedTest {
           new ClusterState(ClusterKey.shared("default")),
           clusterScoped,
           readers,
-          Instant.EPOCH);
+          Instant.EPOCH,
+          UUID::randomUUID);
 
   @Test
   void areListedInOrderOfTheirNames() {

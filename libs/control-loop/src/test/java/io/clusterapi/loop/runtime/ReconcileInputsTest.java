@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** What a turn makes of newer states of other services. */
@@ -155,7 +156,8 @@ class ReconcileInputsTest {
     made.setType("made");
     ClusterState none = new ClusterState(ClusterKey.shared("default"));
     WorkingSnapshot working =
-        new WorkingSnapshot(loaded, none, none, new SharedReaders(), Instant.EPOCH);
+        new WorkingSnapshot(
+            loaded, none, none, new SharedReaders(), Instant.EPOCH, UUID::randomUUID);
     ReconcileInputs.giveMade(
         new PlanningRound(
             new TestService(Owner.CONTROLPLANE, List.of(), List.of()), Map.of(), working),

@@ -38,7 +38,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -106,6 +108,7 @@ public final class TestCluster implements ClusterSnapshot {
   private final ServiceDefinition definition;
   private final Map<Class<?>, Controller<?>> controllers = new HashMap<>();
   private final ManualClock clock;
+  private final Random newUids = new Random();
   private final ClusterState own;
   private final ClusterState shared;
   private final ClusterState clusterScoped;
@@ -422,7 +425,18 @@ public final class TestCluster implements ClusterSnapshot {
   }
 
   private WorkingSnapshot working() {
-    return new WorkingSnapshot(own, shared, clusterScoped, new SharedReaders(), clock.instant());
+    return new WorkingSnapshot(
+        own,
+        shared,
+        clusterScoped,
+        new SharedReaders(),
+        clock.instant(),
+        () -> new UUID(newUids.nextLong(), newUids.nextLong()));
+  }
+
+  /** Makes a run repeatable: names and the order of planning follow from UIDs. */
+  public void seedUids(long seed) {
+    newUids.setSeed(seed);
   }
 
   /** Everything that went wrong in planners so far. */

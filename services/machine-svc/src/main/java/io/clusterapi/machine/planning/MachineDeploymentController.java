@@ -145,7 +145,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     RolloutPlanner.Scaling scaling =
         paused
             ? RolloutPlanner.hold(deployment, sets)
-            : RolloutPlanner.plan(deployment, current.get(), sets);
+            : RolloutPlanner.plan(
+                deployment, current.get(), sets, scope.snapshot().all(Machine.class));
     scaling.notes().forEach(scope::because);
     for (MachineSet set : sets) {
       boolean isCurrent = current.filter(one -> one == set).isPresent();

@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
 import io.clusterapi.model.core.MachineSet;
@@ -94,7 +95,11 @@ final class RolloutPlanner {
     return key.toString();
   }
 
-  static Scaling plan(MachineDeployment deployment, MachineSet current, List<MachineSet> sets) {
+  static Scaling plan(
+      MachineDeployment deployment,
+      MachineSet current,
+      List<MachineSet> sets,
+      List<Machine> machines) {
     int desired = replicas(deployment);
     List<MachineSet> old =
         sets.stream()
@@ -127,7 +132,7 @@ final class RolloutPlanner {
     if (onDelete) {
       follow(old, current, desired, wanted, notes);
     } else {
-      shrink(old, current, desired, unavailable, wanted, notes);
+      shrink(old, current, machines, desired, unavailable, wanted, notes);
     }
     return new Scaling(wanted, notes);
   }
@@ -194,18 +199,19 @@ final class RolloutPlanner {
   private static void shrink(
       List<MachineSet> old,
       MachineSet current,
+      List<Machine> machines,
       int desired,
       int unavailable,
       Map<String, Integer> wanted,
       List<Note> notes) {
     int total = spec(current) + old.stream().mapToInt(RolloutPlanner::spec).sum();
-    int newUnavailable = Math.max(0, spec(current) - available(current));
+    int newUnavailable = Math.max(0, spec(current) - available(current, machines));
     int budget = total - (desired - unavailable) - newUnavailable;
     Map<String, Integer> left = new LinkedHashMap<>();
     old.forEach(set -> left.put(set.getMetadata().getName(), spec(set)));
     for (MachineSet set : old) {
       String name = set.getMetadata().getName();
-      int broken = Math.max(0, left.get(name) - available(set));
+      int broken = Math.max(0, left.get(name) - available(set, machines));
       int drop = Math.min(Math.max(0, budget), broken);
       left.merge(name, -drop, Integer::sum);
       budget -= drop;
@@ -298,9 +304,13 @@ final class RolloutPlanner {
         : set.getStatus().replicas;
   }
 
-  private static int available(MachineSet set) {
-    return set.getStatus() == null || set.getStatus().availableReplicas == null
-        ? 0
-        : set.getStatus().availableReplicas;
+  /** The set's status may be a round behind its Machines. */
+  private static int available(MachineSet set, List<Machine> machines) {
+    return Replicas.of(
+            machines.stream()
+                .filter(
+                    machine -> Objects.isControlledBy(machine, set) && !Objects.isDeleting(machine))
+                .toList())
+        .available();
   }
 }

@@ -30,6 +30,12 @@ class ManyRolloutsTest {
     LongStream.of(4127, 4302, 4704).forEach(ManyRolloutsTest::run);
   }
 
+  /** A Machine becomes available in the reconciliation that shrinks its set. */
+  @Test
+  void aRolloutCountsAvailableMachinesAsTheyAreNow() {
+    LongStream.of(80, 84, 134, 155).forEach(uidSeed -> play(2412, uidSeed));
+  }
+
   /** {@code -Dcapi.test.seeds=10000} plays more of them. */
   @RepeatedTest(SHARES)
   @Tag("full")
@@ -43,7 +49,11 @@ class ManyRolloutsTest {
   }
 
   private static void run(long seed) {
-    RolloutRun run = new RolloutRun(seed);
+    play(seed, seed);
+  }
+
+  private static void play(long seed, long uidSeed) {
+    RolloutRun run = new RolloutRun(seed, uidSeed);
     FixedPoint.Run result =
         new FixedPoint(
                 List.of(

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 /** One MachineDeployment with a health check, and what happens to it in one seeded run. */
 final class RolloutRun {
   private final World world = new World();
+  private final long seed;
   private final Random random;
   private final int surge;
   private final int unavailable;
@@ -32,7 +33,9 @@ final class RolloutRun {
 
   private int version = 1;
 
-  RolloutRun(long seed) {
+  RolloutRun(long seed, long uidSeed) {
+    world.cluster.seedUids(uidSeed);
+    this.seed = seed;
     random = new Random(seed);
     surge = random.nextInt(4);
     unavailable = surge == 0 ? 1 + random.nextInt(3) : random.nextInt(4);
@@ -83,8 +86,9 @@ final class RolloutRun {
   private void check(boolean holds, String problem) {
     if (!holds) {
       throw new AssertionError(
-          "%s; maxSurge %d, maxUnavailable %d, replicas %d, events %s"
+          "seed %d: %s; maxSurge %d, maxUnavailable %d, replicas %d, events %s"
               .formatted(
+                  seed,
                   problem,
                   surge,
                   unavailable,
