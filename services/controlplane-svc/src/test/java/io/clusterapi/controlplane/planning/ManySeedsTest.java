@@ -1,10 +1,10 @@
 package io.clusterapi.controlplane.planning;
 
-import io.clusterapi.events.DeleteMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.controlplane.planning.FakeCluster.FakeMachine;
 import io.clusterapi.events.CreateMachine;
+import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.planning.FixedPoint;
 import java.util.HashSet;
 import java.util.List;
@@ -114,7 +114,8 @@ class ManySeedsTest {
         }
       }
       case 3 -> {
-        if (any.deletedAt == null && machines.stream().anyMatch(other -> other != any && stays(other, cluster))) {
+        if (any.deletedAt == null
+            && machines.stream().anyMatch(other -> other != any && stays(other, cluster))) {
           any.deletedAt = cluster.table.now;
         }
       }
@@ -128,7 +129,10 @@ class ManySeedsTest {
   private static boolean stays(FakeMachine machine, FakeCluster cluster) {
     return machine.deletedAt == null
         && cluster.table.commands.stream()
-            .noneMatch(command -> command instanceof DeleteMachine delete && delete.getName().equals(machine.name()));
+            .noneMatch(
+                command ->
+                    command instanceof DeleteMachine delete
+                        && delete.getName().equals(machine.name()));
   }
 
   private static void check(FakeCluster cluster) {
