@@ -18,7 +18,6 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.net.URI;
 import java.time.Clock;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 
@@ -35,6 +34,7 @@ public class AwsBeans {
             settings.ec2Endpoint(),
             settings.loadBalancingEndpoint(),
             settings.secretsManagerEndpoint(),
+            settings.systemsManagerEndpoint(),
             settings.tokensEndpoint(),
             settings.callTimeout()),
         DefaultCredentialsProvider.builder().build(),
@@ -50,18 +50,11 @@ public class AwsBeans {
 
   @Produces
   @Singleton
-  PartDrivers drivers(
-      AwsClients clients,
-      AwsSettingsMapping settings,
-      RateLimiter limiter,
-      BootstrapData bootstrap) {
-    String secretsEndpoint =
-        settings.secretsManagerEndpoint().or(settings::endpoint).map(URI::toString).orElse("");
+  PartDrivers drivers(AwsClients clients, RateLimiter limiter, BootstrapData bootstrap) {
     return new PartDrivers(
         AwsDrivers.all(
             new AwsCalls(clients, limiter),
             bootstrap,
-            secretsEndpoint,
             Infrastructure.getDefaultExecutor(),
             new SteadyClock(Clock.systemUTC())));
   }

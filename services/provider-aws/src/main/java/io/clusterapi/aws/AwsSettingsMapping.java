@@ -25,6 +25,10 @@ public interface AwsSettingsMapping {
   @WithName("secretsmanager.endpoint")
   Optional<URI> secretsManagerEndpoint();
 
+  /** Address of Systems Manager alone. */
+  @WithName("ssm.endpoint")
+  Optional<URI> systemsManagerEndpoint();
+
   /** Address of the Security Token Service alone. */
   @WithName("sts.endpoint")
   Optional<URI> tokensEndpoint();

@@ -62,7 +62,6 @@ final class AwsFixture implements ProviderFixture {
     return AwsDrivers.all(
         new AwsCalls(clients(around.simulator()), around.limiter()),
         around.bootstrapData(),
-        "",
         around.blocking(),
         SteadyClock.with(around.clock()));
   }
@@ -75,6 +74,7 @@ final class AwsFixture implements ProviderFixture {
           new AwsClients(
               new AwsSettings(
                   Optional.of(endpoint),
+                  Optional.empty(),
                   Optional.empty(),
                   Optional.empty(),
                   Optional.empty(),

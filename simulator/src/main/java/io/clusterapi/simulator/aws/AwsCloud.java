@@ -8,7 +8,10 @@ import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.MachineRegistry;
 
-/** A simulated AWS: EC2, Elastic Load Balancing, Secrets Manager and STS over one world. */
+/**
+ * A simulated AWS: EC2, Elastic Load Balancing, Secrets Manager, the Parameter Store and STS over
+ * one world.
+ */
 public final class AwsCloud implements SimulatedCloud {
   /** Its name in scopes, the ledger and {@code Machine.cloud}. */
   public static final String CLOUD = "aws";
@@ -18,6 +21,7 @@ public final class AwsCloud implements SimulatedCloud {
   private final Actions balancing = new Actions();
   private final Actions classic = new Actions();
   private final Actions secrets = new Actions();
+  private final Actions parameters = new Actions();
   private final Actions tokens = new Actions();
   private final NatGateways natGateways;
   private final InstanceStates states;
@@ -66,6 +70,7 @@ public final class AwsCloud implements SimulatedCloud {
     new ClassicLoadBalancers(quotas, addresses, machines).addTo(classic);
 
     new Secrets().addTo(secrets);
+    new ParameterStore().addTo(parameters);
     new SecurityTokens().addTo(tokens);
     api = new AwsApi(world, faults, scheduler, this::actions);
   }
@@ -76,6 +81,7 @@ public final class AwsCloud implements SimulatedCloud {
       case "elasticloadbalancing" -> balancing;
       case ClassicLoadBalancers.SERVICE -> classic;
       case "secretsmanager" -> secrets;
+      case "ssm" -> parameters;
       case "sts" -> tokens;
       default ->
           throw new AwsError(

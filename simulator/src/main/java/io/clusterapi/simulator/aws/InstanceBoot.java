@@ -21,7 +21,8 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * What an instance boots from: its user data, its metadata, and the boot hook that fetches the rest
- * of the user data from Secrets Manager with the rights of the instance profile.
+ * of the user data from Secrets Manager or the Parameter Store with the rights of the instance
+ * profile.
  */
 final class InstanceBoot implements BootSource {
   /** Where the hook leaves what it fetched, for an include part to name. */
@@ -89,9 +90,12 @@ final class InstanceBoot implements BootSource {
       throw new BootFailure(
           "boot hook: unable to locate credentials: the instance has no IAM instance profile");
     }
+    boolean parameters = script.contains("aws ssm ");
+    ResourceType type = parameters ? ResourceType.PARAMETER : ResourceType.SECRET;
+    String stem = prefix + (parameters ? "/" : "-");
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     for (int i = 0; i < chunks; i++) {
-      byte[] part = fetch(region, prefix + "-" + i);
+      byte[] part = fetch(region, type, stem + i);
       compressed.write(part, 0, part.length);
     }
     byte[] content;
@@ -104,7 +108,7 @@ final class InstanceBoot implements BootSource {
     }
     machine.files().write(FETCHED, new MachineFile(content, "root:root", "0600"));
     for (int i = 0; i < chunks; i++) {
-      delete(region, prefix + "-" + i);
+      delete(region, type, stem + i);
     }
     if (!RESTART.matcher(script).find()) {
       throw new BootFailure(
@@ -126,10 +130,10 @@ final class InstanceBoot implements BootSource {
     return new Scope(AwsCloud.CLOUD, instance.key().scope().account(), region);
   }
 
-  private byte[] fetch(String region, String name) {
+  private byte[] fetch(String region, ResourceType type, String name) {
     Resource secret =
         world
-            .read(view -> view.find(scope(region), ResourceType.SECRET.type(), name))
+            .read(view -> view.find(scope(region), type.type(), name))
             .filter(one -> !one.shown().has("DeletedDate"))
             .orElseThrow(
                 () ->
@@ -138,21 +142,23 @@ final class InstanceBoot implements BootSource {
                             + name
                             + " in "
                             + region
-                            + ": ResourceNotFoundException"));
-    JsonNode binary = secret.hidden().path("SecretBinary");
+                            + ": "
+                            + type.notFound(name).code()));
+    JsonNode binary =
+        secret.hidden().path(type == ResourceType.PARAMETER ? "Value" : "SecretBinary");
     if (binary.isMissingNode()) {
       throw new BootFailure("boot hook: the secret " + name + " holds no binary value");
     }
     return Base64.getDecoder().decode(binary.asText());
   }
 
-  private void delete(String region, String name) {
+  private void delete(String region, ResourceType type, String name) {
     world.write(
         transaction -> {
           Call call = Call.later(scope(region), transaction, world.clock().instant());
           transaction
-              .find(scope(region), ResourceType.SECRET.type(), name)
-              .ifPresent(secret -> Records.delete(call, ResourceType.SECRET, secret));
+              .find(scope(region), type.type(), name)
+              .ifPresent(secret -> Records.delete(call, type, secret));
           return null;
         });
   }

@@ -52,6 +52,7 @@ enum ResourceType {
       "There is no ACTIVE Load Balancer named '%s'"),
   TARGET_GROUP("target-group", "", "TargetGroupNotFound", "Target groups '%s' not found"),
   LISTENER("listener", "", "ListenerNotFound", "Listener '%s' not found"),
+  PARAMETER("parameter", "", "ParameterNotFound", "Parameter %s not found."),
   SECRET(
       "secret",
       "",

@@ -32,7 +32,7 @@ enum Wire {
     return switch (service) {
       case "elasticloadbalancing" -> BALANCING;
       case "sts" -> TOKENS;
-      case "secretsmanager" -> JSON;
+      case "secretsmanager", "ssm" -> JSON;
       default -> EC2;
     };
   }

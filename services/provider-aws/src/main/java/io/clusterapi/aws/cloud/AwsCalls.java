@@ -27,6 +27,7 @@ import software.amazon.awssdk.services.ec2.model.TagSpecification;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
+import software.amazon.awssdk.services.ssm.SsmAsyncClient;
 
 /** Makes every call to AWS: limits its rate first and classifies its failure. */
 public final class AwsCalls {
@@ -45,6 +46,10 @@ public final class AwsCalls {
   static final Kind CREATE_WITH_TOKEN = new Kind(WRITING, Repetition.HAS_TOKEN);
   static final Kind RUN = new Kind(RUNNING, Repetition.HAS_TOKEN);
   static final Kind AUTHORIZE = new Kind(AUTHORIZING, Repetition.SETS);
+
+  /** The Parameter Store takes three writes a second, unless the account pays for more. */
+  private static final Kind PARAMETER =
+      new Kind(new CallClass("parameters", 3, 3), Repetition.SETS);
 
   /**
    * A kind of call.
@@ -99,6 +104,15 @@ public final class AwsCalls {
       String action,
       Function<SecretsManagerAsyncClient, CompletableFuture<R>> call) {
     return call(account, kind, action, () -> call.apply(clients.secrets(account)));
+  }
+
+  <R> Uni<R> parameters(
+      Account account, String action, Function<SsmAsyncClient, CompletableFuture<R>> call) {
+    return call(account, PARAMETER, action, () -> call.apply(clients.parameters(account)));
+  }
+
+  AwsSettings settings() {
+    return clients.settings();
   }
 
   private <R> Uni<R> call(

@@ -18,6 +18,7 @@ import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
+import software.amazon.awssdk.services.ssm.SsmAsyncClient;
 import software.amazon.awssdk.services.sts.StsAsyncClient;
 
 /** One set of clients per account, over one connection pool. */
@@ -30,6 +31,7 @@ public final class AwsClients implements AutoCloseable {
       new ConcurrentHashMap<>();
   private final Map<Account, ElasticLoadBalancingAsyncClient> classic = new ConcurrentHashMap<>();
   private final Map<Account, SecretsManagerAsyncClient> secrets = new ConcurrentHashMap<>();
+  private final Map<Account, SsmAsyncClient> parameters = new ConcurrentHashMap<>();
   private final Map<Account, StsAsyncClient> tokens = new ConcurrentHashMap<>();
 
   /**
@@ -86,6 +88,16 @@ public final class AwsClients implements AutoCloseable {
                 .build());
   }
 
+  public SsmAsyncClient parameters(Account account) {
+    return parameters.computeIfAbsent(
+        account,
+        key -> configured(SsmAsyncClient.builder(), key, settings.systemsManager()).build());
+  }
+
+  AwsSettings settings() {
+    return settings;
+  }
+
   private StsAsyncClient tokens(Account account) {
     return tokens.computeIfAbsent(
         account, key -> configured(StsAsyncClient.builder(), key, settings.tokens()).build());
@@ -116,6 +128,7 @@ public final class AwsClients implements AutoCloseable {
     loadBalancing.values().forEach(ElasticLoadBalancingV2AsyncClient::close);
     classic.values().forEach(ElasticLoadBalancingAsyncClient::close);
     secrets.values().forEach(SecretsManagerAsyncClient::close);
+    parameters.values().forEach(SsmAsyncClient::close);
     tokens.values().forEach(StsAsyncClient::close);
     http.close();
   }

@@ -11,16 +11,11 @@ public final class AwsDrivers {
   private AwsDrivers() {}
 
   /**
-   * @param secretsEndpoint address at which instances find Secrets Manager; empty for AWS' own
    * @param blocking runs DNS look-ups
    * @param clock measures how long something has not been found
    */
   public static List<PartDriver> all(
-      AwsCalls calls,
-      BootstrapData bootstrap,
-      String secretsEndpoint,
-      Executor blocking,
-      SteadyClock clock) {
+      AwsCalls calls, BootstrapData bootstrap, Executor blocking, SteadyClock clock) {
     return List.of(
         new ZonesDriver(calls),
         new VpcDriver(calls),
@@ -40,7 +35,7 @@ public final class AwsDrivers {
         new DnsDriver(blocking),
         new ImageDriver(calls),
         new UserDataDriver(calls, bootstrap),
-        new InstanceDriver(calls, bootstrap, secretsEndpoint, clock),
+        new InstanceDriver(calls, bootstrap, clock),
         new TargetDriver(calls));
   }
 }

@@ -23,6 +23,7 @@ final class AwsFailures {
           "RequestThrottled",
           "EC2ThrottledException",
           "DependencyThrottle",
+          "TooManyUpdates",
           "SlowDown");
   private static final Set<String> UNAUTHORIZED =
       Set.of(
@@ -100,6 +101,7 @@ final class AwsFailures {
   private static final Set<String> NOT_FOUND =
       Set.of(
           "ResourceNotFoundException",
+          "ParameterNotFound",
           "NatGatewayNotFound",
           "LoadBalancerNotFound",
           "TargetGroupNotFound",

@@ -2,6 +2,7 @@ package io.clusterapi.aws.cloud;
 
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.aws.planning.SecretBackend;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
@@ -38,21 +39,15 @@ final class InstanceDriver extends Ec2Driver {
   private static final List<String> ALIVE = List.of("pending", "running", "stopping", "stopped");
 
   private final BootstrapData bootstrap;
-  private final String secretsEndpoint;
   private final Absences absences;
   private final InstanceSearch search;
 
   /** Root device names by image; they never change. */
   private final Map<String, String> rootDevices = Collections.synchronizedMap(new Recent<>(1_000));
 
-  /**
-   * @param secretsEndpoint address at which instances find Secrets Manager; empty for AWS' own
-   */
-  InstanceDriver(
-      AwsCalls calls, BootstrapData bootstrap, String secretsEndpoint, SteadyClock clock) {
+  InstanceDriver(AwsCalls calls, BootstrapData bootstrap, SteadyClock clock) {
     super(calls);
     this.bootstrap = bootstrap;
-    this.secretsEndpoint = secretsEndpoint;
     this.absences = new Absences(clock, Absences.NEVER_MADE_AFTER);
     this.search = new InstanceSearch(calls);
   }
@@ -220,12 +215,13 @@ final class InstanceDriver extends Ec2Driver {
     }
     if (instance.raw() == null) {
       String chunks = attempt.inputAttribute(PartKinds.KEY_USER_DATA, "chunks");
+      String prefix = UserDataDriver.prefix(attempt.input(PartKinds.KEY_USER_DATA));
       byte[] script =
           UserData.fetching(
-              UserDataDriver.prefix(attempt.input(PartKinds.KEY_USER_DATA)),
+              prefix,
               Integer.parseInt(chunks),
               attempt.account().scope(),
-              secretsEndpoint);
+              calls.settings().endpointOf(SecretBackend.holding(prefix)));
       return Uni.createFrom().item(UserData.encoded(script));
     }
     return bootstrap

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud;
 
+import io.clusterapi.aws.planning.SecretBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,13 +15,28 @@ import java.util.zip.GZIPOutputStream;
  * Builds the user data that brings bootstrap data to an instance. Equal input gives equal bytes.
  */
 final class UserData {
-  /** A secret takes 10,240 bytes with its metadata; this is upstream's chunk size. */
-  static final int CHUNK = 7000;
-
   /** The most bytes of user data, before encoding. */
   static final int LIMIT = 16 * 1024;
 
   private static final String BOUNDARY = "==capi-user-data==";
+
+  /** Arguments of the {@code aws} command. The name of a chunk follows them. */
+  private record Commands(String service, String read, String delete) {
+    static Commands of(SecretBackend backend) {
+      return switch (backend) {
+        case SECRETS_MANAGER ->
+            new Commands(
+                "secretsmanager",
+                "get-secret-value --output text --query SecretBinary --secret-id",
+                "delete-secret --force-delete-without-recovery --secret-id");
+        case PARAMETER_STORE ->
+            new Commands(
+                "ssm",
+                "get-parameter --with-decryption --output text --query Parameter.Value --name",
+                "delete-parameter --name");
+      };
+    }
+  }
 
   private UserData() {}
 
@@ -34,10 +50,10 @@ final class UserData {
     return bytes.toByteArray();
   }
 
-  static List<byte[]> chunks(byte[] data) {
+  static List<byte[]> chunks(byte[] data, int size) {
     List<byte[]> chunks = new ArrayList<>();
-    for (int at = 0; at < data.length || chunks.isEmpty(); at += CHUNK) {
-      chunks.add(Arrays.copyOfRange(data, at, Math.min(data.length, at + CHUNK)));
+    for (int at = 0; at < data.length || chunks.isEmpty(); at += size) {
+      chunks.add(Arrays.copyOfRange(data, at, Math.min(data.length, at + size)));
     }
     return chunks;
   }
@@ -53,17 +69,19 @@ final class UserData {
    * restarts it. Upstream's newer images put the result in place themselves and insert a {@code #}
    * before the restart command: so that command needs its own line and must occur only once.
    *
-   * @param endpoint address of Secrets Manager; empty for AWS' own
+   * @param endpoint address of the backend; empty for AWS' own
    */
   static byte[] fetching(String prefix, int chunks, String region, String endpoint) {
+    SecretBackend backend = SecretBackend.holding(prefix);
+    Commands aws = Commands.of(backend);
     String script =
         """
         #cloud-boothook
         #!/bin/bash
-        SECRET_PREFIX=%s
-        CHUNKS=%d
-        REGION=%s
-        ENDPOINT="%s"
+        SECRET_PREFIX=%1$s
+        CHUNKS=%2$d
+        REGION=%3$s
+        ENDPOINT="%4$s"
         FILE="/etc/secret-userdata.txt"
 
         set -o nounset -o pipefail
@@ -80,17 +98,17 @@ final class UserData {
         fi
         command -v aws >/dev/null || fail "the aws command is not in this image"
 
-        secretsmanager() {
+        %5$s() {
           if [ -n "${ENDPOINT}" ]; then
-            aws secretsmanager --region "${REGION}" --endpoint-url "${ENDPOINT}" "$@"
+            aws %5$s --region "${REGION}" --endpoint-url "${ENDPOINT}" "$@"
           else
-            aws secretsmanager --region "${REGION}" "$@"
+            aws %5$s --region "${REGION}" "$@"
           fi
         }
 
         fetch() {
           for try in 1 2 3 4 5 6 7 8 9 10; do
-            secretsmanager get-secret-value --output text --query SecretBinary --secret-id "$1" && return 0
+            %5$s %6$s "$1" && return 0
             sleep "${try}"
           done
           return 1
@@ -99,12 +117,12 @@ final class UserData {
         work="$(mktemp -d)" || fail "no temporary folder"
         i=0
         while [ "${i}" -lt "${CHUNKS}" ]; do
-          fetch "${SECRET_PREFIX}-${i}" | base64 -d >>"${work}/data.gz" || fail "cannot read secret ${i} of ${CHUNKS}"
+          fetch "%8$s" | base64 -d >>"${work}/data.gz" || fail "cannot read secret ${i} of ${CHUNKS}"
           i=$((i + 1))
         done
         i=0
         while [ "${i}" -lt "${CHUNKS}" ]; do
-          secretsmanager delete-secret --force-delete-without-recovery --secret-id "${SECRET_PREFIX}-${i}" >/dev/null ||
+          %5$s %7$s "%8$s" >/dev/null ||
             echo "bootstrap data: secret ${i} is left for the provider to delete" >&2
           i=$((i + 1))
         done
@@ -114,7 +132,15 @@ final class UserData {
         # The include part was read before this ran, and the file was not there.
         systemctl restart cloud-init
         """
-            .formatted(prefix, chunks, region, endpoint);
+            .formatted(
+                prefix,
+                chunks,
+                region,
+                endpoint,
+                aws.service(),
+                aws.read(),
+                aws.delete(),
+                backend.name("${SECRET_PREFIX}", "${i}"));
     String text =
         "MIME-Version: 1.0\n"
             + "Content-Type: multipart/mixed; boundary=\""

@@ -2,8 +2,7 @@ package io.clusterapi.aws.cloud;
 
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
-import io.clusterapi.planning.ChildNames;
-import io.clusterapi.provider.driver.CloudException;
+import io.clusterapi.aws.planning.SecretBackend;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
@@ -12,21 +11,15 @@ import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import software.amazon.awssdk.core.SdkBytes;
-import software.amazon.awssdk.services.secretsmanager.model.Tag;
 
 /**
- * Stores bootstrap data in Secrets Manager, in as many secrets as it needs. Their names contain the
- * machine's UID.
+ * Stores bootstrap data in a {@link SecretBackend}, in as many secrets as it needs. Their names
+ * contain the machine's UID.
  */
 final class UserDataDriver implements PartDriver {
-  /** The most secrets for one machine: 16 hold over 110 kB of compressed data. */
-  private static final int MOST = 16;
-
   /** Separates the prefix from the number of secrets; cannot occur in a secret's name. */
   private static final char NUMBER = ':';
 
@@ -62,22 +55,29 @@ final class UserDataDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.UserData data = attempt.parameters(Params.UserData.class);
+    SecretBackend backend = SecretBackend.holding(id);
     return bootstrap
         .read(data.namespace(), data.secret())
-        .map(bytes -> UserData.chunks(UserData.gzip(bytes)))
+        .map(bytes -> UserData.chunks(UserData.gzip(bytes), backend.chunkSize()))
         .flatMap(
             chunks -> {
-              if (chunks.size() > MOST) {
+              if (chunks.size() > backend.mostChunks()) {
                 throw AwsFailures.exception(
                     Category.INVALID,
                     "The bootstrap data is too large: it needs %d secrets, at most %d are used"
-                        .formatted(chunks.size(), MOST));
+                        .formatted(chunks.size(), backend.mostChunks()));
               }
               return Multi.createFrom()
                   .iterable(IntStream.range(0, chunks.size()).boxed().toList())
                   .onItem()
                   .transformToUniAndMerge(
-                      i -> write(attempt, prefix(id) + "-" + i, chunks.get(i), data))
+                      i ->
+                          store(backend)
+                              .write(
+                                  attempt.account(),
+                                  backend.name(prefix(id), i),
+                                  chunks.get(i),
+                                  data.tags()))
                   .onItem()
                   .ignoreAsUni()
                   .map(
@@ -102,7 +102,7 @@ final class UserDataDriver implements PartDriver {
     boolean first = attempt.number() == 1 && !attempt.request().uncertain();
     boolean update = attempt.request().verb() == Verb.UPDATE;
     int before = secrets(id);
-    return !first || update && before == MOST
+    return !first || update && before == SecretBackend.holding(id).mostChunks()
         ? prefix(id)
         : prefix(id) + NUMBER + (update ? Math.max(before, chunks) : chunks);
   }
@@ -110,40 +110,9 @@ final class UserDataDriver implements PartDriver {
   /** The highest possible number of secrets. */
   private static int secrets(String id) {
     int end = id.indexOf(NUMBER);
-    return end < 0 ? MOST : Integer.parseInt(id.substring(end + 1));
-  }
-
-  /**
-   * Replaces other data that an earlier try has written. Upstream's IAM policy allows to create and
-   * delete these secrets but not to update them, so the old one is deleted first.
-   */
-  private Uni<Void> write(PartTry attempt, String name, byte[] chunk, Params.UserData data) {
-    return make(attempt, name, chunk, data)
-        .onFailure(failure -> CloudException.is(failure, Category.ALREADY_EXISTS))
-        .recoverWithUni(
-            () -> deleteOne(attempt, name).flatMap(done -> make(attempt, name, chunk, data)));
-  }
-
-  /** Creates a secret. The token makes a repeated request with the same data harmless. */
-  private Uni<Void> make(PartTry attempt, String name, byte[] chunk, Params.UserData data) {
-    String token = ChildNames.token(name, UserData.encoded(chunk));
-    List<Tag> tags =
-        data.tags().entrySet().stream()
-            .map(entry -> Tag.builder().key(entry.getKey()).value(entry.getValue()).build())
-            .toList();
-    return calls
-        .secrets(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "CreateSecret " + name,
-            secrets ->
-                secrets.createSecret(
-                    r ->
-                        r.name(name)
-                            .clientRequestToken(token)
-                            .secretBinary(SdkBytes.fromByteArray(chunk))
-                            .tags(tags)))
-        .replaceWithVoid();
+    return end < 0
+        ? SecretBackend.holding(id).mostChunks()
+        : Integer.parseInt(id.substring(end + 1));
   }
 
   /**
@@ -152,24 +121,21 @@ final class UserDataDriver implements PartDriver {
    */
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
+    SecretBackend backend = SecretBackend.holding(id);
     return Multi.createFrom()
         .iterable(IntStream.range(0, secrets(id)).boxed().toList())
         .onItem()
-        .transformToUniAndConcatenate(i -> deleteOne(attempt, prefix(id) + "-" + i))
+        .transformToUniAndConcatenate(
+            i -> store(backend).delete(attempt.account(), backend.name(prefix(id), i)))
         .onItem()
         .ignoreAsUni()
         .map(done -> PartOutcome.gone());
   }
 
-  private Uni<Void> deleteOne(PartTry attempt, String name) {
-    return calls
-        .secrets(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "DeleteSecret " + name,
-            secrets -> secrets.deleteSecret(r -> r.secretId(name).forceDeleteWithoutRecovery(true)))
-        .replaceWithVoid()
-        .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .recoverWithNull();
+  private ChunkStore store(SecretBackend backend) {
+    return switch (backend) {
+      case SECRETS_MANAGER -> new SecretsManagerChunks(calls);
+      case PARAMETER_STORE -> new ParameterStoreChunks(calls);
+    };
   }
 }

@@ -25,10 +25,6 @@ final class UnsupportedMachine {
     asked.put(
         "securityGroupOverrides",
         spec.securityGroupOverrides != null && !spec.securityGroupOverrides.isEmpty());
-    asked.put(
-        "cloudInit.secureSecretsBackend ssm-parameter-store",
-        spec.cloudInit != null
-            && "ssm-parameter-store".equals(spec.cloudInit.secureSecretsBackend));
     asked.put("ami.eksLookupType", spec.ami != null && given(spec.ami.eksLookupType));
     return asked.entrySet().stream()
         .filter(Map.Entry::getValue)

@@ -132,7 +132,7 @@ public final class MachineParts {
         new Params.UserData(
             machine.getMetadata().getNamespace(),
             request.dataSecret(),
-            "aws.cluster.x-k8s.io/" + uuid,
+            SecretBackend.of(spec).prefix(uuid),
             tags.of(KEY_USER_DATA, role(), machine.getMetadata().getName())));
   }
 

@@ -134,7 +134,7 @@ public final class Params {
       String id, String owner, String nameFormat, String baseOs, String version, String type) {}
 
   /**
-   * @param prefix name of the secrets without the number
+   * @param prefix name of the chunks without the number; it tells the {@link SecretBackend}
    */
   public record UserData(
       String namespace, String secret, String prefix, Map<String, String> tags) {}

@@ -18,7 +18,7 @@ class AwsDriversTest {
   @Test
   void networksAreObservedAtEveryTenthIntervalAndInstancesAtEach() {
     Map<String, Integer> turns =
-        AwsDrivers.all(null, null, "", Runnable::run, null).stream()
+        AwsDrivers.all(null, null, Runnable::run, null).stream()
             .filter(driver -> !UNSEEN.contains(driver.kind()))
             .collect(Collectors.toMap(PartDriver::kind, PartDriver::intervalsPerObservation));
     assertThat(turns).hasSizeGreaterThan(10).containsEntry(PartKinds.INSTANCE, 1);

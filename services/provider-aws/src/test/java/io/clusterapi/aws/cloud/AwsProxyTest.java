@@ -67,6 +67,7 @@ class AwsProxyTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Duration.ofSeconds(10)),
         KEYS,
         null,

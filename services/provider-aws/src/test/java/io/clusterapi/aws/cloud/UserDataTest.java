@@ -2,6 +2,7 @@ package io.clusterapi.aws.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.aws.planning.SecretBackend;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +17,16 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UserDataTest {
 
   @Property
-  void theJoinedChunksAreTheData(@ForAll @Size(max = 30_000) byte[] data) throws Exception {
-    List<byte[]> chunks = UserData.chunks(UserData.gzip(data));
-    assertThat(chunks).isNotEmpty().allMatch(chunk -> chunk.length <= UserData.CHUNK);
+  void theJoinedChunksAreTheData(
+      @ForAll @Size(max = 30_000) byte[] data, @ForAll SecretBackend backend) throws Exception {
+    List<byte[]> chunks = UserData.chunks(UserData.gzip(data), backend.chunkSize());
+    assertThat(chunks).isNotEmpty().allMatch(chunk -> chunk.length <= backend.chunkSize());
     ByteArrayOutputStream together = new ByteArrayOutputStream();
     for (byte[] chunk : chunks) {
       together.write(chunk);
@@ -58,11 +62,23 @@ class UserDataTest {
   }
 
   @Test
-  void theFetchingScriptIsValidShell(@TempDir Path folder) throws Exception {
+  void theScriptReadsAndDeletesParametersByTheirPaths() {
+    byte[] script = UserData.fetching("/cluster.x-k8s.io/u", 2, "eu-central-1", "");
+    assertThat(new String(script, StandardCharsets.US_ASCII))
+        .contains(
+            "ssm get-parameter --with-decryption",
+            "fetch \"${SECRET_PREFIX}/${i}\"",
+            "ssm delete-parameter --name \"${SECRET_PREFIX}/${i}\"")
+        .doesNotContain("secretsmanager");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"aws.cluster.x-k8s.io/u", "/cluster.x-k8s.io/u"})
+  void theFetchingScriptIsValidShell(String prefix, @TempDir Path folder) throws Exception {
     Assumptions.assumeTrue(Files.isExecutable(Path.of("/bin/bash")));
     String text =
         new String(
-            UserData.fetching("p/u", 3, "eu-central-1", "http://127.0.0.1:1"),
+            UserData.fetching(prefix, 3, "eu-central-1", "http://127.0.0.1:1"),
             StandardCharsets.US_ASCII);
     String script = text.substring(text.indexOf("#cloud-boothook"), text.indexOf("\n--==", 200));
     Path file = Files.writeString(folder.resolve("script"), script);
