@@ -48,6 +48,12 @@ public final class BootstrapData {
    */
   public static String init(Input input) {
     refuseOtherFormats(input.spec());
+    if (input.spec().initConfiguration != null) {
+      InTreeCloudProviders.check(
+          "initConfiguration",
+          input.spec().initConfiguration.nodeRegistration,
+          input.kubernetesVersion());
+    }
     JsonNode cluster =
         KubeadmClusterConfiguration.tree(
             input.spec().clusterConfiguration,
@@ -85,6 +91,12 @@ public final class BootstrapData {
   }
 
   private static String join(Input input, List<BootstrapFile> files, JsonNode join) {
+    if (input.spec().joinConfiguration != null) {
+      InTreeCloudProviders.check(
+          "joinConfiguration",
+          input.spec().joinConfiguration.nodeRegistration,
+          input.kubernetesVersion());
+    }
     files.addAll(userFiles(input));
     String clusterCa =
         input

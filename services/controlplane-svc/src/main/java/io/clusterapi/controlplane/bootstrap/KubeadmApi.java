@@ -45,7 +45,7 @@ public enum KubeadmApi {
     return !version.isLowerThan(FIRST_V1BETA4) && version.isLowerThan(LOCAL_MODE_GENERAL);
   }
 
-  private static Semver parse(String kubernetesVersion) {
+  static Semver parse(String kubernetesVersion) {
     Semver version = kubernetesVersion == null ? null : Semver.coerce(kubernetesVersion);
     if (version == null || !kubernetesVersion.matches("v?[0-9]+\\.[0-9]+.*")) {
       throw new BootstrapException(

@@ -77,6 +77,26 @@ class BootstrapDataTest {
   }
 
   @Test
+  void aCloudProviderThatTheKubeletLacksIsRefused() {
+    KubeadmConfigSpec spec =
+        Specs.spec(
+            """
+            initConfiguration:
+              nodeRegistration: {kubeletExtraArgs: [{name: cloud-provider, value: aws}]}
+            joinConfiguration:
+              nodeRegistration: {kubeletExtraArgs: [{name: cloud-provider, value: vsphere}]}
+            """);
+
+    assertThat(BootstrapData.init(Specs.input(spec, "v1.26.15"))).contains("cloud-provider");
+    assertThatThrownBy(() -> BootstrapData.init(Specs.input(spec, "v1.27.0")))
+        .hasMessageStartingWith(
+            "initConfiguration.nodeRegistration.kubeletExtraArgs: found cloud-provider aws");
+    assertThatThrownBy(
+            () -> BootstrapData.joinWorker(Specs.input(spec, "v1.30.0"), Specs.DISCOVERY))
+        .hasMessageContainingAll("joinConfiguration", "vsphere", "v1.30", "set it to external");
+  }
+
+  @Test
   void everythingElseOfTheSpecHasItsPlace() {
     KubeadmConfigSpec spec =
         Specs.spec(

@@ -1,0 +1,36 @@
+package io.clusterapi.controlplane.bootstrap;
+
+import io.clusterapi.model.bootstrap.Arg;
+import io.clusterapi.model.bootstrap.NodeRegistrationOptions;
+import java.util.List;
+import java.util.Map;
+
+/** Refuses a cloud provider that the kubelet does not have. The host would run and never join. */
+final class InTreeCloudProviders {
+  /** The first minor version of Kubernetes without each. */
+  private static final Map<String, Integer> REMOVED_IN =
+      Map.of("openstack", 26, "aws", 27, "azure", 30, "vsphere", 30, "gce", 31);
+
+  private InTreeCloudProviders() {}
+
+  /**
+   * @param parent the field that holds {@code nodeRegistration}
+   */
+  static void check(String parent, NodeRegistrationOptions node, String kubernetesVersion) {
+    List<Arg> args =
+        node == null || node.kubeletExtraArgs == null ? List.of() : node.kubeletExtraArgs;
+    // Of repeated flags, the kubelet takes the last.
+    String provider =
+        args.stream()
+            .filter(arg -> "cloud-provider".equals(arg.name) && arg.value != null)
+            .map(arg -> arg.value)
+            .reduce("", (earlier, later) -> later);
+    Integer removed = REMOVED_IN.get(provider);
+    if (removed != null && KubeadmApi.parse(kubernetesVersion).getMinor() >= removed) {
+      throw new BootstrapException(
+          ("%s.nodeRegistration.kubeletExtraArgs: found cloud-provider %s, which is not supported since"
+                  + " Kubernetes v1.%d: set it to external, and install the cloud's controller manager")
+              .formatted(parent, provider, removed));
+    }
+  }
+}
