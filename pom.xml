@@ -255,7 +255,7 @@
   </build>
   <profiles>
     <profile><id>full</id>
-      <properties><test.left-out>none</test.left-out></properties></profile>
+      <properties><test.left-out>none</test.left-out><surefire.timeout>2700</surefire.timeout></properties></profile>
     <profile><id>containers</id>
       <properties><test.servers>containers</test.servers></properties>
       <dependencies>

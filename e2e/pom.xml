@@ -5,8 +5,9 @@
   <artifactId>capi-e2e</artifactId>
   <name>End to end</name>
   <properties>
-    <!-- All suites in one JVM, each against whole stacks: 6 minutes on a quiet machine, 15 on a busy one. -->
-    <surefire.timeout>2700</surefire.timeout>
+    <!-- All suites in one JVM, each against whole stacks: a busy machine takes several times as long as a quiet one. -->
+    <surefire.timeout>5400</surefire.timeout>
+    <surefire.method.timeout>20 m</surefire.method.timeout>
   </properties>
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-local</artifactId><version>${project.version}</version><scope>test</scope></dependency>
