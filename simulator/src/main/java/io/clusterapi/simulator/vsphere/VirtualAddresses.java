@@ -20,10 +20,14 @@ import java.util.function.Consumer;
  * Addresses that machines give themselves with kube-vip. vSphere has no load balancer: a machine
  * answers on the address its static pod names for as long as it runs. One election among them is
  * left out; the cluster picks one that serves.
+ *
+ * <p>One block of addresses stands for a load balancer that the user runs beside vSphere.
  */
 final class VirtualAddresses implements Endpoints {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
   private static final String MANIFESTS = "/etc/kubernetes/manifests/";
+  private static final String KUBEADM = "/run/kubeadm/";
+  private static final String BALANCED = "127.76.";
 
   private record Announced(String manifest, Optional<Address> address) {}
 
@@ -45,11 +49,22 @@ final class VirtualAddresses implements Endpoints {
     for (Machine machine : registry.all()) {
       if (machine.cloud().equals(VSphereCloud.CLOUD)
           && registry.isRunning(machine.id())
-          && announces(machine, asked)) {
+          && (announces(machine, asked) || isBalancedAt(machine, asked))) {
         found.add(machine.id());
       }
     }
     return found.isEmpty() ? Optional.empty() : Optional.of(Set.copyOf(found));
+  }
+
+  /** The user has put each control-plane machine behind the endpoint of its cluster. */
+  private static boolean isBalancedAt(Machine machine, Address asked) {
+    return asked.host().startsWith(BALANCED)
+        && machine.files().list(KUBEADM).stream()
+            .flatMap(path -> machine.files().readText(path).stream())
+            .anyMatch(
+                text ->
+                    text.contains("controlPlane")
+                        && text.contains(asked.host() + ":" + asked.port()));
   }
 
   private boolean announces(Machine machine, Address asked) {
