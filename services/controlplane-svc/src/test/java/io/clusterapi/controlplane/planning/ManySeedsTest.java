@@ -58,9 +58,9 @@ class ManySeedsTest {
       for (int trouble = 0; trouble < 3; trouble++) {
         trouble(cluster, random);
         // Some of what follows has happened when the next trouble comes.
-        List<String> actors = List.copyOf(cluster.actors().keySet());
+        List<BooleanSupplier> actors = List.copyOf(actors(cluster).values());
         for (int step = random.nextInt(40); step > 0; step--) {
-          cluster.act(actors.get(random.nextInt(actors.size())));
+          boolean unused = actors.get(random.nextInt(actors.size())).getAsBoolean();
           check(cluster);
         }
       }
@@ -149,11 +149,15 @@ class ManySeedsTest {
     }
   }
 
-  private static void settle(FakeCluster cluster, long seed) {
+  private static Map<String, BooleanSupplier> actors(FakeCluster cluster) {
     Map<String, BooleanSupplier> actors = cluster.actors();
     actors.put("plan", cluster.table::settleIfChanged);
+    return actors;
+  }
+
+  private static void settle(FakeCluster cluster, long seed) {
     new FixedPoint(
-            actors.entrySet().stream()
+            actors(cluster).entrySet().stream()
                 .map(actor -> new FixedPoint.Actor(actor.getKey(), actor.getValue()))
                 .toList(),
             () -> check(cluster),

@@ -16,11 +16,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -41,42 +43,33 @@ final class PlanningTable implements ClusterSnapshot {
   private final List<Controller<?>> controllers =
       List.of(new KubeadmControlPlaneController(), new KubeadmConfigController());
   private int uids;
-  private List<Object> settled = List.of();
 
-  /** As {@link #settle}, but planners are pure: what they have settled on needs no second look. */
+  /** By planner, or by stored object: that is never changed, only replaced. */
+  private final Map<Object, RecordedReads> idle = new IdentityHashMap<>();
+
+  /**
+   * As {@link #settle}, but a plan that changed nothing is repeated only when its inputs change.
+   */
   boolean settleIfChanged() {
-    if (inputs().equals(settled)) {
-      return false;
-    }
-    boolean changed = settle();
-    settled = inputs();
-    return changed;
-  }
-
-  private List<Object> inputs() {
-    return List.of(
-        now,
-        List.copyOf(objects.values()),
-        List.copyOf(views.values()),
-        List.copyOf(operations.values()),
-        List.copyOf(memories.values()));
+    return settle(true);
   }
 
   /** Plans until nothing changes any more. Answers whether anything did. */
   boolean settle() {
+    return settle(false);
+  }
+
+  private boolean settle(boolean skipIdle) {
     boolean changed = false;
     for (int round = 0; round < MOST_ROUNDS; round++) {
-      boolean again = false;
-      for (Effect effect : new Adoption().plan(this)) {
-        again |= apply(effect);
-      }
-      for (Effect effect : new MachineReports().plan(this)) {
-        again |= apply(effect);
-      }
-      for (HasMetadata object : List.copyOf(objects.values())) {
+      boolean again = step(Adoption.class, skipIdle, seen -> applyAll(new Adoption().plan(seen)));
+      again |=
+          step(MachineReports.class, skipIdle, seen -> applyAll(new MachineReports().plan(seen)));
+      for (String id : List.copyOf(objects.keySet())) {
+        HasMetadata object = objects.get(id);
         for (Controller<?> controller : controllers) {
           if (controller.type().isInstance(object)) {
-            again |= plan(controller, object);
+            again |= step(object, skipIdle, seen -> plan(controller, object, seen));
           }
         }
       }
@@ -88,16 +81,32 @@ final class PlanningTable implements ClusterSnapshot {
     throw new AssertionError("planning does not settle: " + objects.keySet());
   }
 
-  private <T extends HasMetadata> boolean plan(Controller<T> controller, HasMetadata object) {
-    if (!objects.containsKey(id(object))) {
+  private boolean step(Object subject, boolean skipIdle, Predicate<ClusterSnapshot> planner) {
+    if (!skipIdle) {
+      return planner.test(this);
+    }
+    if (idle.containsKey(subject) && idle.get(subject).areCurrent()) {
       return false;
     }
-    ObjectNode before = Mapper.toTree(objects.get(id(object)));
-    ResourcePlan<T> plan = controller.plan(Mapper.fromTree(before, controller.type()), this);
+    RecordedReads reads = new RecordedReads(this);
+    boolean changed = planner.test(reads.recording());
+    idle.compute(subject, (key, before) -> changed ? null : reads);
+    return changed;
+  }
+
+  private boolean applyAll(List<Effect> effects) {
     boolean changed = false;
-    for (Effect effect : plan.effects()) {
+    for (Effect effect : effects) {
       changed |= apply(effect);
     }
+    return changed;
+  }
+
+  private <T extends HasMetadata> boolean plan(
+      Controller<T> controller, HasMetadata object, ClusterSnapshot seen) {
+    ObjectNode before = Mapper.toTree(object);
+    ResourcePlan<T> plan = controller.plan(Mapper.fromTree(before, controller.type()), seen);
+    boolean changed = applyAll(plan.effects());
     plan.wakeAt()
         .ifPresentOrElse(
             at -> wakes.put(Metadata.uid(object), at), () -> wakes.remove(Metadata.uid(object)));
