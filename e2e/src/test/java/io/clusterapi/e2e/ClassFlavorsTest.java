@@ -17,8 +17,6 @@ import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,14 +74,10 @@ class ClassFlavorsTest {
               "--from",
               manifests().resolve("classes/" + provider + "-" + part + ".yaml").toString()));
     }
-    // Upstream's Cluster for AWS chooses the Parameter Store, which provider-aws refuses.
-    objects.stream()
-        .flatMap(object -> object.at("/spec/topology/variables").findParents("value").stream())
-        .filter(variable -> variable.path("value").asText().equals("ssm-parameter-store"))
-        .forEach(variable -> ((ObjectNode) variable).put("value", "secrets-manager"));
     objects.forEach(stack.api()::apply);
     if (provider.equals("azure")) {
-      bringCloudControllers(one.cluster());
+      one.cluster().await("its control plane", one.cluster()::isInitialized);
+      WorkloadCluster.installAzureControllers(one.cluster());
     }
     live(one, provider, objects);
   }
@@ -151,23 +145,6 @@ class ClassFlavorsTest {
     one.edit(
         topology -> topology.put("version", version).withObject("/classRef").put("name", suffix));
     return copies;
-  }
-
-  /** Upstream's class for Azure leaves them to its users. */
-  private static void bringCloudControllers(TestCluster cluster) throws Exception {
-    cluster.await(
-        "its control plane",
-        () ->
-            cluster
-                .cluster()
-                .orElseThrow()
-                .at("/status/initialization/controlPlaneInitialized")
-                .asBoolean());
-    try (KubernetesClient client = WorkloadCluster.client(cluster);
-        InputStream manifest =
-            Files.newInputStream(Settings.root().resolve("examples/azure-cloud-provider.yaml"))) {
-      client.load(manifest).serverSideApply();
-    }
   }
 
   private static List<ObjectNode> generate(ClassCluster one, String provider, String... source) {

@@ -18,8 +18,6 @@ import io.clusterapi.local.LedgerReader;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,11 +120,8 @@ class ProvidersTest {
       assertThat(client.nodes().list().getItems())
           .allMatch(node -> node.getSpec().getProviderID() == null);
       assertThat(cluster.machines()).noneMatch(machine -> machine.at("/status").has("nodeRef"));
-      try (InputStream manifest =
-          Files.newInputStream(Settings.root().resolve("examples/azure-cloud-provider.yaml"))) {
-        client.load(manifest).serverSideApply();
-      }
     }
+    WorkloadCluster.installAzureControllers(cluster);
   }
 
   private static String nodeHealth(ObjectNode machine) {

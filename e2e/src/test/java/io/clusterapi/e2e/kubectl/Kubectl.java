@@ -21,7 +21,7 @@ final class Kubectl {
   private final Path folder;
   private final Path kubeconfig;
 
-  private Kubectl(Path program, Path folder, Path kubeconfig) {
+  Kubectl(Path program, Path folder, Path kubeconfig) {
     this.program = program;
     this.folder = folder;
     this.kubeconfig = kubeconfig;

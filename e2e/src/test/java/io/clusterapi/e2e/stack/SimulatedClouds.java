@@ -25,7 +25,7 @@ public final class SimulatedClouds implements AutoCloseable {
   /** What the calls of a cloud are called, up to the colon. */
   private static final Map<String, List<String>> SERVICES =
       Map.of(
-          "aws", List.of("ec2", "elasticloadbalancing", "secretsmanager", "sts"),
+          "aws", List.of("ec2", "elasticloadbalancing", "secretsmanager", "ssm", "sts"),
           "azure", List.of("network", "compute", "resources", "operations", "login"),
           "maas", List.of("maas"),
           "vsphere", List.of("vsphere"));

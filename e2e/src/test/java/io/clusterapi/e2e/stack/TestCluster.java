@@ -98,6 +98,11 @@ public final class TestCluster {
     return api.get(CORE, "Cluster", namespace, name);
   }
 
+  /** Whether its API server has answered once. */
+  public boolean isInitialized() {
+    return cluster().orElseThrow().at("/status/initialization/controlPlaneInitialized").asBoolean();
+  }
+
   /** Its Machines. */
   public List<ObjectNode> machines() {
     return api.list(CORE, "Machine", namespace, ClusterObjects.selector(name)).items();

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,15 @@ public final class WorkloadCluster {
         .map(folder -> Path.of(folder, "kubectl"))
         .filter(Files::isExecutable)
         .findFirst();
+  }
+
+  /** Upstream's templates for Azure leave the cloud's controllers to their users. */
+  public static void installAzureControllers(TestCluster cluster) throws IOException {
+    try (KubernetesClient client = client(cluster);
+        InputStream manifest =
+            Files.newInputStream(Settings.root().resolve("examples/azure-cloud-provider.yaml"))) {
+      client.load(manifest).serverSideApply();
+    }
   }
 
   /** What {@code kubectl} prints; fails when it does not end with 0 within a minute. */

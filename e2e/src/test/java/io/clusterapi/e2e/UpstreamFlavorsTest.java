@@ -1,0 +1,153 @@
+package io.clusterapi.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.e2e.stack.WorkloadCluster;
+import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.local.cluster.ClusterProgress;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Each of upstream's flavors becomes ready, or is refused with its field or kind. A flavor is a
+ * file {@code flavors/PROVIDER/NAME.yaml} among upstream's manifests, with its class if it has one.
+ * The test prints one line for each.
+ */
+@Tag("full")
+@OnTheStack
+class UpstreamFlavorsTest {
+  private static final Pattern REFUSAL =
+      Pattern.compile("(spec|Configuration)\\.\\w+.*(not supported|only .* supported)");
+
+  private final Stack stack;
+
+  UpstreamFlavorsTest(Stack stack) {
+    this.stack = stack;
+  }
+
+  @TestFactory
+  Stream<DynamicTest> eachIsReadyOrRefused() throws IOException {
+    Optional<Path> flavors =
+        Settings.upstreamManifests().map(all -> all.resolve("flavors")).filter(Files::isDirectory);
+    Assumptions.assumeTrue(flavors.isPresent(), "needs upstream's flavors");
+    try (Stream<Path> files = Files.walk(flavors.get())) {
+      return files.filter(Files::isRegularFile).sorted().toList().stream()
+          .map(file -> DynamicTest.dynamicTest(name(file), () -> tryOut(file)));
+    }
+  }
+
+  private void tryOut(Path file) throws Exception {
+    TestCluster cluster = new TestCluster(stack, name(file), name(file));
+    List<ObjectNode> stored = new ArrayList<>();
+    List<String> refusals = new ArrayList<>();
+    List<ObjectNode> objects = generate(file, cluster);
+    // The Cluster goes last, so that a refused flavor makes nothing in the cloud.
+    for (boolean clusters : List.of(false, true)) {
+      for (ObjectNode object : objects) {
+        if (refusals.isEmpty() && object.path("kind").asText().equals("Cluster") == clusters) {
+          try {
+            stack.api().apply(object);
+            stored.add(object);
+          } catch (Failure refused) {
+            refusals.add(refused.getMessage());
+          }
+        }
+      }
+    }
+    try {
+      refusals.forEach(text -> assertThat(text).containsPattern("spec\\.\\w+|kind[: ]"));
+      String outcome = refusals.isEmpty() ? outcome(cluster, objects) : "refused: " + refusals;
+      System.out.printf("flavor %s %s%n", name(file), outcome.replace('\n', ' '));
+    } finally {
+      cluster.deleteAndAwaitGone(new Bundle(stored));
+    }
+    assertThat(stack.ledger().live(cluster.name())).isEmpty();
+  }
+
+  private String outcome(TestCluster cluster, List<ObjectNode> objects) throws Exception {
+    cluster.await(
+        "a control plane or a refusal",
+        () -> cluster.isInitialized() || refusal(cluster).isPresent());
+    if (cluster.isInitialized() && cluster.name().startsWith("azure")) {
+      WorkloadCluster.installAzureControllers(cluster);
+    }
+    int workers =
+        (int)
+            Math.max(
+                1,
+                objects.stream()
+                    .filter(one -> one.path("kind").asText().equals("MachineDeployment"))
+                    .count());
+    cluster.await(
+        "it ready or a refusal",
+        () ->
+            ClusterProgress.of(cluster.cluster().orElseThrow()).isReady(1, workers)
+                || refusal(cluster).isPresent());
+    return refusal(cluster).map(text -> "refused by a condition: " + text).orElse("ready");
+  }
+
+  private Optional<String> refusal(TestCluster cluster) {
+    ClusterObjects all =
+        ClusterObjects.fetch(stack.api(), cluster.namespace(), cluster.name()).orElseThrow();
+    return Stream.concat(Stream.of(all.cluster()), all.machines().stream())
+        .flatMap(object -> object.at("/status/conditions").findValues("message").stream())
+        .flatMap(message -> message.asText().lines())
+        .filter(REFUSAL.asPredicate())
+        .findFirst();
+  }
+
+  private List<ObjectNode> generate(Path file, TestCluster cluster) {
+    Path values = Settings.upstreamManifests().orElseThrow().resolve(provider(file) + ".env");
+    // The simulator has a load balancer at 127.76, for the flavor that expects one of the user's.
+    String block = cluster.name().contains("external-loadbalancer") ? "127.76.23." : "127.77.23.";
+    var printed =
+        new ClassCluster(stack, cluster)
+            .clusterctl(
+                Map.of(
+                    "CONTROL_PLANE_ENDPOINT_IP",
+                    block + (1 + Settings.random(cluster.name()).nextInt(250))),
+                "",
+                "generate",
+                "cluster",
+                cluster.name(),
+                "--target-namespace=" + cluster.namespace(),
+                "--from=" + file,
+                "--env=" + values,
+                "--control-plane-machine-count=1",
+                "--worker-machine-count=1");
+    assertThat(printed.code()).as(printed.err()).isZero();
+    return Manifests.read(printed.out(), Limits.DEFAULT).stream()
+        .map(ManifestObject::tree)
+        .toList();
+  }
+
+  private static String provider(Path file) {
+    return file.getParent().getFileName().toString();
+  }
+
+  private static String name(Path file) {
+    return provider(file) + "-" + file.getFileName().toString().replace(".yaml", "");
+  }
+}
