@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * becomes ready all the same, and nothing is made twice.
  */
 @Tag("full")
+@Tag("lengthy")
 @OnTheStack
 class CrashTest {
   // Network, addresses, gateways, route tables, security groups and load balancer of the template

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
  * suite's holds calls back to what a real AWS account allows: two instances a second.
  */
 @Tag("full")
+@Tag("lengthy")
 class GrowthTest {
   private static final double MORE = 1.2;
   private static final Duration QUIET = Duration.ofSeconds(20);
