@@ -1,9 +1,9 @@
 package io.clusterapi.gateway;
 
+import io.clusterapi.gateway.host.source.HostSources;
 import io.clusterapi.gateway.http.HostObjects;
 import io.clusterapi.gateway.http.OwnerConnections;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
-import io.clusterapi.gateway.source.HostSources;
 import io.clusterapi.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,9 +1,9 @@
-package io.clusterapi.gateway.source;
+package io.clusterapi.gateway.host.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.gateway.source.CopyPlan.State;
-import io.clusterapi.gateway.source.CopyPlan.Step;
+import io.clusterapi.gateway.host.source.CopyPlan.State;
+import io.clusterapi.gateway.host.source.CopyPlan.Step;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

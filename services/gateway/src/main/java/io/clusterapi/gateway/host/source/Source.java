@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.source;
+package io.clusterapi.gateway.host.source;
 
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;

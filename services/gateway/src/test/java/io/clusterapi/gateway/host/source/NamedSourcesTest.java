@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.source;
+package io.clusterapi.gateway.host.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

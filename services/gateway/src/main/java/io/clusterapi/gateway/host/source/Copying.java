@@ -1,12 +1,12 @@
-package io.clusterapi.gateway.source;
+package io.clusterapi.gateway.host.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.follow.CollectionApi.Reply;
 import io.clusterapi.gateway.host.HostClient;
+import io.clusterapi.gateway.host.source.CopyPlan.State;
+import io.clusterapi.gateway.host.source.CopyPlan.Step;
 import io.clusterapi.gateway.http.OwnerClient;
-import io.clusterapi.gateway.source.CopyPlan.State;
-import io.clusterapi.gateway.source.CopyPlan.Step;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;

@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.source;
+package io.clusterapi.gateway.host.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;

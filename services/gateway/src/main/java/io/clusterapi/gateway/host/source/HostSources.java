@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.source;
+package io.clusterapi.gateway.host.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,13 +7,13 @@ import io.clusterapi.gateway.follow.CollectionApi;
 import io.clusterapi.gateway.follow.CollectionApi.Content;
 import io.clusterapi.gateway.follow.FollowedCollection;
 import io.clusterapi.gateway.host.HostClient;
+import io.clusterapi.gateway.host.source.CopyPlan.State;
+import io.clusterapi.gateway.host.source.CopyPlan.Step;
 import io.clusterapi.gateway.http.Forwarding;
 import io.clusterapi.gateway.http.HostObjects;
 import io.clusterapi.gateway.http.OwnerClient;
 import io.clusterapi.gateway.http.OwnerCollections;
 import io.clusterapi.gateway.http.Owners;
-import io.clusterapi.gateway.source.CopyPlan.State;
-import io.clusterapi.gateway.source.CopyPlan.Step;
 import io.clusterapi.model.Kind;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
