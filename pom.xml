@@ -112,8 +112,12 @@
          after these seconds. The longest module but e2e takes under 3 minutes on two busy cores. -->
     <surefire.timeout>900</surefire.timeout>
     <surefire.method.timeout>8 m</surefire.method.timeout>
-    <!-- Tests with this tag take long or repeat at full length what others sample; the profile "full" runs them too. -->
-    <test.left-out>full</test.left-out>
+    <!-- The three lanes of tests are daily, and the profiles "ci" and "long". A lane leaves out tags and sets sizes.
+         Tests with the tag "real" need a container engine: e2e/real-lane runs them. -->
+    <test.lane>daily</test.lane>
+    <test.left-out>ci | long | real</test.left-out>
+    <!-- The CI lane also takes the long tests with the tag "turn-N". .ci/run chooses N by the commit. -->
+    <test.turn>0</test.turn>
     <!-- Where the tests' broker and database run: as processes of this machine, or as containers. -->
     <test.servers>embedded</test.servers>
   </properties>
@@ -204,6 +208,7 @@
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <capi.root>${maven.multiModuleProjectDirectory}</capi.root>
+              <capi.test.lane>${test.lane}</capi.test.lane>
               <capi.test.servers>${test.servers}</capi.test.servers>
             </systemPropertyVariables>
             <properties><configurationParameters>
@@ -254,8 +259,12 @@
     </plugins>
   </build>
   <profiles>
-    <profile><id>full</id>
-      <properties><test.left-out>none</test.left-out><surefire.timeout>2700</surefire.timeout></properties></profile>
+    <profile><id>ci</id>
+      <properties><test.lane>ci</test.lane><test.left-out>real | (long &amp; !turn-${test.turn})</test.left-out>
+        <surefire.timeout>2700</surefire.timeout></properties></profile>
+    <profile><id>long</id>
+      <properties><test.lane>long</test.lane><test.left-out>real</test.left-out>
+        <surefire.timeout>28800</surefire.timeout><surefire.method.timeout>90 m</surefire.method.timeout></properties></profile>
     <profile><id>containers</id>
       <properties><test.servers>containers</test.servers></properties>
       <dependencies>

@@ -60,7 +60,6 @@
     <profile>
       <!-- Rows of the long lane take up to an hour each (300 kills, half an hour of soaking). -->
       <id>long</id>
-      <activation><property><name>capi.e2e.long</name><value>true</value></property></activation>
       <properties>
         <surefire.timeout>28800</surefire.timeout>
         <surefire.method.timeout>90 m</surefire.method.timeout>

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka is away for a while: users go on working, and all they wanted happens afterwards. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class BrokerOutageTest {
   private static final String NAMESPACE = "outage";

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The ClusterClass flavors of the providers become ready and leave nothing behind. In the long lane
  * they are also scaled, upgraded by two minor versions and rebased, and upstream's are among them.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class ClassFlavorsTest {
   private static final List<String> VERSIONS = List.of("v1.33.3", "v1.34.3", "v1.35.3");
@@ -60,7 +59,7 @@ class ClassFlavorsTest {
   /** Upstream has no class for MAAS. */
   @ParameterizedTest
   @ValueSource(strings = {"aws", "azure", "vsphere"})
-  @EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
+  @Tag("long")
   void upstreams(String provider) throws Exception {
     Assumptions.assumeTrue(
         Files.isDirectory(manifests().resolve("classes")), "needs upstream's classes");

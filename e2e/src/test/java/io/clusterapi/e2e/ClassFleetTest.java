@@ -25,14 +25,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * 200 Clusters of one class, on a stack of its own. Each has all objects of its topology, but its
  * AWSCluster is paused, so it has no network and no machines: {@link GrowthTest} measures those.
  */
-@Tag("full")
-@EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
+@Tag("long")
 class ClassFleetTest {
   private static final int CLUSTERS = 200;
   private static final int BATCH = 50;

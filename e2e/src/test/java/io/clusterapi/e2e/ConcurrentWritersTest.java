@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * F13: many clients at one object: nobody's write is lost, and everybody else is told to try again.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class ConcurrentWritersTest {
   private static final int WRITERS = 64;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * Unhealthy control-plane Machines are replaced, each by one other: the first before the cluster is
  * initialized, the second while the control plane grows, then one of three.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class ControlPlaneRepairTest {
   private static final String REMEDIATE = "cluster.x-k8s.io/remediate-machine";

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A service that dies while a cluster is made ({@code kill -9}) and is started again: the cluster
  * becomes ready all the same, and nothing is made twice.
  */
-@Tag("full")
-@Tag("lengthy")
+@Tag("long")
+@Tag("turn-2")
 @OnTheStack
 class CrashTest {
   // Network, addresses, gateways, route tables, security groups and load balancer of the template

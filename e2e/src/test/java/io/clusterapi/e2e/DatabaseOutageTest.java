@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** While PostgreSQL is away every request says so and when to come back; afterwards all goes on. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class DatabaseOutageTest {
   private static final String MAPS = "/api/v1/namespaces/database-outage/configmaps";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A Cluster that is deleted takes everything with it, in the order that is safe. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class DeletionTest {
   // Belong to nobody but the user, who made them.

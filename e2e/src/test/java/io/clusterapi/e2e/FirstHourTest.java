@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the package: an ordinary user without Maven and compiler, in a folder with a space in its name,
  * with Java in Turkish.
  */
-@Tag("full")
+@Tag("ci")
 class FirstHourTest {
   private static final String NOBODY = "65534";
   private static final int MINUTES = 30;

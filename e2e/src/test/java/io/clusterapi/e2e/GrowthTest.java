@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
  * costs there: work that grows with the clusters is in both. A stack of its own, because the
  * suite's holds calls back to what a real AWS account allows: two instances a second.
  */
-@Tag("full")
-@Tag("lengthy")
+@Tag("long")
+@Tag("turn-4")
 class GrowthTest {
   private static final double MORE = 1.2;
   private static final Duration QUIET = Duration.ofSeconds(20);

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * {@code ./capi upgrade} on what the first release stored: a cluster in each of the four clouds.
  */
-@Tag("full")
+@Tag("ci")
 class ReleasedStoreTest {
   private static final String CORE = "cluster.x-k8s.io/v1beta2";
   private static final Path RELEASED = Settings.root().resolve("../shared/released/68afe62");

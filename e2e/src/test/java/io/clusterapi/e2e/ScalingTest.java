@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Machines come and go as {@code replicas} says, and etcd never loses its quorum on the way. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class ScalingTest {
   private final Stack stack;

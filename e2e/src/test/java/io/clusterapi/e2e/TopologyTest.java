@@ -53,7 +53,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * The life of one cluster of the example class, with what upstream's acceptance tests ask of it.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)

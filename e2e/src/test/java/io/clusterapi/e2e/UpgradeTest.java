@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * {@code clusterctl upgrade cluster} by two minor versions while somebody uses the cluster. It has
  * a stack of its own, whose simulator runs Pods as processes.
  */
-@Tag("full")
+@Tag("ci")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class UpgradeTest {
   private static final String SHOP =

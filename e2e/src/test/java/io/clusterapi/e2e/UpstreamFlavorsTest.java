@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestFactory;
  * file {@code flavors/PROVIDER/NAME.yaml} among upstream's manifests, with its class if it has one.
  * The test prints one line for each.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class UpstreamFlavorsTest {
   private static final Pattern REFUSAL =

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Upstream's own template for AWS, filled in and applied unchanged, becomes a cluster. Where
  * upstream's manifests do not lie next to the project, the built-in template takes their place.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 @TestInstance(Lifecycle.PER_CLASS)
 class UpstreamManifestTest {

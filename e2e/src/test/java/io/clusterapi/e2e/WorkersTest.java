@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /** What upstream's acceptance tests expect of workers, by the public API. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 @TestInstance(Lifecycle.PER_CLASS)
 class WorkersTest {

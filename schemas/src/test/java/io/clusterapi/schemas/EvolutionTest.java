@@ -30,9 +30,10 @@ import org.junit.jupiter.api.TestFactory;
  * unknown fields and symbols.
  */
 class EvolutionTest {
-  // -Dcapi.seed=N repeats a run; -Dcapi.e2e.long=true writes a hundred times as many records.
+  // -Dcapi.seed=N repeats a run; -Plong writes a hundred times as many records.
   private static final long SEED = Long.getLong("capi.seed", System.nanoTime());
-  private static final int RECORDS = Boolean.getBoolean("capi.e2e.long") ? 2_000 : 20;
+  private static final int RECORDS =
+      "long".equals(System.getProperty("capi.test.lane")) ? 2_000 : 20;
   private static final int HEADER = 10;
 
   // Shared, since each instance reads all released schemas.

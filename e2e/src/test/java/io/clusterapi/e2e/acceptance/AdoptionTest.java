@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Control-plane Machines start a cluster alone, are adopted, and are adopted again after a loss.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class AdoptionTest {
   private final Stack stack;

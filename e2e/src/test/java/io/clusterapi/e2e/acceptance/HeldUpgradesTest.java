@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Upgrades of three control-plane Machines that hooks hold, and an old worker that comes later. */
-@Tag("full")
-@Tag("lengthy")
+@Tag("long")
+@Tag("turn-4")
 @OnTheStack
 class HeldUpgradesTest {
   private final Stack stack;

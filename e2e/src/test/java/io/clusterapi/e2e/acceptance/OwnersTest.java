@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * Owners and finalizers come back, a cluster at rest is not written, and finalizers hold a
  * deletion.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class OwnersTest {
   private final TestCluster cluster;

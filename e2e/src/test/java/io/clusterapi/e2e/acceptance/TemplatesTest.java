@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What changes in place, what replaces Machines, and how a MachineDeployment scales and ends. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class TemplatesTest {
   private final Stack stack;

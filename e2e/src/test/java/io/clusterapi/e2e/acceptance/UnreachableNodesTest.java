@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts stop in the cloud: one is replaced when its timeout ends, two of five are left alone. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class UnreachableNodesTest {
   private final Stack stack;

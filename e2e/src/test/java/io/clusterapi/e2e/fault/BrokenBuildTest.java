@@ -12,19 +12,17 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Whether the rows see anything: with one protection taken away each must fail, and with all of
- * them in place pass. {@code capi.fault.protection} names the only ones to try, with commas.
+ * them in place pass. The long lane tries all protections, and CI tries the one that the seed
+ * selects. {@code capi.fault.protection} names others, with commas.
  */
-@Tag("full")
+@Tag("long")
+@Tag("turn-3")
 @OnTheStack
-@EnabledIf(
-    value = "isAskedFor",
-    disabledReason = "broken builds are of the long lane, or run by -Dcapi.fault.broken=true")
 class BrokenBuildTest {
   private static final String ONLY = "capi.fault.protection";
 
@@ -34,10 +32,6 @@ class BrokenBuildTest {
   BrokenBuildTest(Stack stack) {
     this.stack = stack;
     this.agent = new Agent(stack.local());
-  }
-
-  static boolean isAskedFor() {
-    return Settings.thorough() || Boolean.getBoolean("capi.fault.broken");
   }
 
   @AfterEach
@@ -69,9 +63,12 @@ class BrokenBuildTest {
   }
 
   private static void assumeAskedFor(Protection protection) {
+    Protection[] all = Protection.values();
+    Protection usual =
+        Settings.thorough() ? protection : all[Settings.random(ONLY).nextInt(all.length)];
     Assumptions.assumeTrue(
-        List.of(System.getProperty(ONLY, protection.name()).split(",")).contains(protection.name()),
-        "others are asked for");
+        List.of(System.getProperty(ONLY, usual.name()).split(",")).contains(protection.name()),
+        "this run tries other protections");
   }
 
   private List<Violation> judged(Protection protection, String build) throws Exception {

@@ -12,19 +12,15 @@ import java.time.Instant;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Row F2: the broker is killed under load, killed again, and away for a while; every write is taken
  * meanwhile, all of them are told afterwards, and a service that dies while it is away loses
  * nothing.
  */
-@Tag("full")
+@Tag("long")
+@Tag("turn-2")
 @OnTheStack
-@EnabledIfSystemProperty(
-    named = "capi.e2e.long",
-    matches = "true",
-    disabledReason = "75 s; -Dcapi.e2e.long=true, with -Dcapi.fault.short=true for 6 s of outage")
 class BrokerKillTest {
   private final Stack stack;
 

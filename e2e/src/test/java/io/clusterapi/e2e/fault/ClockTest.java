@@ -16,18 +16,14 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Row F8: the clocks of services step, forwards and backwards, each by its own. No host comes or
  * goes for it, and what was asked for is done all the same.
  */
-@Tag("full")
+@Tag("long")
+@Tag("turn-3")
 @OnTheStack
-@EnabledIfSystemProperty(
-    named = "capi.e2e.long",
-    matches = "true",
-    disabledReason = "of the long lane")
 class ClockTest {
   private static final List<Duration> STEPS =
       List.of(

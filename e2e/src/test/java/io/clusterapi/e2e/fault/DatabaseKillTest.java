@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * Row F4: PostgreSQL is killed under eight writers. What was answered is there, what was refused is
  * not, and nobody is told anything but to try again.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class DatabaseKillTest {
   private static final int WRITERS = 8;

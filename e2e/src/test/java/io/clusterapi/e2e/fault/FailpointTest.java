@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Row F1b: a service dies exactly between two steps, at every failpoint once in a cluster's life;
  * in the long lane twenty times, on all providers.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class FailpointTest {
   private final Stack stack;

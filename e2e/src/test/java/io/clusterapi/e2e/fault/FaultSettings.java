@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /** How the rows run; every system property has a default. */
 public final class FaultSettings {
-  // The short lane makes the same choices every day, so that a row that begins to fail was broken
-  // by a change; the long one looks for what nobody has seen.
+  // CI makes the same choices every day, so that a row that begins to fail was broken
+  // by a change; the long lane looks for new faults.
   private static final long SEED =
       Long.getLong("capi.fault.seed", Settings.thorough() ? Settings.seed() : 2);
 
@@ -26,12 +26,9 @@ public final class FaultSettings {
     return Optional.ofNullable(System.getProperty("capi.fault.folder"));
   }
 
-  /**
-   * One of two sizes: of the short lane, and of the long one ({@code capi.e2e.long}); with {@code
-   * capi.fault.short} rows of the long lane have the sizes of the short one.
-   */
+  /** The second size in the long lane, else the first. */
   public static int size(int inShort, int inLong) {
-    return Settings.thorough() && !Boolean.getBoolean("capi.fault.short") ? inLong : inShort;
+    return Settings.thorough() ? inLong : inShort;
   }
 
   /**

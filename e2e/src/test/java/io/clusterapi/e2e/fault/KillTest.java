@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * Row F1: services die at random while clusters of all providers come, change and go. In the long
  * lane 300 times, or for as long as {@code capi.fault.minutes} says.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class KillTest {
   private static final String[] DOMAINS = {"eu-central-1a", "eu-central-1b"};

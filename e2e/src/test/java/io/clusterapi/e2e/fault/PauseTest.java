@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * Row F10: a process stands still, as in a long collection or on a machine that is paused, and goes
  * on with what it believed before.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class PauseTest {
   @Test

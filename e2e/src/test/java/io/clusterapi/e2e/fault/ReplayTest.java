@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Row F5: everything is heard again, by services whose offsets are set to 0 while clusters live and
  * by records published twice more in another order. Nothing changes, and no cloud is called.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class ReplayTest {
   private final Stack stack;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * Row F15: a service has two processes. The leader is killed, stands still while the other one
  * leads, and is stopped; the database goes away and comes back.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class StandbyTest {
   private static final Duration LIMIT = Duration.ofSeconds(10);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The labels of a Namespace reach the provider whose identity selects by them. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class NamespaceLabelsTest {
   private static final String BUNDLE =

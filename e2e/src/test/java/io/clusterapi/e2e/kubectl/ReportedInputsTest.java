@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Small manifests that people's own were reduced to, applied by kubectl as they are. They lie
  * beside the project, in {@code ../shared/reports/inputs}; without them this is skipped.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class ReportedInputsTest {
   private static final String NAMESPACE = "reports";

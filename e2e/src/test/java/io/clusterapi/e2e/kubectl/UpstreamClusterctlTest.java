@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upstream's own clusterctl reads a running cluster, and harms nothing. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 @EnabledIfSystemProperty(named = UpstreamClusterctlTest.PROGRAM, matches = ".+")
 class UpstreamClusterctlTest {

@@ -32,9 +32,9 @@ public final class Settings {
     return new Random(SEED * 31 + purpose.hashCode());
   }
 
-  /** {@code capi.e2e.long}: larger clusters, longer outages, more repetitions. */
+  /** Whether this is the long lane: larger clusters, longer outages, more repetitions. */
   public static boolean thorough() {
-    return Boolean.getBoolean("capi.e2e.long");
+    return "long".equals(System.getProperty("capi.test.lane"));
   }
 
   /** {@code capi.e2e.patience}: seconds anything may take before it counts as stuck. */

@@ -23,9 +23,7 @@ final class StackExtension implements ParameterResolver, AfterTestExecutionCallb
         .computeIfAbsent(
             Stack.class,
             unused -> {
-              System.out.printf(
-                  "end-to-end suite: -Dcapi.e2e.seed=%d -Dcapi.e2e.long=%s%n",
-                  Settings.seed(), Settings.thorough());
+              System.out.printf("end-to-end suite: -Dcapi.e2e.seed=%d%n", Settings.seed());
               return Stack.start();
             },
             Stack.class);

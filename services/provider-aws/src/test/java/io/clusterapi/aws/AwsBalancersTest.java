@@ -66,7 +66,7 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
   }
 
   @Test
-  @Tag("full")
+  @Tag("ci")
   void foreignChangesToAClassicLoadBalancerAreReverted() {
     ProviderRun run = run(classic());
     run.create();
@@ -130,7 +130,7 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
 
   /** AWS answers so for an instance that ended a while ago. */
   @Test
-  @Tag("full")
+  @Tag("ci")
   void aMachineIsDeletedThoughTheClassicLoadBalancerDoesNotKnowItsInstance() {
     ProviderRun run = run(classic());
     run.create();
@@ -147,7 +147,7 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
   }
 
   @Test
-  @Tag("full")
+  @Tag("ci")
   void aMissingLoadBalancerDoesNotHideTheOthersInAnAccountOfHundreds() {
     String vpc = ec2().createVpc(r -> r.cidrBlock("10.0.0.0/16")).join().vpc().vpcId();
     String last = "";

@@ -69,7 +69,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
    * The cluster's cloud controller manager finds this group by its tag and opens it for Services.
    */
   @Test
-  @Tag("full")
+  @Tag("ci")
   void rulesThatTheClusterAddsForItsServicesStay() {
     ProviderRun run = run(AwsFixture.oneZone());
     run.create();
@@ -124,7 +124,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
   }
 
   @Test
-  @Tag("full")
+  @Tag("ci")
   void tagsDeclaredLaterAreAddedToExistingResources() {
     ProviderRun run = run(AwsFixture.oneZone());
     run.create();
@@ -179,7 +179,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
   }
 
   @Test
-  @Tag("full")
+  @Tag("ci")
   void aTerminatedBastionIsReplacedAndADisabledOneIsDeleted() {
     ProviderRun run = run(withBastion());
     run.create();

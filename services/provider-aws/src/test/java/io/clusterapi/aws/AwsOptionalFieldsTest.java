@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the AWS kinds may be left out. */
-@Tag("full")
+@Tag("ci")
 class AwsOptionalFieldsTest extends OptionalFieldsContract {
   AwsOptionalFieldsTest() {
     super(

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service with {@code capi.internal.tls.*}, as the gateway and as the kubelet see it. */
-@Tag("full")
+@Tag("ci")
 @QuarkusTest
 @QuarkusTestResource(value = TlsServiceTest.Certificates.class, restrictToAnnotatedClass = true)
 class TlsServiceTest {

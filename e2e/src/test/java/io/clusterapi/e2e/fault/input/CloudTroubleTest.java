@@ -16,15 +16,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * F7: clouds of which every third call goes wrong. Clusters on all four of them are made, scaled
  * and deleted meanwhile; nothing is made twice and nothing is left.
  */
-@Tag("full")
+@Tag("long")
+@Tag("turn-5")
 @OnTheStack
-@EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
 class CloudTroubleTest {
   private final Stack stack;
 

@@ -29,7 +29,6 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,9 +36,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * F24: a cluster that is deleted while it is made, at any moment and however it is gone about:
  * nothing is left in the cloud, and what holds a deletion up for a minute says why.
  */
-@Tag("full")
+@Tag("long")
+@Tag("turn-5")
 @OnTheStack
-@EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
 class DeletionRaceTest {
   private static final int LATEST_MILLIS = 5_000;
   private static final Duration PATIENCE_WITHOUT_A_WORD = Duration.ofSeconds(60);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the soak takes for growth, of samples 20 s apart. Pure. */
-@Tag("full")
+@Tag("ci")
 class GrowthTest {
   @Test
   void aProcessThatIsTheSameThroughoutHasNotGrown() {

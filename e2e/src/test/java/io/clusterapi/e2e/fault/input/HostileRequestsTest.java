@@ -24,15 +24,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * F12: manifests, patches and queries with anything in any place, to the running gateway. Each is
  * answered within a second and without a server error, and whoever is refused is told the field.
  */
-@Tag("full")
+@Tag("long")
+@Tag("turn-6")
 @OnTheStack
-@EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
 class HostileRequestsTest {
   private static final Duration HANG = Duration.ofSeconds(1);
   private static final String NAMESPACE = "hostile";

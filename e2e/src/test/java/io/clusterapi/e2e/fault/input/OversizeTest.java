@@ -25,10 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** F14: what is too large is refused with a word, and many clients cost little. */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class OversizeTest {
   private static final String MAPS = "/api/v1/namespaces/oversize/configmaps";
@@ -108,7 +107,8 @@ class OversizeTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
+  @Tag("long")
+  @Tag("turn-6")
   void watchersWhoDoNotReadCostLittleAndHoldUpNobody() throws Exception {
     int watchers = FaultSettings.rounds(50, 1_000);
     List<HttpResponse<java.io.InputStream>> open = new ArrayList<>();

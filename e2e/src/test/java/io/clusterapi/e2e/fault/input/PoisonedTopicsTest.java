@@ -39,14 +39,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * F6: records nobody can read on every topic some service consumes. Each consuming service puts
  * each of them aside with its reason and place, none is passed over, the services stay well, and
  * what was put aside can be published again.
  */
-@Tag("full")
+@Tag("ci")
 @OnTheStack
 class PoisonedTopicsTest {
   private static final int NEARLY_A_MEBIBYTE = 1_048_300;
@@ -61,7 +60,8 @@ class PoisonedTopicsTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
+  @Tag("long")
+  @Tag("turn-5")
   void whatNobodyCanReadIsPutAsideByEveryServiceThatTakesTheTopic() throws Exception {
     Random random = new Random(FaultSettings.seed());
     System.out.printf("F6: -Dcapi.fault.seed=%d%n", FaultSettings.seed());

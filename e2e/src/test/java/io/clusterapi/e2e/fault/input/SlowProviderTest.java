@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,9 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A cloud that refuses everything holds up its own clusters and no others: on the three other
  * clouds they become ready as if it were not there, and its own follow when it is back.
  */
-@Tag("full")
+@Tag("long")
+@Tag("turn-6")
 @OnTheStack
-@EnabledIfSystemProperty(named = "capi.e2e.long", matches = "true")
 class SlowProviderTest {
   private static final List<String> OTHERS = List.of("vsphere", "azure", "maas");
 

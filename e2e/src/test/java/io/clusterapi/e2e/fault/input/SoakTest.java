@@ -10,7 +10,6 @@ import io.clusterapi.e2e.fault.Rule;
 import io.clusterapi.e2e.fault.input.Growth.Use;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.ProcessMemory;
-import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.StoredRows;
 import io.clusterapi.local.Component;
@@ -31,13 +30,12 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * F25: clusters come, change and go for half an hour ({@code capi.fault.soak}: minutes); no service
- * grows, in memory, files, threads, stored rows or complaints. Only in the long lane, or when
- * minutes are given.
+ * grows, in memory, files, threads, stored rows or complaints.
  */
-@Tag("full")
+@Tag("long")
 @OnTheStack
 class SoakTest {
-  private static final int MINUTES = Integer.getInteger("capi.fault.soak", 0);
+  private static final int MINUTES = Integer.getInteger("capi.fault.soak", 30);
 
   /** Proves that the row sees a leak: a service that is made to have one. */
   private static final String LEAKING = System.getProperty("capi.fault.leak", "");
@@ -61,17 +59,13 @@ class SoakTest {
     this.stack = stack;
   }
 
-  // Also without the long lane, in which a test counts as stuck after 8 min.
   @Test
   @Timeout(value = 3, unit = TimeUnit.HOURS)
   void nothingGrowsWhileClustersComeAndGo() throws Exception {
-    int minutes = MINUTES > 0 ? MINUTES : 30;
-    Assumptions.assumeTrue(
-        Settings.thorough() || MINUTES > 0, "long: -Dcapi.e2e.long=true or -Dcapi.fault.soak=30");
     Assumptions.assumeTrue(Files.isDirectory(Path.of("/proc/self/fd")), "reads /proc");
     Map<Component, List<Use>> uses = new LinkedHashMap<>();
     long began = System.nanoTime();
-    long end = began + Duration.ofMinutes(minutes).toNanos();
+    long end = began + Duration.ofMinutes(MINUTES).toNanos();
     int rounds = 0;
     List<Map<String, Long>> rows = new ArrayList<>();
     Agent agent = new Agent(stack.local());
@@ -102,7 +96,7 @@ class SoakTest {
       }
       run.awaitQuiet();
       // Before the recording is judged, which may fail.
-      System.out.printf("F25: %d rounds of four clusters in %d min%n", rounds, minutes);
+      System.out.printf("F25: %d rounds of four clusters in %d min%n", rounds, MINUTES);
       uses.forEach(
           (service, all) ->
               System.out.printf("F25 %-17s %s%n", service.id(), new Growth(all).told()));

@@ -16,14 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Tests the contract suite itself: each family of cases fails for a provider that lacks one of the
  * tested protections, and passes for the intact one. A provider's test subclasses this with its
  * fixture.
  */
-@Tag("full")
+@Tag("ci")
 @TestInstance(Lifecycle.PER_CLASS)
 public abstract class ContractNotices {
   /** How many cases of a family are tried before one must fail. */
@@ -99,10 +98,7 @@ public abstract class ContractNotices {
    * them. A case that nothing can fail proves nothing or repeats another.
    */
   @TestFactory
-  @EnabledIfSystemProperty(
-      named = "capi.e2e.long",
-      matches = "true",
-      disabledReason = "runs every case once for each protection; -Dcapi.e2e.long=true")
+  @Tag("long")
   List<DynamicTest> eachCaseNotices() {
     return Arrays.stream(Family.values())
         .filter(family -> !cases(family, intact).isEmpty())

@@ -105,7 +105,7 @@ public enum Family {
   /** The number of cases of a family that {@code mvn verify} runs. */
   private static final int SAMPLE = 2;
 
-  /** The number of cases that {@code mvn verify -Pfull} runs. */
+  /** The number of cases that {@code mvn verify -Pci} runs. */
   private static final int LARGER_SAMPLE = 6;
 
   private final String title;
@@ -159,7 +159,7 @@ public enum Family {
     return shuffled.subList(0, Math.min(SAMPLE, shuffled.size()));
   }
 
-  /** Further cases beyond the sample; all of them with {@code -Dcapi.e2e.long=true}. */
+  /** Further cases beyond the sample; all of them with {@code -Plong}. */
   List<DynamicTest> beyondTheSample(ContractCases calls, LifeCases lives) {
     List<DynamicTest> shuffled = shuffled(calls, lives);
     int end = allRun() ? shuffled.size() : Math.min(LARGER_SAMPLE, shuffled.size());
@@ -174,7 +174,7 @@ public enum Family {
 
   /** Whether all cases run. */
   static boolean allRun() {
-    return Boolean.getBoolean("capi.e2e.long");
+    return "long".equals(System.getProperty("capi.test.lane"));
   }
 
   /** Selects the samples. */

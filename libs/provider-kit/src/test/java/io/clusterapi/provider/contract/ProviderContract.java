@@ -44,7 +44,7 @@ public abstract class ProviderContract {
   }
 
   /** A larger sample of each family, or all cases. */
-  @Tag("full")
+  @Tag("ci")
   @TestFactory
   List<DynamicContainer> keepsMoreOfTheContract() {
     return families(family -> family.beyondTheSample(cases, lives));

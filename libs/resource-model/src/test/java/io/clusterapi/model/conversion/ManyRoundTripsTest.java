@@ -14,11 +14,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Converts objects to the other version and back: 200 of each kind, or 10,000 with {@code
- * -Dcapi.e2e.long=true}. The seed is printed; {@code -Dcapi.seed} repeats a run.
+ * Converts objects to the other version and back: 200 of each kind, or 10,000 with {@code -Plong}.
+ * The seed is printed; {@code -Dcapi.seed} repeats a run.
  */
 class ManyRoundTripsTest {
-  private static final int OBJECTS = Boolean.getBoolean("capi.e2e.long") ? 10_000 : 200;
+  private static final int OBJECTS =
+      "long".equals(System.getProperty("capi.test.lane")) ? 10_000 : 200;
   private static final long SEED =
       Long.getLong("capi.seed", ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
 

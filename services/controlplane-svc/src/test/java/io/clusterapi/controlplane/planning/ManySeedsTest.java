@@ -42,7 +42,7 @@ class ManySeedsTest {
   }
 
   /** {@code -Dcapi.test.seeds=10000} plays more of them. */
-  @Tag("full")
+  @Tag("ci")
   @RepeatedTest(SHARES)
   void manySeeds(RepetitionInfo share) {
     int end = share.getCurrentRepetition() * SEEDS / SHARES;

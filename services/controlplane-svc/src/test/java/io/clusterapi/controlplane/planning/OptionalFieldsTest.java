@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every optional field of a KubeadmControlPlane may be left out. It has some 400. */
-@Tag("full")
+@Tag("ci")
 class OptionalFieldsTest {
 
   @Test

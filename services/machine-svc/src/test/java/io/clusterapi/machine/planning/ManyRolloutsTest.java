@@ -38,7 +38,7 @@ class ManyRolloutsTest {
 
   /** {@code -Dcapi.test.seeds=10000} plays more of them. */
   @RepeatedTest(SHARES)
-  @Tag("full")
+  @Tag("ci")
   void manyRunsStayWithinTheirLimitsAndSettle(RepetitionInfo share) {
     int end = share.getCurrentRepetition() * SEEDS / SHARES;
     run(end - SEEDS / SHARES, end);
