@@ -1,9 +1,8 @@
 package io.clusterapi.workload;
 
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.clusterapi.workload.api.ApiConnection;
+import io.clusterapi.workload.api.NameServers;
+import io.clusterapi.workload.api.WorkloadSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -26,7 +25,7 @@ public final class WorkloadClients implements AutoCloseable {
   private final ExecutorService executor;
   private final boolean owned;
   private final WorkloadSettings settings;
-  private final KubernetesSerialization serialization = new KubernetesSerialization();
+
   private boolean watchesAsRequests = true;
 
   /**
@@ -79,39 +78,9 @@ public final class WorkloadClients implements AutoCloseable {
    * @throws WorkloadException when the kubeconfig is unreadable or asks for what is not allowed
    */
   public WorkloadConnection connect(String cluster, String kubeconfig) {
-    Config config = Kubeconfig.parse(kubeconfig, settings);
-    // As requests among others on one connection: a WebSocket is a connection of its own.
-    config.setOnlyHttpWatches(watchesAsRequests);
-    WatchOutages outages = new WatchOutages();
-    try {
-      KubernetesClient client =
-          new KubernetesClientBuilder()
-              .withConfig(config)
-              .withHttpClientFactory(
-                  new MultiplexedHttp(vertx, config.getMasterUrl().startsWith("https:")))
-              .withHttpClientBuilderConsumer(
-                  http -> http.addOrReplaceInterceptor("outages", outages))
-              .withTaskExecutor(executor)
-              .withKubernetesSerialization(serialization)
-              .build();
-      forgetCredentials(config);
-      return new WorkloadConnection(cluster, client, executor, settings, outages);
-    } catch (RuntimeException unusable) {
-      // The cause's message may repeat key material it could not decode.
-      throw new WorkloadException(
-          WorkloadException.Problem.OTHER,
-          "connect to "
-              + cluster
-              + ": the kubeconfig's server address, certificates or key cannot be used; check"
-              + " server, certificate-authority-data, client-certificate-data and client-key-data");
-    }
-  }
-
-  // TLS is set up with them by now; their text is 4 KB of each of a thousand links, keys among it.
-  private static void forgetCredentials(Config config) {
-    config.setCaCertData(null);
-    config.setClientCertData(null);
-    config.setClientKeyData(null);
+    return new WorkloadConnection(
+        ApiConnection.create(cluster, kubeconfig, vertx, executor, settings, watchesAsRequests),
+        executor);
   }
 
   /** For servers that know watches by WebSocket only. API servers know both. */

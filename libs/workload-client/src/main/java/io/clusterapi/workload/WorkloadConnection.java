@@ -1,191 +1,152 @@
 package io.clusterapi.workload;
 
-import io.clusterapi.workload.WorkloadException.Problem;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.http.HttpClient;
+import io.clusterapi.workload.api.ApiConnection;
+import io.clusterapi.workload.apply.Apply;
+import io.clusterapi.workload.apply.ClonedObjects;
+import io.clusterapi.workload.coredns.CoreDns;
+import io.clusterapi.workload.drain.Drain;
+import io.clusterapi.workload.drain.NodeVolumes;
+import io.clusterapi.workload.etcd.ApiServerCertificate;
+import io.clusterapi.workload.etcd.Etcd;
+import io.clusterapi.workload.etcd.EtcdIdentity;
+import io.clusterapi.workload.etcd.PodTunnels;
+import io.clusterapi.workload.kubeadm.BootstrapTokens;
+import io.clusterapi.workload.kubeadm.KubeProxy;
+import io.clusterapi.workload.kubeadm.KubeadmConfigMap;
+import io.clusterapi.workload.kubeadm.KubeadmPermissions;
+import io.clusterapi.workload.node.Component;
+import io.clusterapi.workload.node.NodeWatch;
+import io.clusterapi.workload.node.Nodes;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
- * The connection to one workload cluster. Idle it costs one TLS socket; {@link #close} ends it and
- * every watch opened through it.
+ * The connection to one workload cluster, and the entry to every call. An idle connection costs one
+ * TLS socket. {@link #close} ends it and all its watches.
  */
 public final class WorkloadConnection implements AutoCloseable {
   private static final int ETCD_PORT = 2379;
 
-  private final String cluster;
-  private final KubernetesClient client;
+  private final ApiConnection api;
   private final ExecutorService executor;
-  private final WorkloadSettings settings;
-  private final WatchOutages outages;
 
-  WorkloadConnection(
-      String cluster,
-      KubernetesClient client,
-      ExecutorService executor,
-      WorkloadSettings settings,
-      WatchOutages outages) {
-    this.cluster = cluster;
-    this.client = client;
+  WorkloadConnection(ApiConnection api, ExecutorService executor) {
+    this.api = api;
     this.executor = executor;
-    this.settings = settings;
-    this.outages = outages;
   }
 
-  /** {@code namespace/name}, for messages. */
+  /** The cluster's {@code namespace/name}, for messages. */
   public String cluster() {
-    return cluster;
+    return api.cluster();
   }
 
   /** URL of the API server. */
   public String server() {
-    return client.getConfiguration().getMasterUrl();
+    return api.client().getConfiguration().getMasterUrl();
   }
 
   /**
-   * Asks the API server for {@code /}, as upstream's health check. Does not block: a thousand
-   * unreachable clusters must not hold a thousand threads.
+   * Requests {@code /}, as upstream's health check does. It does not block, because a thousand
+   * unreachable clusters must not hold a thousand threads. After a timeout, the next request gets a
+   * new connection.
    *
-   * @return completes normally when it answers 200, else with a {@link WorkloadException}
+   * @return completes normally on status 200, else with a {@link WorkloadException}
    */
   public CompletionStage<Void> probe() {
-    String action = "probe " + cluster;
-    HttpClient http = client.getHttpClient();
-    return http.sendAsync(
-            http.newHttpRequestBuilder()
-                .uri(server())
-                .timeout(settings.probeTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                .build(),
-            String.class)
-        .orTimeout(settings.probeTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (response, failure) -> {
-              if (failure != null) {
-                throw WorkloadException.of(action, failure);
-              }
-              if (!response.isSuccessful()) {
-                throw new WorkloadException(
-                    WorkloadException.problemOf(response.code()),
-                    action + ": the API server answered " + response.code());
-              }
-              return null;
-            });
+    return api.probe();
+  }
+
+  /**
+   * Checks with an HTTP/2 PING that the connected API server still exists. A ping passes through a
+   * TCP balancer and costs far less than a probe. If 3 s pass without an answer, the connection is
+   * closed, and requests and watches connect anew. Does nothing on HTTP/1.1.
+   *
+   * @return completes with true if the connection was closed
+   */
+  public CompletionStage<Boolean> ping() {
+    return api.ping();
   }
 
   public Nodes nodes() {
-    return new Nodes(this);
+    return new Nodes(api);
   }
 
   /** Starts watching Nodes and control-plane Pods; see {@link NodeWatch}. */
   public NodeWatch watchNodes(NodeWatch.Listener listener) {
-    return NodeWatch.start(this, listener);
+    return NodeWatch.start(api, listener);
   }
 
   /**
    * Runs the action when a watch resumes after an outage. Meanwhile etcd may have been restored or
-   * made anew. The watch would then silently miss every change below its old resource version, so
-   * the caller should start another. Called on shared threads: hand over and return.
+   * recreated. The watch would then miss every change below its old resource version, so the caller
+   * should start a new watch. The action runs on shared threads and must not block.
    */
   public void whenWatchResumes(Runnable action) {
-    outages.whenResumed(action);
+    api.whenWatchResumes(action);
   }
 
   public BootstrapTokens bootstrapTokens() {
-    return new BootstrapTokens(this);
+    return new BootstrapTokens(api);
   }
 
   public Apply apply() {
-    return new Apply(this);
+    return new Apply(api);
   }
 
   public ClonedObjects clonedObjects() {
-    return new ClonedObjects(this);
+    return new ClonedObjects(api);
   }
 
   public KubeadmConfigMap kubeadmConfig() {
-    return new KubeadmConfigMap(this);
+    return new KubeadmConfigMap(api);
   }
 
   public KubeadmPermissions kubeadmPermissions() {
-    return new KubeadmPermissions(this);
+    return new KubeadmPermissions(api);
   }
 
   public KubeProxy kubeProxy() {
-    return new KubeProxy(this);
+    return new KubeProxy(api);
   }
 
   public CoreDns coreDns() {
-    return new CoreDns(this);
+    return new CoreDns(api);
   }
 
   /**
    * The serving certificates of the API servers, each reached through its Pod.
    *
-   * @param port at which they listen
+   * @param port the port on which the API servers listen
    */
   public ApiServerCertificate apiServerCertificate(int port) {
     return new ApiServerCertificate(
-        new PodTunnels(this, Component.API_SERVER, port), settings.etcdDialTimeout());
+        new PodTunnels(api, Component.API_SERVER, port), api.settings().etcdDialTimeout());
   }
 
   public Drain drain() {
-    return new Drain(this, settings);
+    return new Drain(api);
   }
 
   public NodeVolumes volumes() {
-    return new NodeVolumes(this);
+    return new NodeVolumes(api);
   }
 
   /**
-   * etcd of the control plane, reached through port-forwards to its Pods.
+   * The control plane's etcd, reached through port-forwards to its Pods.
    *
-   * @param identity client certificate signed by the etcd authority, and that authority
+   * @param identity a client certificate signed by the etcd authority, and that authority
    */
   public Etcd etcd(EtcdIdentity identity) {
     return new Etcd(
-        cluster, new PodTunnels(this, Component.ETCD, ETCD_PORT), identity, executor, settings);
-  }
-
-  KubernetesClient client() {
-    return client;
-  }
-
-  /** Runs a call of the library and classifies its failure. */
-  <T> T call(String action, Supplier<T> call) {
-    try {
-      return call.get();
-    } catch (RuntimeException failure) {
-      throw WorkloadException.of(action + " in " + cluster, failure);
-    }
-  }
-
-  /** As {@link #call}, false when the object does not exist. */
-  boolean callIfPresent(String action, Supplier<?> call) {
-    try {
-      call(action, call);
-      return true;
-    } catch (WorkloadException e) {
-      if (e.problem() == Problem.NOT_FOUND) {
-        return false;
-      }
-      throw e;
-    }
-  }
-
-  static int codeOf(Throwable failure) {
-    for (Throwable t = failure; t != null && t != t.getCause(); t = t.getCause()) {
-      if (t instanceof KubernetesClientException client) {
-        return client.getCode();
-      }
-    }
-    return 0;
+        cluster(),
+        new PodTunnels(api, Component.ETCD, ETCD_PORT),
+        identity,
+        executor,
+        api.settings());
   }
 
   @Override
   public void close() {
-    client.close();
+    api.close();
   }
 }

@@ -3,6 +3,11 @@ package io.clusterapi.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.workload.api.WorkloadException;
+import io.clusterapi.workload.api.WorkloadSettings;
+import io.clusterapi.workload.etcd.EtcdIdentity;
+import io.clusterapi.workload.node.NodeObservation;
+import io.clusterapi.workload.node.NodeWatch;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;

@@ -1,5 +1,6 @@
 package io.clusterapi.workload;
 
+import io.clusterapi.workload.etcd.EtcdIdentity;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.security.KeyPair;
@@ -19,7 +20,7 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A certificate authority that lives as long as a test. */
-final class TestAuthority {
+public final class TestAuthority {
   // PKCS #1, as clusters get by default; made once because it costs up to a second.
   private static final KeyPair CLIENT_KEYS = keys("RSA", 2048);
 
@@ -27,17 +28,17 @@ final class TestAuthority {
   private final KeyPair keys = keys("EC", 256);
   private final X509Certificate certificate;
 
-  TestAuthority(String commonName) {
+  public TestAuthority(String commonName) {
     name = new X500Name("CN=" + commonName);
     certificate = sign(name, keys, true);
   }
 
-  EtcdIdentity client(String commonName) {
+  public EtcdIdentity client(String commonName) {
     return issue(commonName, CLIENT_KEYS, CLIENT_KEYS);
   }
 
   /** A certificate for localhost, as kubeadm gives to etcd. */
-  EtcdIdentity issue(String commonName) {
+  public EtcdIdentity issue(String commonName) {
     KeyPair pair = keys("EC", 256);
     try {
       return issue(commonName, pair, new JcaPKCS8Generator(pair.getPrivate(), null));
@@ -67,7 +68,11 @@ final class TestAuthority {
       builder.addExtension(
           Extension.subjectAlternativeName,
           false,
-          new GeneralNames(new GeneralName(GeneralName.dNSName, "localhost")));
+          new GeneralNames(
+              new GeneralName[] {
+                new GeneralName(GeneralName.dNSName, "localhost"),
+                new GeneralName(GeneralName.dNSName, "api.c1.test")
+              }));
       return new JcaX509CertificateConverter()
           .getCertificate(
               builder.build(

@@ -1,5 +1,6 @@
 package io.clusterapi.workload;
 
+import io.clusterapi.workload.api.WorkloadSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMixedDispatcher;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
@@ -18,7 +19,7 @@ import java.util.logging.Logger;
  * A Kubernetes API server for one test class: keeps objects, and answers as told where a test says
  * so.
  */
-final class WorkloadApi implements AutoCloseable {
+public final class WorkloadApi implements AutoCloseable {
   // Held so that the level is not forgotten with a collected logger; it prints every request.
   private static final Logger MOCK_LOG = Logger.getLogger("io.fabric8.mockwebserver");
 
@@ -31,7 +32,7 @@ final class WorkloadApi implements AutoCloseable {
       WorkloadClients.create(WorkloadSettings.defaults()).watchingByWebSocket();
   private final KubernetesClient direct;
 
-  WorkloadApi() {
+  public WorkloadApi() {
     Map<ServerRequest, Queue<ServerResponse>> responses = new HashMap<>();
     server =
         new KubernetesMockServer(
@@ -44,20 +45,20 @@ final class WorkloadApi implements AutoCloseable {
     direct = server.createClient();
   }
 
-  KubernetesMockServer server() {
+  public KubernetesMockServer server() {
     return server;
   }
 
   /** What a test prepares and inspects objects with. */
-  KubernetesClient direct() {
+  public KubernetesClient direct() {
     return direct;
   }
 
-  WorkloadConnection connect() {
+  public WorkloadConnection connect() {
     return clients.connect("ns/c1", kubeconfig("https://localhost:" + server.getPort()));
   }
 
-  static String kubeconfig(String server) {
+  public static String kubeconfig(String server) {
     return """
         apiVersion: v1
         kind: Config

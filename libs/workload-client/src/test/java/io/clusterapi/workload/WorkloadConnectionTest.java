@@ -3,7 +3,9 @@ package io.clusterapi.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterapi.workload.WorkloadException.Problem;
+import io.clusterapi.workload.api.WorkloadException;
+import io.clusterapi.workload.api.WorkloadException.Problem;
+import io.clusterapi.workload.api.WorkloadSettings;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.workload.WorkloadClients;
-import io.clusterapi.workload.WorkloadSettings;
+import io.clusterapi.workload.api.WorkloadSettings;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.Dependent;

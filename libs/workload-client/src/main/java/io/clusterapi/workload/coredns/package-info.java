@@ -1,2 +1,2 @@
-/** What is known of CoreDNS: its images, and how its configuration changed with its versions. */
+/** Upgrades CoreDNS: its image, and its Corefile from version to version. */
 package io.clusterapi.workload.coredns;

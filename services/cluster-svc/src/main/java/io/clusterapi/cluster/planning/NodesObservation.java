@@ -1,6 +1,6 @@
 package io.clusterapi.cluster.planning;
 
-import io.clusterapi.workload.NodeObservation;
+import io.clusterapi.workload.node.NodeObservation;
 import java.util.List;
 
 /** All Nodes of a workload cluster, as the link sees them now. */

@@ -12,7 +12,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.schemas.Topics;
-import io.clusterapi.workload.NodeObservation;
+import io.clusterapi.workload.node.NodeObservation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

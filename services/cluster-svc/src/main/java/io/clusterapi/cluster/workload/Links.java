@@ -7,7 +7,7 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.loop.runtime.WatchRequestListener;
 import io.clusterapi.workload.WorkloadClients;
-import io.clusterapi.workload.WorkloadSettings;
+import io.clusterapi.workload.api.WorkloadSettings;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Startup;

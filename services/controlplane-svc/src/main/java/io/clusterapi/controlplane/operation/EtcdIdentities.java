@@ -1,6 +1,6 @@
 package io.clusterapi.controlplane.operation;
 
-import io.clusterapi.workload.EtcdIdentity;
+import io.clusterapi.workload.etcd.EtcdIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package io.clusterapi.controlplane.planning;
 
-import io.clusterapi.workload.BootstrapToken;
+import io.clusterapi.workload.kubeadm.BootstrapToken;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -2,7 +2,7 @@ package io.clusterapi.controlplane.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.workload.EtcdIdentity;
+import io.clusterapi.workload.etcd.EtcdIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;

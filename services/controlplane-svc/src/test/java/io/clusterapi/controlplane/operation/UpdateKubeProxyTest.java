@@ -8,7 +8,7 @@ import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
-import io.clusterapi.workload.WorkloadSettings;
+import io.clusterapi.workload.api.WorkloadSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;

@@ -3,7 +3,7 @@ package io.clusterapi.machine.operation;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.workload.DrainRules;
+import io.clusterapi.workload.drain.DrainRules;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.Map;
 import java.util.Optional;

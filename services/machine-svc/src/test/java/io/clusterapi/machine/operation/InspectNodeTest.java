@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.workload.NodeObservation;
+import io.clusterapi.workload.node.NodeObservation;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import java.io.IOException;
 import java.time.Instant;

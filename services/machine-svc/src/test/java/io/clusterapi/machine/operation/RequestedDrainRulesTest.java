@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.workload.DrainRules.Behavior;
-import io.clusterapi.workload.DrainRules.Rule;
+import io.clusterapi.workload.drain.DrainRules.Behavior;
+import io.clusterapi.workload.drain.DrainRules.Rule;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

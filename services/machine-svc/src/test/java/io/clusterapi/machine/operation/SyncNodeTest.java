@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.machine.planning.NodeSync;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.workload.NodeObservation;
-import io.clusterapi.workload.NodeObservation.Taint;
-import io.clusterapi.workload.Nodes;
+import io.clusterapi.workload.node.NodeObservation;
+import io.clusterapi.workload.node.NodeObservation.Taint;
+import io.clusterapi.workload.node.Nodes;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import org.junit.jupiter.api.Test;
 

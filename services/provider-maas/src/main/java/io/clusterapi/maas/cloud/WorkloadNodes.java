@@ -5,7 +5,7 @@ import io.clusterapi.provider.secret.SecretSource;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
-import io.clusterapi.workload.WorkloadException;
+import io.clusterapi.workload.api.WorkloadException;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;

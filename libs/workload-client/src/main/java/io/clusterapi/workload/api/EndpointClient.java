@@ -1,0 +1,214 @@
+package io.clusterapi.workload.api;
+
+import io.netty.util.NetUtil;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.WebSocket;
+import io.vertx.core.http.WebSocketConnectOptions;
+import io.vertx.core.impl.VertxInternal;
+import io.vertx.core.impl.VertxWrapper;
+import io.vertx.core.net.SocketAddress;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The HTTP client for one control-plane endpoint. It adds two features that Go's client has and
+ * Vert.x lacks: it tries all addresses of the endpoint's name, and it replaces connections to a
+ * server that has gone silent.
+ */
+final class EndpointClient {
+  private static final int MAX_ADDRESSES = 32;
+
+  private final Vertx vertx;
+  private final String host;
+  private final Set<HttpConnection> http2Connections = ConcurrentHashMap.newKeySet();
+  private HttpClientOptions options;
+  private volatile HttpClient client;
+  private volatile String lastGoodAddress;
+  private volatile String silentAddress;
+  private boolean closed;
+
+  /**
+   * @param host a name or an IP address, as in the kubeconfig's URL
+   */
+  EndpointClient(Vertx vertx, String host) {
+    this.vertx = vertx;
+    this.host = host;
+  }
+
+  boolean hasName() {
+    return !NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host);
+  }
+
+  String host() {
+    return host;
+  }
+
+  /** The Vert.x to give to fabric8, which accepts no HTTP client but creates its own from it. */
+  Vertx vertxForFabric8() {
+    return new VertxWrapper((VertxInternal) vertx) {
+      @Override
+      public HttpClient createHttpClient(HttpClientOptions wanted) {
+        open(wanted);
+        return (HttpClient)
+            Proxy.newProxyInstance(
+                HttpClient.class.getClassLoader(),
+                new Class<?>[] {HttpClient.class},
+                (proxy, method, arguments) -> dispatch(method, arguments));
+      }
+    };
+  }
+
+  private synchronized void open(HttpClientOptions wanted) {
+    options = wanted;
+    client = vertx.createHttpClient(options);
+  }
+
+  private Object dispatch(Method method, Object[] arguments) throws Throwable {
+    Object onlyArgument = method.getParameterCount() == 1 ? arguments[0] : null;
+    if (onlyArgument instanceof WebSocketConnectOptions webSocket) {
+      return openWebSocket(webSocket);
+    }
+    if (onlyArgument instanceof RequestOptions request) {
+      return openRequest(request);
+    }
+    if (method.getName().equals("close")) {
+      synchronized (this) {
+        closed = true;
+      }
+    }
+    try {
+      return method.invoke(client, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** Nothing is sent before the future completes, so a write never reaches two servers. */
+  private Future<HttpClientRequest> openRequest(RequestOptions request) {
+    return connect(
+            address ->
+                client.request(
+                    new RequestOptions(request)
+                        .setServer(SocketAddress.inetSocketAddress(request.getPort(), address))),
+            loser -> loser.exceptionHandler(reset -> {}).reset())
+        .map(this::trackConnection);
+  }
+
+  /**
+   * Vert.x ignores the server address of a WebSocket, so the address replaces the host. {@link
+   * MultiplexedHttp} still checks the certificate against the name.
+   */
+  @SuppressWarnings("deprecation") // fabric8 opens its WebSockets on the HTTP client.
+  private Future<WebSocket> openWebSocket(WebSocketConnectOptions webSocket) {
+    return connect(
+        address ->
+            client.webSocket(
+                new WebSocketConnectOptions(webSocket)
+                    .setHost(address)
+                    .putHeader("Host", host + ":" + webSocket.getPort())),
+        WebSocket::close);
+  }
+
+  private <T> Future<T> connect(Function<String, Future<T>> connector, Consumer<T> closer) {
+    return new AddressRace<>(vertx, this::resolve, connector, closer)
+        .start(lastGoodAddress)
+        .map(
+            winner -> {
+              lastGoodAddress = winner.address();
+              return winner.connection();
+            });
+  }
+
+  private Future<List<String>> resolve() {
+    if (!hasName()) {
+      return Future.succeededFuture(List.of(host));
+    }
+    Promise<List<InetSocketAddress>> resolved = Promise.promise();
+    ((VertxInternal) vertx).addressResolver().resolveHostnameAll(host, resolved);
+    String last = silentAddress;
+    return resolved
+        .future()
+        .map(
+            addresses ->
+                addresses.stream()
+                    .map(address -> address.getAddress().getHostAddress())
+                    .map(address -> address.contains(":") ? "[" + address + "]" : address)
+                    .distinct()
+                    .sorted(Comparator.comparing(address -> address.equals(last)))
+                    .limit(MAX_ADDRESSES)
+                    .toList());
+  }
+
+  private HttpClientRequest trackConnection(HttpClientRequest request) {
+    HttpConnection connection = request.connection();
+    if (request.version() == HttpVersion.HTTP_2 && http2Connections.add(connection)) {
+      connection.closeHandler(done -> http2Connections.remove(connection));
+      // The requests report a broken connection. Without a handler, Vert.x also logs an error.
+      connection.exceptionHandler(broken -> {});
+    }
+    return request;
+  }
+
+  /**
+   * Sends an HTTP/2 PING on each open connection, and reconnects if an answer is missing.
+   *
+   * @return completes with true if it reconnected
+   */
+  CompletableFuture<Boolean> ping(Duration timeout) {
+    CompletableFuture<Boolean> reconnected = CompletableFuture.completedFuture(false);
+    for (HttpConnection connection : http2Connections) {
+      reconnected = reconnected.thenCombine(ping(connection, timeout), Boolean::logicalOr);
+    }
+    return reconnected;
+  }
+
+  private CompletableFuture<Boolean> ping(HttpConnection connection, Duration timeout) {
+    return connection
+        .ping(Buffer.buffer(new byte[8]))
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .handle(
+            (pong, failure) ->
+                failure != null && http2Connections.remove(connection) && reconnect());
+  }
+
+  /**
+   * Closes all connections, which ends their requests and watches. The next request connects anew,
+   * and tries the silent address last. A first connection that is still opening is left alone.
+   *
+   * @return whether there was a connection to close
+   */
+  synchronized boolean reconnect() {
+    if (closed || lastGoodAddress == null) {
+      return false;
+    }
+    silentAddress = lastGoodAddress;
+    lastGoodAddress = null;
+    http2Connections.clear();
+    HttpClient silent = client;
+    client = vertx.createHttpClient(options);
+    silent.close();
+    return true;
+  }
+}

@@ -1,0 +1,2 @@
+/** Creates and applies objects of any kind. */
+package io.clusterapi.workload.apply;

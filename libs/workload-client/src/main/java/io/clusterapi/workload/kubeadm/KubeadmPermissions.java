@@ -1,0 +1,62 @@
+package io.clusterapi.workload.kubeadm;
+
+import io.clusterapi.workload.api.ApiConnection;
+import io.clusterapi.workload.api.WorkloadException;
+import io.clusterapi.workload.api.WorkloadException.Problem;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+
+/**
+ * What {@code kubeadm init} and {@code kubeadm upgrade} permit in a cluster and {@code kubeadm
+ * join} takes for granted. A control plane is upgraded by machines that join: without this their
+ * API servers may not speak to kubelets, and there are no logs, no exec and no way to etcd.
+ */
+public final class KubeadmPermissions {
+  private static final String GROUP = "rbac.authorization.k8s.io";
+
+  private final ApiConnection connection;
+
+  public KubeadmPermissions(ApiConnection connection) {
+    this.connection = connection;
+  }
+
+  /** Grants what is missing; what is there stays as it is. */
+  public void grant() {
+    // Since v1.29 kubeadm's certificates are of this group instead of system:masters.
+    bind("kubeadm:cluster-admins", "cluster-admin", "Group", "kubeadm:cluster-admins");
+    // Since v1.37 and v1.33.12, v1.34.8, v1.35.5, v1.36.1 that of API servers is of no group.
+    bind(
+        "kubeadm:apiserver-kubelet-client",
+        "system:kubelet-api-admin",
+        "User",
+        "kube-apiserver-kubelet-client");
+  }
+
+  private void bind(String name, String role, String kind, String subject) {
+    ClusterRoleBinding binding =
+        new ClusterRoleBindingBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .endMetadata()
+            .withNewRoleRef()
+            .withApiGroup(GROUP)
+            .withKind("ClusterRole")
+            .withName(role)
+            .endRoleRef()
+            .addNewSubject()
+            .withApiGroup(GROUP)
+            .withKind(kind)
+            .withName(subject)
+            .endSubject()
+            .build();
+    try {
+      connection.call(
+          "create ClusterRoleBinding " + name,
+          () -> connection.client().rbac().clusterRoleBindings().resource(binding).create());
+    } catch (WorkloadException e) {
+      if (e.problem() != Problem.CONFLICT) {
+        throw e;
+      }
+    }
+  }
+}

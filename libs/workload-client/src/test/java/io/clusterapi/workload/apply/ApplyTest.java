@@ -1,0 +1,179 @@
+package io.clusterapi.workload.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.clusterapi.workload.WorkloadApi;
+import io.clusterapi.workload.WorkloadConnection;
+import io.clusterapi.workload.api.WorkloadException.Problem;
+import io.clusterapi.workload.apply.Apply.Action;
+import io.clusterapi.workload.apply.Apply.Mode;
+import io.clusterapi.workload.apply.Apply.Outcome;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ApplyTest {
+  private static final ObjectNode CONFIG =
+      object("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m, namespace: a}\ndata: {k: one}");
+  private static final ObjectNode NAMESPACE =
+      object("apiVersion: v1\nkind: Namespace\nmetadata: {name: a}");
+
+  private final WorkloadApi api = new WorkloadApi();
+  private final WorkloadConnection connection = api.connect();
+
+  @BeforeEach
+  void discovery() {
+    api.server()
+        .expect()
+        .get()
+        .withPath("/api/v1")
+        .andReturn(
+            200,
+            """
+            {"kind":"APIResourceList","groupVersion":"v1","resources":[
+             {"name":"configmaps","kind":"ConfigMap","namespaced":true,"verbs":["get"]},
+             {"name":"configmaps/x","kind":"ConfigMap","namespaced":true,"verbs":["get"]},
+             {"name":"namespaces","kind":"Namespace","namespaced":false,"verbs":["get"]}]}
+            """)
+        .always();
+  }
+
+  @AfterEach
+  void stop() {
+    connection.close();
+    api.close();
+  }
+
+  @Test
+  void namespacesAndDefinitionsComeBeforeWhatNeedsThemAndTheRestKeepsItsOrder() {
+    List<ObjectNode> objects =
+        List.of(
+            kind("DaemonSet"),
+            kind("ClusterRole"),
+            kind("ConfigMap"),
+            kind("CustomResourceDefinition"),
+            kind("ServiceAccount"),
+            kind("Secret"),
+            kind("Namespace"));
+
+    assertThat(Apply.sorted(objects))
+        .extracting(o -> o.path("kind").asText())
+        .containsExactly(
+            "Namespace",
+            "CustomResourceDefinition",
+            "Secret",
+            "ConfigMap",
+            "ServiceAccount",
+            "DaemonSet",
+            "ClusterRole");
+  }
+
+  @Test
+  void absentObjectsAreCreatedAndExistingOnesLeftAlone() {
+    assertThat(connection.apply().apply(List.of(CONFIG, NAMESPACE), Mode.CREATE_IF_ABSENT))
+        .containsExactly(
+            new Outcome("Namespace a", Action.CREATED, null, ""),
+            new Outcome("ConfigMap a/m", Action.CREATED, null, ""));
+
+    ObjectNode changed = CONFIG.deepCopy();
+    ((ObjectNode) changed.path("data")).put("k", "two");
+    assertThat(connection.apply().apply(List.of(changed), Mode.CREATE_IF_ABSENT))
+        .extracting(Outcome::action)
+        .containsExactly(Action.UNCHANGED);
+    assertThat(value()).isEqualTo("one");
+  }
+
+  /** A Service with an address of its own, for one: applied again after others have failed. */
+  @Test
+  void anExistingObjectThatIsRefusedForWhatItHasIsLeftAlone() {
+    connection.apply().apply(List.of(CONFIG), Mode.CREATE_IF_ABSENT);
+    for (String namespace : List.of("a", "b")) {
+      api.server()
+          .expect()
+          .post()
+          .withPath("/api/v1/namespaces/" + namespace + "/configmaps")
+          .andReturn(422, "{\"kind\":\"Status\",\"code\":422,\"message\":\"already allocated\"}")
+          .once();
+    }
+    ObjectNode absent = CONFIG.deepCopy();
+    ((ObjectNode) absent.path("metadata")).put("namespace", "b");
+
+    assertThat(connection.apply().apply(List.of(CONFIG, absent), Mode.CREATE_IF_ABSENT))
+        .extracting(Outcome::action)
+        .containsExactly(Action.UNCHANGED, Action.FAILED);
+  }
+
+  @Test
+  void applyingSendsTheFieldsOfTheSourceAndNothingAServerSets() throws InterruptedException {
+    String path = "/api/v1/namespaces/a/configmaps/m";
+    String stored =
+        """
+        {"apiVersion":"v1","kind":"ConfigMap",
+         "metadata":{"name":"m","namespace":"a","resourceVersion":"%s","managedFields":[
+          {"manager":"fabric8-kubernetes-client","operation":"Update","apiVersion":"v1",
+           "fieldsType":"FieldsV1","fieldsV1":{"f:data":{"f:k":{}}}}]}}
+        """;
+    api.server().expect().get().withPath(path).andReturn(200, stored.formatted("7")).once();
+    api.server().expect().patch().withPath(path).andReturn(200, stored.formatted("8")).once();
+    api.server()
+        .expect()
+        .patch()
+        .withPath(path + "?fieldManager=capi-clusterresourceset&force=true")
+        .andReturn(200, stored.formatted("9"))
+        .once();
+    ObjectNode exported = CONFIG.deepCopy();
+    ((ObjectNode) exported.path("metadata")).put("resourceVersion", "3").put("uid", "u");
+
+    assertThat(connection.apply().apply(List.of(exported), Mode.APPLY_ANEW))
+        .containsExactly(new Outcome("ConfigMap a/m", Action.PATCHED, null, ""));
+
+    assertThat(api.server().getLastRequest().getBody().readUtf8()).isEqualTo(CONFIG.toString());
+  }
+
+  @Test
+  void anObjectWithoutNamespaceGoesToDefault() {
+    connection
+        .apply()
+        .apply(
+            List.of(object("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: m}")),
+            Mode.CREATE_IF_ABSENT);
+
+    assertThat(api.direct().configMaps().inNamespace("default").withName("m").get()).isNotNull();
+  }
+
+  @Test
+  void oneFailureIsReportedAndDoesNotStopTheOthers() {
+    ObjectNode unknown = object("apiVersion: v1\nkind: Gadget\nmetadata: {name: g}");
+    ObjectNode nameless = object("apiVersion: v1\nkind: Namespace\nmetadata: {}");
+
+    List<Outcome> outcomes =
+        connection.apply().apply(List.of(unknown, nameless, CONFIG), Mode.CREATE_IF_ABSENT);
+
+    assertThat(outcomes)
+        .extracting(Outcome::action)
+        .containsExactly(Action.FAILED, Action.CREATED, Action.FAILED);
+    assertThat(outcomes.get(0).message())
+        .isEqualTo("Namespace (no name): metadata.name is missing");
+    assertThat(outcomes.get(2).problem()).isEqualTo(Problem.NOT_FOUND);
+    assertThat(outcomes.get(2).message()).contains("does not know kind Gadget of v1");
+  }
+
+  private String value() {
+    return api.direct().configMaps().inNamespace("a").withName("m").get().getData().get("k");
+  }
+
+  private static ObjectNode kind(String kind) {
+    return object("kind: " + kind);
+  }
+
+  private static ObjectNode object(String yaml) {
+    try {
+      return (ObjectNode) new YAMLMapper().readTree(yaml);
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
