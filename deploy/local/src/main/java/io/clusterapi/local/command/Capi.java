@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
       BuildCommand.class,
       PackageCommand.class,
       ImagesCommand.class,
+      NodeImageCommand.class,
       BenchCommand.class
     })
 public final class Capi implements Runnable {

@@ -28,6 +28,7 @@ public record Distribution(Path project, String version) {
           "LICENSE",
           "examples",
           "docs/guide",
+          "deploy/node-image",
           "deploy/kubernetes/base",
           "deploy/kubernetes/services",
           "deploy/kubernetes/components",

@@ -45,6 +45,7 @@ class DistributionTest {
           "LICENSE",
           "examples/a",
           "docs/guide/b",
+          "deploy/node-image/build",
           "deploy/kubernetes/base/kustomization.yaml",
           "deploy/kubernetes/services/c",
           "deploy/kubernetes/components/d",
@@ -72,6 +73,7 @@ class DistributionTest {
             "capi-1.2.3/programs/simulator/capi-simulator.jar",
             "capi-1.2.3/programs/launcher/capi-local.jar",
             "capi-1.2.3/clusterctl/clusterctl",
+            "capi-1.2.3/deploy/node-image/build",
             "capi-1.2.3/deploy/kubernetes/base/kustomization.yaml")
         .doesNotContain("capi-1.2.3/deploy/kubernetes/pom.xml");
     assertThat(entries.get("capi-1.2.3/bin/capi").getLinkName()).isEqualTo("../capi");

@@ -1,0 +1,19 @@
+package io.clusterapi.local.command;
+
+import io.clusterapi.clusterctl.Failure;
+import picocli.CommandLine.Command;
+
+/**
+ * Lists {@code ./capi node-image} among the commands. The start script runs {@code
+ * deploy/node-image/build} itself, which needs no Java.
+ */
+@Command(
+    name = "node-image",
+    description = "Makes the images of nodes for Docker or Podman from packages, without pulling.",
+    mixinStandardHelpOptions = true)
+final class NodeImageCommand implements Runnable {
+  @Override
+  public void run() {
+    throw new Failure("The launcher does not make node images.", "Run: ./capi node-image");
+  }
+}
