@@ -5,7 +5,7 @@ import io.clusterapi.aws.cloud.AwsClients;
 import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.aws.cloud.AwsSettings;
 import io.clusterapi.aws.cloud.ProxiedHttpClient;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -26,7 +26,7 @@ import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 public class AwsBeans {
   @Produces
   @Singleton
-  AwsClients clients(AwsSettingsMapping settings, ResourceStore store, SecretReader secrets) {
+  AwsClients clients(AwsSettingsMapping settings, ResourceStore store, ServiceClient secrets) {
     ProxiedHttpClient.install();
     return new AwsClients(
         new AwsSettings(

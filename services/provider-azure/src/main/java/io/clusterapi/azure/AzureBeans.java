@@ -7,8 +7,7 @@ import io.clusterapi.azure.cloud.AzureSettings;
 import io.clusterapi.azure.cloud.Credentials;
 import io.clusterapi.azure.cloud.Secrets;
 import io.clusterapi.azure.cloud.Tokens;
-import io.clusterapi.http.SecretReader;
-import io.clusterapi.http.SecretWriter;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -45,8 +44,7 @@ public class AzureBeans {
       RateLimiter limiter,
       BootstrapData bootstrap,
       ResourceStore store,
-      SecretReader reader,
-      SecretWriter writer) {
+      ServiceClient services) {
     AzureSettings settings =
         new AzureSettings(
             mapping.endpoint(),
@@ -59,14 +57,14 @@ public class AzureBeans {
                         Optional.ofNullable(System.getenv("AZURE_FEDERATED_TOKEN_FILE"))
                             .map(Path::of)),
             mapping.callTimeout());
-    Credentials credentials = new StoredCredentials(store, reader);
+    Credentials credentials = new StoredCredentials(store, services);
     Tokens tokens = new Tokens(http, settings, credentials, Clock.systemUTC());
     return new PartDrivers(
         AzureDrivers.all(
             new ArmCalls(http, settings, tokens, limiter),
             bootstrap,
             credentials,
-            Secrets.over(reader, writer),
+            Secrets.over(services),
             new SteadyClock(Clock.systemUTC())));
   }
 }

@@ -1,7 +1,7 @@
 package io.clusterapi.azure;
 
 import io.clusterapi.azure.cloud.Credentials;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Kinds;
@@ -16,7 +16,7 @@ final class StoredCredentials implements Credentials {
   private final ResourceStore store;
   private final SecretValues values;
 
-  StoredCredentials(ResourceStore store, SecretReader secrets) {
+  StoredCredentials(ResourceStore store, ServiceClient secrets) {
     this.store = store;
     this.values = SecretValues.credentials(secrets);
   }

@@ -1,6 +1,6 @@
 package io.clusterapi.maas;
 
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasSettings;
@@ -51,7 +51,7 @@ public class MaasBeans {
       MaasClient client,
       MaasSettingsMapping settings,
       BootstrapData bootstrap,
-      SecretReader secrets,
+      ServiceClient secrets,
       Vertx vertx,
       @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
     WorkloadClients workloads =

@@ -1,6 +1,6 @@
 package io.clusterapi.vsphere;
 
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -34,7 +34,7 @@ public class VSphereBeans {
       Vertx vertx,
       VSphereSettingsMapping mapping,
       ResourceStore store,
-      SecretReader secrets,
+      ServiceClient secrets,
       RateLimiter limiter) {
     VSphereSettings settings =
         new VSphereSettings(

@@ -1,6 +1,6 @@
 package io.clusterapi.provider.secret;
 
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 
@@ -13,7 +13,7 @@ public interface BootstrapData {
   Uni<byte[]> read(String namespace, String secret);
 
   /** Reads the Secrets that all services share. */
-  static BootstrapData from(SecretReader reader) {
+  static BootstrapData from(ServiceClient reader) {
     return from(reader::secret);
   }
 

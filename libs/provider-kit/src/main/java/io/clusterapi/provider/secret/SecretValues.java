@@ -1,6 +1,6 @@
 package io.clusterapi.provider.secret;
 
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Uni;
@@ -40,11 +40,11 @@ public final class SecretValues {
   }
 
   /** Credentials of an identity. A corrected Secret takes effect within 10 s. */
-  public static SecretValues credentials(SecretReader reader) {
+  public static SecretValues credentials(ServiceClient reader) {
     return credentials(reader::secret);
   }
 
-  /** Like {@link #credentials(SecretReader)}, from another source. */
+  /** Like {@link #credentials(ServiceClient)}, from another source. */
   public static SecretValues credentials(SecretSource source) {
     return new SecretValues(
         source,
@@ -64,7 +64,7 @@ public final class SecretValues {
     return source
         .secret(namespace, name)
         .map(found -> values(found, namespace, name, List.of(wanted)))
-        .onFailure(SecretReader.Unavailable.class)
+        .onFailure(ServiceClient.Failure.class)
         .transform(
             failure ->
                 OperationFailure.throttled(

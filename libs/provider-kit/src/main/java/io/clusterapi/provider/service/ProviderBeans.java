@@ -1,6 +1,6 @@
 package io.clusterapi.provider.service;
 
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.provider.driver.PartOperations;
@@ -32,7 +32,7 @@ public class ProviderBeans {
 
   @Produces
   @Singleton
-  BootstrapData bootstrapData(SecretReader secrets) {
+  BootstrapData bootstrapData(ServiceClient secrets) {
     return BootstrapData.from(secrets);
   }
 

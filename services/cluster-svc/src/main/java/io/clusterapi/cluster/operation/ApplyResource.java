@@ -3,7 +3,7 @@ package io.clusterapi.cluster.operation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.planning.ResourceSetPlanner;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -41,11 +41,11 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  */
 @ApplicationScoped
 class ApplyResource implements OperationHandler {
-  private final SecretReader secrets;
+  private final ServiceClient secrets;
   private final WorkloadClients clients;
 
   ApplyResource(
-      SecretReader secrets,
+      ServiceClient secrets,
       Vertx vertx,
       @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
     this.secrets = secrets;

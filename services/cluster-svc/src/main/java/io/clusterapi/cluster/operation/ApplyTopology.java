@@ -1,5 +1,7 @@
 package io.clusterapi.cluster.operation;
 
+import io.clusterapi.topology.plan.TopologyLabels;
+import io.clusterapi.http.ServiceClient;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -44,16 +46,16 @@ import java.util.concurrent.ConcurrentHashMap;
 @ApplicationScoped
 class ApplyTopology implements OperationHandler {
   private final ResourceStore store;
-  private final OwnerObjects objects;
+  private final ServiceClient objects;
   private final Counter plans;
 
-  ApplyTopology(ResourceStore store, OwnerObjects objects, MeterRegistry metrics) {
+  ApplyTopology(ResourceStore store, ServiceClient services, MeterRegistry metrics) {
     this.plans =
         Counter.builder("capi.topology.plans")
             .description("Times that the topology of a Cluster was planned")
             .register(metrics);
     this.store = store;
-    this.objects = objects;
+    this.objects = services.as("system:capi:topology");
   }
 
   @Override
@@ -114,7 +116,17 @@ class ApplyTopology implements OperationHandler {
                   .map(after -> result(request, Optional.of(plan), before, after));
             })
         .onFailure(TopologyFailure.class)
-        .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()));
+        .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()))
+        .onFailure(ServiceClient.Failure.class)
+        .transform(ApplyTopology::classify);
+  }
+
+  /** A refused object is not sent again until something changes. Other failures may pass. */
+  private static OperationFailure classify(ServiceClient.Failure failure) {
+    String reason = failure.problem().name();
+    return failure.problem() == ServiceClient.Problem.Refused
+        ? OperationFailure.terminal(reason, failure.getMessage())
+        : OperationFailure.transientProblem(reason, failure.getMessage(), failure.getCause());
   }
 
   private Uni<Map<TemplateKey, ObjectNode>> templates(Cluster cluster, ClusterClassSpec spec) {
@@ -167,7 +179,7 @@ class ApplyTopology implements OperationHandler {
       String kind = one.path("kind").asText();
       stages
           .computeIfAbsent(stage(kind), n -> new ArrayList<>())
-          .add(objects.apply(CurrentTopology.kind(kind), one));
+          .add(objects.apply(CurrentTopology.kind(kind), one, TopologyLabels.MANAGER));
     }
     List<ObjectNode> applied = new ArrayList<>();
     Uni<Void> last = Uni.createFrom().voidItem();

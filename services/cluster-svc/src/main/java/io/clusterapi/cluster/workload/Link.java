@@ -3,7 +3,7 @@ package io.clusterapi.cluster.workload;
 import io.clusterapi.cluster.planning.LinkObservation;
 import io.clusterapi.cluster.planning.NodesObservation;
 import io.clusterapi.cluster.planning.WorkloadWatchRequest;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.workload.WorkloadClients;
@@ -49,7 +49,7 @@ final class Link {
   private final ClusterKey clusterKey;
   private final String clusterUid;
   private final String secretName;
-  private final SecretReader secrets;
+  private final ServiceClient secrets;
   private final WorkloadClients clients;
   private final ExecutorService workers;
   private final Vertx vertx;
@@ -79,7 +79,7 @@ final class Link {
       ClusterKey clusterKey,
       String clusterUid,
       WorkloadWatchRequest watchRequest,
-      SecretReader secrets,
+      ServiceClient secrets,
       WorkloadClients clients,
       ExecutorService workers,
       Vertx vertx,

@@ -2,7 +2,7 @@ package io.clusterapi.cluster.workload;
 
 import io.clusterapi.cluster.planning.ClusterController;
 import io.clusterapi.cluster.planning.WorkloadWatchRequest;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.loop.runtime.WatchRequestListener;
@@ -38,7 +38,7 @@ class Links implements WatchRequestListener {
   private static final Duration TRUST_AFTER = Duration.ofMinutes(1);
   private static final int FAILURES = 5;
 
-  private final SecretReader secrets;
+  private final ServiceClient secrets;
   private final Vertx vertx;
   private final Clock clock;
   private final Instance<Observations> observations;
@@ -60,7 +60,7 @@ class Links implements WatchRequestListener {
    *     it has answered for a minute; also the time within which links are opened after a restart
    */
   Links(
-      SecretReader secrets,
+      ServiceClient secrets,
       Vertx vertx,
       Clock clock,
       Instance<Observations> observations,

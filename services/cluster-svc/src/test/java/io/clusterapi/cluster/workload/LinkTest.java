@@ -7,7 +7,7 @@ import io.clusterapi.cluster.planning.LinkObservation;
 import io.clusterapi.cluster.planning.NodesObservation;
 import io.clusterapi.cluster.planning.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.WorkloadWatchRequest.Known;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
@@ -235,8 +235,8 @@ class LinkTest {
         new ClusterKey("default", "c1"),
         "uid-c1",
         new WorkloadWatchRequest("c1-kubeconfig", "127.0.0.1:" + port, known),
-        new SecretReader(
-            vertx, new InternalTls(key -> Optional.empty()), Optional.empty(), Optional.empty()) {
+        new ServiceClient(
+            vertx, new InternalTls(key -> Optional.empty()), owner -> Optional.empty(), null) {
           @Override
           public Uni<Optional<Secret>> secret(String namespace, String name) {
             secretsRead.incrementAndGet();

@@ -1,5 +1,9 @@
 package io.clusterapi.gateway.http;
 
+import java.util.Optional;
+import java.util.Map;
+import java.util.HashMap;
+import io.clusterapi.http.ServiceClient;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalToken;
@@ -22,22 +26,14 @@ import java.net.URI;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Requests of the gateway's own to the services behind it. */
+/** Turns each failure of the {@link ServiceClient} into the Status that a user of the API gets. */
 public final class OwnerClient {
-  private static final long TIMEOUT_MILLIS = 10_000;
-
-  private final HttpClient client;
+  private final ServiceClient client;
   private final Owners owners;
-  private final InternalToken token;
 
   public OwnerClient(Vertx vertx, InternalTls tls, Owners owners, InternalToken token) {
-    this.client =
-        tls.client(
-            vertx,
-            new HttpClientOptions().setConnectTimeout(2_000),
-            new PoolOptions().setHttp1MaxSize(32));
+    this.client = new ServiceClient(vertx, tls, owner -> Optional.ofNullable(owners.of(owner)).map(url -> url.getScheme() + "://" + url.getRawAuthority()), () -> token);
     this.owners = owners;
-    this.token = token;
   }
 
   /**
@@ -95,37 +91,20 @@ public final class OwnerClient {
       byte[] body,
       String user,
       String accept) {
-    URI url = owners.of(owner);
-    RequestOptions options =
-        new RequestOptions()
-            .setMethod(method)
-            .setHost(url.getHost())
-            .setPort(url.getPort())
-            .setURI(path)
-            .setTimeout(TIMEOUT_MILLIS)
-            .putHeader("Authorization", token.authorization())
-            .putHeader("X-Remote-User", user)
-            .putHeader("User-Agent", "capi-gateway")
-            .putHeader("Accept", accept);
+    Map<String, String> headers = new HashMap<>();
+    headers.put("User-Agent", "capi-gateway");
+    headers.put("Accept", accept);
     if (contentType != null) {
-      options.putHeader("Content-Type", contentType);
+      headers.put("Content-Type", contentType);
     }
-    return WholeAnswer.of(client, options, body == null ? null : Buffer.buffer(body))
-        .map(answer -> new Reply(answer.code(), read(answer.body())))
-        .recover(
+    return client
+        .as(user)
+        .send(owner, method, path, headers, body)
+        .map(reply -> new Reply(reply.code(), reply.body()))
+        .otherwise(
             failure -> {
               ApiFailure away = Forwarding.away(owner);
-              return Future.succeededFuture(new Reply(away.code(), away.status()));
+              return new Reply(away.code(), away.status());
             });
-  }
-
-  private static ObjectNode read(Buffer buffer) {
-    try {
-      return Mapper.json().readTree(buffer.getBytes()) instanceof ObjectNode object
-          ? object
-          : JsonNodeFactory.instance.objectNode();
-    } catch (IOException e) {
-      throw new IllegalStateException("an owner answered something that is not JSON");
-    }
   }
 }

@@ -1,7 +1,7 @@
 package io.clusterapi.machine.operation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
@@ -32,12 +32,12 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @ApplicationScoped
 @Startup
 public class WorkloadAccess {
-  private final SecretReader secrets;
+  private final ServiceClient secrets;
   private final WorkloadClients clients;
   private final Visits visits;
 
   public WorkloadAccess(
-      SecretReader secrets,
+      ServiceClient secrets,
       Vertx vertx,
       @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
     this.secrets = secrets;

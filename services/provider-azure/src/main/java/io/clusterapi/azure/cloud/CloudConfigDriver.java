@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.CloudConfig;
 import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.PartKeys;
-import io.clusterapi.http.SecretReader;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver;
@@ -189,7 +189,7 @@ final class CloudConfigDriver implements PartDriver {
   }
 
   private static <T> Uni<T> classified(Uni<T> call) {
-    return call.onFailure(SecretReader.Unavailable.class)
+    return call.onFailure(ServiceClient.Failure.class)
         .transform(
             failure ->
                 OperationFailure.throttled(

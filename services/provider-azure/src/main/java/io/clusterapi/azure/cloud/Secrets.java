@@ -1,7 +1,7 @@
 package io.clusterapi.azure.cloud;
 
-import io.clusterapi.http.SecretReader;
-import io.clusterapi.http.SecretWriter;
+import io.clusterapi.http.ServiceClient;
+import io.clusterapi.model.Kinds;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Uni;
 import java.util.Optional;
@@ -19,26 +19,26 @@ public interface Secrets {
   Uni<Void> delete(String namespace, String name);
 
   /** Uses the Secrets that all services share. */
-  static Secrets over(SecretReader reader, SecretWriter writer) {
+  static Secrets over(ServiceClient services) {
     return new Secrets() {
       @Override
       public Uni<Optional<Secret>> read(String namespace, String name) {
-        return reader.secret(namespace, name);
+        return services.secret(namespace, name);
       }
 
       @Override
       public Uni<Boolean> create(Secret secret) {
-        return writer.create(secret);
+        return services.create(secret);
       }
 
       @Override
       public Uni<Boolean> replace(Secret secret) {
-        return writer.replace(secret);
+        return services.replace(secret);
       }
 
       @Override
       public Uni<Void> delete(String namespace, String name) {
-        return writer.delete(namespace, name);
+        return services.delete(Kinds.of(Secret.class), namespace, name);
       }
     };
   }
