@@ -7,7 +7,6 @@
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId></dependency>
-    <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-rest-client-jackson</artifactId></dependency>
     <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j-core</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-simulator</artifactId><scope>test</scope></dependency>
