@@ -2,7 +2,6 @@ package io.clusterapi.loop.messaging;
 
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.ServiceDefinition;
-import io.clusterapi.loop.runtime.WorkQueue;
 import io.clusterapi.schemas.EventCodec;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,8 +20,8 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * Takes the commands addressed to this service. A record is acknowledged when its effects are
  * committed. One that cannot be read or applied goes to the dead letters with the reason.
  *
- * <p>The next batch is read while clusters of the last one still wait to be reconciled: the {@link
- * WorkQueue} decides which cluster goes first, not the order of the topic.
+ * <p>The next batch is read while clusters of the last one still wait to be reconciled: the work
+ * queue decides which cluster goes first, not the order of the topic.
  */
 @ApplicationScoped
 public class CommandsConsumer {
@@ -30,12 +29,12 @@ public class CommandsConsumer {
   private static final int MOST_AT_ONCE = 2_000;
 
   private final Map<Class<?>, CommandHandler<?>> handlers = new HashMap<>();
-  private final WorkQueue queue;
+  private final Intake queue;
   private final DeadLetters deadLetters;
   private final EventCodec codec = new EventCodec();
   private final AcknowledgedInOrder acknowledged = new AcknowledgedInOrder(MOST_AT_ONCE);
 
-  public CommandsConsumer(ServiceDefinition definition, WorkQueue queue, DeadLetters deadLetters) {
+  public CommandsConsumer(ServiceDefinition definition, Intake queue, DeadLetters deadLetters) {
     this.queue = queue;
     this.deadLetters = deadLetters;
     definition.commandHandlers().forEach(handler -> handlers.put(handler.command(), handler));

@@ -5,7 +5,6 @@ import io.clusterapi.loop.persistence.ReceivedStates;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.persistence.Refusals;
 import io.clusterapi.loop.plan.ServiceDefinition;
-import io.clusterapi.loop.runtime.WorkQueue;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
@@ -30,14 +29,14 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 @ApplicationScoped
 public class StatesConsumer {
   private final ReceivedStates states;
-  private final WorkQueue queue;
+  private final Intake queue;
   private final DeadLetters deadLetters;
   private final ServiceDefinition definition;
   private final EventCodec codec = new EventCodec();
 
   public StatesConsumer(
       ReceivedStates states,
-      WorkQueue queue,
+      Intake queue,
       DeadLetters deadLetters,
       ServiceDefinition definition) {
     this.states = states;

@@ -12,6 +12,7 @@ import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.ClusterState.LoadedObject;
 import io.clusterapi.loop.runtime.ClusterState.LoadedView;
+import io.clusterapi.loop.runtime.RoundEffects.Change;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.planning.Note;
@@ -39,13 +40,11 @@ import org.jboss.logging.Logger;
  * except for the log.
  */
 final class PlanningRound {
-  private static final Logger LOG = Logger.getLogger(PlanningRound.class);
-
   /**
    * The longest chain of reactions among the objects of one cluster. A longer one is a planner that
    * does not settle.
    */
-  private static final int MOST_ROUNDS = 25;
+  static final int MOST_ROUNDS = 25;
 
   /** When an object is planned again after its planner failed, without a change. */
   private static final Duration RETRY = Duration.ofSeconds(30);
@@ -58,29 +57,9 @@ final class PlanningRound {
   private final ServiceDefinition definition;
   private final Map<Class<?>, Controller<?>> controllers;
   private final WorkingSnapshot snapshot;
-
-  private final Map<String, List<Note>> notes = new HashMap<>();
-  private final List<Transition.CommandWrite> commands = new ArrayList<>();
-  private final Map<String, Map<String, Object>> watchRequests = new LinkedHashMap<>();
-  private final Map<String, Optional<Instant>> wakes = new LinkedHashMap<>();
-  private final Map<String, String> retracted = new HashMap<>();
-  private final Set<String> changedByOthers = new HashSet<>();
-  private final List<Fault> faults = new ArrayList<>();
+  private final RoundFaults faults = new RoundFaults();
+  private final RoundEffects effects;
   private final List<Change> given = new ArrayList<>();
-
-  /**
-   * A change and the UID of the object whose plan made it, so that no object is planned again
-   * because of itself.
-   */
-  private record Change(Object what, String cause) {}
-
-  /**
-   * Something a planner did wrong.
-   *
-   * @param kind of the object it planned; empty for a planner of whole clusters
-   * @param text for the log
-   */
-  record Fault(String kind, String text) {}
 
   PlanningRound(
       ServiceDefinition definition,
@@ -89,6 +68,7 @@ final class PlanningRound {
     this.definition = definition;
     this.controllers = controllers;
     this.snapshot = snapshot;
+    this.effects = new RoundEffects(snapshot, faults);
   }
 
   /**
@@ -96,8 +76,8 @@ final class PlanningRound {
    * Apply each command before the next one is read. The next may concern the object that this one
    * creates, such as a host that was requested and released while its provider was down.
    */
-  void give(List<Effect> effects) {
-    given.addAll(applyAll(effects, ""));
+  void give(List<Effect> requested) {
+    given.addAll(effects.applyAll(requested, ""));
   }
 
   /**
@@ -110,9 +90,9 @@ final class PlanningRound {
    */
   void run(List<Object> outside, List<String> goneOwners, Set<String> uids, boolean everything) {
     List<Change> changes = new ArrayList<>();
-    outside.forEach(what -> changes.add(new Change(what, "")));
+    outside.forEach(subject -> changes.add(new Change(subject, "")));
     changes.addAll(given);
-    goneOwners.forEach(uid -> changes.addAll(collectOrphans(uid)));
+    goneOwners.forEach(uid -> changes.addAll(effects.collectOrphans(uid)));
     Set<String> dirty = new LinkedHashSet<>(uids);
     if (everything) {
       snapshot.objects().forEach(held -> dirty.add(held.stored().uid()));
@@ -128,9 +108,9 @@ final class PlanningRound {
       if (whole || !changes.isEmpty()) {
         // First, because a planner that does not know that an object is orphaned deletes it with
         // its owner.
-        changes.addAll(settleDependants());
+        changes.addAll(effects.settleDependants());
         for (ClusterPlanner planner : definition.clusterPlanners()) {
-          if (whole || changes.stream().anyMatch(one -> planner.isAffectedBy(one.what()))) {
+          if (whole || changes.stream().anyMatch(change -> planner.isAffectedBy(change.subject()))) {
             changes.addAll(plan(planner));
           }
         }
@@ -138,7 +118,7 @@ final class PlanningRound {
       whole = false;
       dirty.addAll(affected(changes));
       if (round == MOST_ROUNDS && !dirty.isEmpty()) {
-        doesNotSettle(changes);
+        reportUnsettled(changes);
         return;
       }
       changes.clear();
@@ -153,22 +133,20 @@ final class PlanningRound {
     }
   }
 
-  /** Deletes what these owners left behind, and runs no planner. */
+  /** Deletes the objects that these owners left behind, and runs no planner. */
   void collect(Set<String> goneOwners) {
-    goneOwners.forEach(this::collectOrphans);
+    goneOwners.forEach(effects::collectOrphans);
   }
 
-  private void doesNotSettle(List<Change> last) {
+  private void reportUnsettled(List<Change> last) {
     faults.add(
-        new Fault(
-            "",
             "planning does not settle after %d rounds; touched: %s"
-                .formatted(MOST_ROUNDS, snapshot.touched().keySet())));
+                .formatted(MOST_ROUNDS, snapshot.touched().keySet()));
     Set<String> unsettled = new LinkedHashSet<>();
     for (Change change : last) {
       if (!change.cause().isEmpty()) {
         unsettled.add(change.cause());
-      } else if (change.what() instanceof HasMetadata object) {
+      } else if (change.subject() instanceof HasMetadata object) {
         unsettled.add(object.getMetadata().getUid());
       }
     }
@@ -178,22 +156,22 @@ final class PlanningRound {
           .ifPresent(
               held -> {
                 showFailure(held, "planning does not settle: each round changes the plan again");
-                wakes.put(uid, Optional.of(snapshot.now().plus(RETRY_UNSETTLED)));
+                effects.wakeAt(uid, Optional.of(snapshot.now().plus(RETRY_UNSETTLED)));
               });
     }
   }
 
   /** The faults of planners. The rest of the plan stands. */
-  List<Fault> faults() {
-    return faults;
+  List<RoundFaults.Fault> faults() {
+    return faults.all();
   }
 
   Map<String, Map<String, Object>> watchRequests() {
-    return watchRequests;
+    return effects.watchRequests();
   }
 
   Map<String, Optional<Instant>> wakes() {
-    return wakes;
+    return effects.wakes();
   }
 
   /** Everything to write. */
@@ -208,14 +186,7 @@ final class PlanningRound {
    *     of the cluster by {@link #ofCluster}
    */
   RoundWrites writes(Predicate<String> mayWait) {
-    return new RoundWrites(
-        snapshot,
-        notes,
-        commands,
-        retracted,
-        // A change with a reason is written at once: the reason is not kept for later.
-        uid -> !changedByOthers.contains(uid) && !isExplained(uid) && mayWait.test(uid),
-        new ChangeSignificance(definition.published()));
+    return effects.writes(mayWait, new ChangeSignificance(definition.published()));
   }
 
   /** The key of a cluster's records where others have the UID of an object. */
@@ -225,10 +196,10 @@ final class PlanningRound {
 
   private List<Change> plan(ClusterPlanner planner) {
     try {
-      return applyAll(planner.plan(snapshot), "");
+      return effects.applyAll(planner.plan(snapshot), "");
     } catch (RuntimeException e) {
-      fault("", planner.getClass().getSimpleName(), snapshot.key().toString(), e);
-      wakes.put(ofCluster(snapshot.key()), Optional.of(snapshot.now().plus(RETRY)));
+      faults.addFailure("", planner.getClass().getSimpleName(), snapshot.key().toString(), e);
+      effects.wakeAt(ofCluster(snapshot.key()), Optional.of(snapshot.now().plus(RETRY)));
       List<Change> changes = new ArrayList<>();
       clusterObjects()
           .forEach(held -> changes.addAll(showFailure(held, FailureCondition.cause(e))));
@@ -271,7 +242,7 @@ final class PlanningRound {
         .flatMap(shown -> snapshot.update(Mapper.fromTree(shown, kind.type())))
         .map(
             changed -> {
-              note(uid, List.of(new Note(LoopReason.InternalError, message)));
+              effects.note(uid, List.of(new Note(LoopReason.InternalError, message)));
               return List.of(new Change(changed, uid));
             })
         .orElse(List.of());
@@ -289,7 +260,7 @@ final class PlanningRound {
       T copy = Mapper.fromTree(FailureCondition.without(held.stored().object()), controller.type());
       plan = controller.plan(copy, snapshot);
     } catch (RuntimeException e) {
-      fault(
+      faults.addFailure(
           held.stored().kind().kind(),
           controller.getClass().getSimpleName(),
           held.stored().kind().kind()
@@ -298,20 +269,20 @@ final class PlanningRound {
               + "/"
               + held.stored().name(),
           e);
-      wakes.put(uid, Optional.of(snapshot.now().plus(RETRY)));
+      effects.wakeAt(uid, Optional.of(snapshot.now().plus(RETRY)));
       return showFailure(held, FailureCondition.cause(e));
     }
     List<Change> changes = new ArrayList<>();
-    watchRequests.put(uid, new LinkedHashMap<>());
-    int faultsBefore = faults.size();
+    effects.clearWatchRequests(uid);
+    int faultsBefore = faults.all().size();
     for (Effect effect : plan.effects()) {
-      changes.addAll(apply(effect, uid));
+      changes.addAll(effects.apply(effect, uid));
     }
     snapshot
         .update(plan.next())
         .ifPresent(
             changed -> {
-              note(uid, plan.notes());
+              effects.note(uid, plan.notes());
               // An object that changed its own spec (an endpoint, a providerID) is planned once
               // more. Otherwise its observedGeneration would lag until the next change.
               boolean grew =
@@ -320,199 +291,15 @@ final class PlanningRound {
                       .getGeneration()
                       .equals(changed.getMetadata().getGeneration());
               changes.add(new Change(changed, grew ? "" : uid));
-              changes.addAll(collectOrphans(uid));
+              changes.addAll(effects.collectOrphans(uid));
             });
     Optional<LoadedObject> left = snapshot.held(uid);
-    left.ifPresent(there -> wakes.put(uid, plan.wakeAt()));
-    if (faults.size() > faultsBefore) {
+    left.ifPresent(there -> effects.wakeAt(uid, plan.wakeAt()));
+    if (faults.all().size() > faultsBefore) {
       left.ifPresent(
           there -> changes.addAll(showFailure(there, "a part of its plan cannot be carried out")));
     }
     return changes;
-  }
-
-  private void fault(String kind, String planner, String object, RuntimeException e) {
-    faults.add(new Fault(kind, planner + " failed on " + object + ": " + e));
-    LOG.errorf(e, "%s failed on %s; the rest of the plan stands", planner, object);
-  }
-
-  private List<Change> applyAll(List<Effect> effects, String cause) {
-    List<Change> changes = new ArrayList<>();
-    effects.forEach(effect -> changes.addAll(apply(effect, cause)));
-    return changes;
-  }
-
-  /**
-   * Applies one effect. An effect that cannot be applied (an unknown kind, an object without a
-   * name) is a fault of its planner and must not block the rest of the cluster.
-   */
-  private List<Change> apply(Effect effect, String cause) {
-    try {
-      return applied(effect, cause);
-    } catch (RuntimeException e) {
-      fault("", effect.getClass().getSimpleName() + " effect", snapshot.key().toString(), e);
-      return List.of();
-    }
-  }
-
-  private List<Change> applied(Effect effect, String cause) {
-    if (effect instanceof Effect.Create create) {
-      return changed(snapshot.create(create.resource()), create.because(), cause);
-    }
-    if (effect instanceof Effect.Update update) {
-      return changed(snapshot.update(update.resource()), update.because(), cause);
-    }
-    if (effect instanceof Effect.Delete delete) {
-      String uid = delete.resource().getMetadata().getUid();
-      // An object that deletes itself is planned once more, as one that is being deleted.
-      return changed(snapshot.delete(uid), delete.because(), uid.equals(cause) ? "" : cause);
-    }
-    if (effect instanceof Effect.Send send) {
-      command(send);
-    } else if (effect instanceof Effect.Publish publish) {
-      return publish(publish, cause);
-    } else if (effect instanceof Effect.Retract retract) {
-      return retract(retract, cause);
-    } else if (effect instanceof Effect.Begin begin) {
-      begin(begin);
-    } else if (effect instanceof Effect.Forget forget) {
-      snapshot.forget(forget.operationId());
-    } else if (effect instanceof Effect.Remember remember) {
-      String uid = remember.owner().getMetadata().getUid();
-      if (snapshot.remember(uid, remember.memory()) && !uid.equals(cause)) {
-        return List.of(new Change(remember.owner(), cause));
-      }
-    } else if (effect instanceof Effect.Observe observe) {
-      watchRequests
-          .computeIfAbsent(observe.ownerUid(), uid -> new LinkedHashMap<>())
-          .put(observe.what(), observe.watchRequest());
-    }
-    return List.of();
-  }
-
-  private List<Change> changed(Optional<HasMetadata> change, Note because, String cause) {
-    if (change.isEmpty()) {
-      return List.of();
-    }
-    String uid = change.get().getMetadata().getUid();
-    changedByOthers.add(uid);
-    note(uid, List.of(because));
-    List<Change> changes = new ArrayList<>();
-    changes.add(new Change(change.get(), cause));
-    changes.addAll(collectOrphans(uid));
-    return changes;
-  }
-
-  private boolean isExplained(String uid) {
-    return !notes.getOrDefault(uid, List.of()).isEmpty();
-  }
-
-  private void note(String uid, List<Note> because) {
-    notes.computeIfAbsent(uid, id -> new ArrayList<>()).addAll(because);
-  }
-
-  private List<Change> settleDependants() {
-    List<Change> changes = new ArrayList<>();
-    for (int round = 0; round < MOST_ROUNDS; round++) {
-      List<Change> more = new ArrayList<>();
-      for (Dependants.Step step : Dependants.steps(snapshot)) {
-        Optional<HasMetadata> change =
-            step.action() == Dependants.Action.DELETE
-                ? snapshot.delete(step.object().getMetadata().getUid())
-                : snapshot.update(step.object());
-        more.addAll(changed(change, step.because(), ""));
-      }
-      if (more.isEmpty()) {
-        break;
-      }
-      // A dependant may be gone at once, and its owner no longer has to wait for it.
-      changes.addAll(more);
-    }
-    return changes;
-  }
-
-  /** Deletes objects whose only owner is gone, as Kubernetes' garbage collector does. */
-  private List<Change> collectOrphans(String uid) {
-    if (snapshot.held(uid).isPresent()) {
-      return List.of();
-    }
-    watchRequests.put(uid, new LinkedHashMap<>());
-    wakes.put(uid, Optional.empty());
-    // No planner is left to read their outcome, and each start of the service would begin them
-    // again.
-    snapshot.operations(uid).forEach(operation -> snapshot.forget(operation.id()));
-    List<Change> changes = new ArrayList<>();
-    for (LoadedObject held : snapshot.ownedBy(uid)) {
-      List<OwnerReference> others =
-          held.typed().getMetadata().getOwnerReferences().stream()
-              .filter(owner -> !owner.getUid().equals(uid))
-              .toList();
-      if (others.isEmpty()) {
-        changes.addAll(
-            changed(
-                snapshot.delete(held.stored().uid()),
-                new Note(LoopReason.OwnerGone, "its owner is gone"),
-                ""));
-      }
-    }
-    return changes;
-  }
-
-  private void command(Effect.Send send) {
-    SpecificRecord command = send.command();
-    Object id = command.get(command.getSchema().getField("id").pos());
-    Object name = command.get(command.getSchema().getField("name").pos());
-    if (commands.stream().noneMatch(earlier -> earlier.id().equals(id.toString()))) {
-      commands.add(
-          new Transition.CommandWrite(
-              send.topic(),
-              new RecordKey(
-                  snapshot.namespace(),
-                  snapshot.cluster(),
-                  command.getSchema().getName(),
-                  name.toString()),
-              id.toString(),
-              command));
-    }
-  }
-
-  private List<Change> publish(Effect.Publish publish, String cause) {
-    Meta meta = (Meta) publish.state().get(0);
-    Optional<LoadedView> before =
-        snapshot.seen(publish.state().getClass(), meta.getKind(), meta.getName());
-    if (before.isPresent() && PublishedState.same(before.get().state(), publish.state())) {
-      return List.of();
-    }
-    snapshot.publish(
-        new LoadedView(publish.topic(), meta.getKind(), meta.getName(), 0, publish.state()));
-    return List.of(new Change(publish.state(), cause));
-  }
-
-  private List<Change> retract(Effect.Retract retract, String cause) {
-    if (snapshot.seen(retract.record(), retract.kind(), retract.name()).isEmpty()) {
-      return List.of();
-    }
-    String id = retract.kind() + "/" + retract.name();
-    retracted.put(retract.record().getName() + " " + id, retract.topic());
-    snapshot.retract(retract.record(), id);
-    return List.of(
-        new Change(
-            new Controller.Gone(retract.record().getSimpleName(), retract.kind(), retract.name()),
-            cause));
-  }
-
-  private void begin(Effect.Begin begin) {
-    if (!snapshot.isBegun(begin.operation().ownerUid(), begin.operation().id())) {
-      snapshot.begin(
-          new OperationState(
-              begin.operation(),
-              OperationState.Phase.RUNNING,
-              0,
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty()));
-      note(begin.operation().ownerUid(), List.of(begin.because()));
-    }
   }
 
   private Set<String> affected(List<Change> changes) {
@@ -525,9 +312,9 @@ final class PlanningRound {
       if (controller != null
           && changes.stream()
               .anyMatch(
-                  one ->
-                      !one.cause().equals(held.stored().uid())
-                          && Dependencies.isAffectedBy(controller, held, one.what()))) {
+                  change ->
+                      !change.cause().equals(held.stored().uid())
+                          && Dependencies.isAffectedBy(controller, held, change.subject()))) {
         uids.add(held.stored().uid());
       }
     }

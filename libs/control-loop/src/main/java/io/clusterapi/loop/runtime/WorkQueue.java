@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.loop.messaging.Intake;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
@@ -26,7 +27,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  * clusters with background work, and older clusters before younger ones.
  */
 @ApplicationScoped
-public class WorkQueue {
+public class WorkQueue implements Intake {
   private final Reconciler run;
   private final ClusterStates clusters;
   private final SharedReaders readers;
@@ -90,6 +91,7 @@ public class WorkQueue {
    * Takes the states that other services published. A state that changes nothing this service reads
    * causes no reconciliation. While clusters are created, that is a fifth of all states.
    */
+  @Override
   public void views(List<ReceivedState> states) {
     for (ReceivedState received : states) {
       ClusterKey clusterKey = new ClusterKey(received.key().namespace(), received.key().cluster());
@@ -102,7 +104,7 @@ public class WorkQueue {
     }
   }
 
-  /** Applies a command once. The answer comes when its effects are committed. */
+  @Override
   public Uni<Void> command(
       ClusterKey clusterKey, String id, Function<ClusterSnapshot, List<Effect>> apply) {
     return Uni.createFrom()

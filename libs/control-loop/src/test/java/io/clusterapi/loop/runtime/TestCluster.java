@@ -314,7 +314,7 @@ public final class TestCluster implements ClusterSnapshot {
     Transition transition = writes.transition(List.of());
     waiting = Set.copyOf(writes.waiting());
     commit(transition, working);
-    List<String> wrong = round.faults().stream().map(PlanningRound.Fault::text).toList();
+    List<String> wrong = round.faults().stream().map(RoundFaults.Fault::text).toList();
     faults.addAll(wrong);
     return new Reconciliation(transition, wrong, round.wakes(), round.watchRequests());
   }
