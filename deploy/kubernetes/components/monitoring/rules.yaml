@@ -14,7 +14,7 @@ spec:
         summary: "{{ $labels.pod }} does not publish its journal entries."
         description: "Kafka may be away, or refuse a record: see the log."
     - alert: CapiClustersWait
-      expr: min_over_time(capi_lanes_waiting[10m]) > 0 and deriv(capi_lanes_waiting[10m]) >= 0
+      expr: min_over_time(capi_reconcile_waiting[10m]) > 0 and deriv(capi_reconcile_waiting[10m]) >= 0
       for: 5m
       labels: {severity: warning}
       annotations:

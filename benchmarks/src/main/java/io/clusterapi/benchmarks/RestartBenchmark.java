@@ -194,7 +194,7 @@ final class RestartBenchmark extends Benchmark {
   private static boolean isBehind(StackProbe probe, Component service) {
     return service != Component.GATEWAY
         && (probe.metric(service, "capi_relay_lag") > 0
-            || probe.metric(service, "capi_lanes_waiting") > 0);
+            || probe.metric(service, "capi_reconcile_waiting") > 0);
   }
 
   private static double since(long start) {

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.config.Config;
 @Singleton
 class Channels {
   /** States of other services' objects. */
-  static final String STATES = "facts";
+  static final String STATES = "states";
 
   static final String COMMANDS = "commands";
 

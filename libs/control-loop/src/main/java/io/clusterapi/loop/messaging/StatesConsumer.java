@@ -45,7 +45,7 @@ public class StatesConsumer {
     this.definition = definition;
   }
 
-  @Incoming("facts")
+  @Incoming(Channels.STATES)
   public Uni<Void> consume(ConsumerRecords<String, byte[]> records) {
     List<Read> read = new ArrayList<>(records.count());
     List<Uni<Void>> unreadable = new ArrayList<>();

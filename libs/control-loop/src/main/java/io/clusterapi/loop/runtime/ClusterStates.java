@@ -43,7 +43,7 @@ class ClusterStates {
   private final Set<ClusterKey> inUse = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param limit {@code capi.lanes.slices-in-memory}: clusters kept in memory between
+   * @param limit {@code capi.reconcile.clusters-in-memory}: clusters kept in memory between
    *     reconciliations
    */
   ClusterStates(
@@ -51,7 +51,7 @@ class ClusterStates {
       ServiceDefinition definition,
       Seniority seniority,
       SharedReaders readers,
-      @ConfigProperty(name = "capi.lanes.slices-in-memory", defaultValue = "200") int limit) {
+      @ConfigProperty(name = "capi.reconcile.clusters-in-memory", defaultValue = "200") int limit) {
     this.rows = rows;
     this.seniority = seniority;
     this.readers = readers;

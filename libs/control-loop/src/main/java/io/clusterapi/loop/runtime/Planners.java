@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * The threads that plan. The older cluster goes first. At most {@code capi.lanes.at-once}
+ * The threads that plan. The older cluster goes first. At most {@code capi.reconcile.at-once}
  * reconciliations are under way, so each gets a thread soon.
  */
 @ApplicationScoped
@@ -20,11 +20,11 @@ class Planners {
   private final ThreadPoolExecutor threads;
 
   /**
-   * @param count {@code capi.lanes.threads}: threads that plan
+   * @param count {@code capi.reconcile.threads}: threads that plan
    */
   Planners(
       Seniority seniority,
-      @ConfigProperty(name = "capi.lanes.threads", defaultValue = "2") int count) {
+      @ConfigProperty(name = "capi.reconcile.threads", defaultValue = "2") int count) {
     this.seniority = seniority;
     this.threads =
         new ThreadPoolExecutor(

@@ -54,7 +54,7 @@ public class WorkQueue implements Intake {
   }
 
   /**
-   * @param atOnce {@code capi.lanes.at-once}: clusters planned and committed at the same time
+   * @param atOnce {@code capi.reconcile.at-once}: clusters planned and committed at the same time
    */
   WorkQueue(
       Reconciler run,
@@ -63,15 +63,18 @@ public class WorkQueue implements Intake {
       Seniority seniority,
       Commits commits,
       MeterRegistry metrics,
-      @ConfigProperty(name = "capi.lanes.at-once", defaultValue = "32") int atOnce) {
+      @ConfigProperty(name = "capi.reconcile.at-once", defaultValue = "32") int atOnce) {
     this.run = run;
     this.clusters = clusters;
     this.readers = readers;
     this.seniority = seniority;
     this.atOnce = atOnce;
     commits.onCommit(this::committed);
-    Gauge.builder("capi.lanes.waiting", () -> waiting())
+    Gauge.builder("capi.reconcile.waiting", () -> waiting())
         .description("Clusters that wait for a reconciliation")
+        .register(metrics);
+    Gauge.builder("capi.lanes.waiting", () -> waiting())
+        .description("The former name of capi_reconcile_waiting")
         .register(metrics);
   }
 

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.runtime;
 
+import io.smallrye.reactive.messaging.kafka.KafkaClientService;
+import io.micrometer.core.instrument.MeterRegistry;
 import static io.clusterapi.loop.ConfigMapService.BECAUSE;
 import static io.clusterapi.loop.ConfigMapService.map;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,7 +69,7 @@ class ServiceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Kind MAP = Kinds.of(ConfigMap.class);
   private static final String COMMANDS = "capi.bootstrap.commands.v1";
-  private static final String FACTS = "capi.cluster.desired.v1";
+  private static final String STATES = "capi.cluster.desired.v1";
   private static final String CHANGES = "capi.resource.changed.v1";
 
   @Inject ResourceStore store;
@@ -76,11 +78,23 @@ class ServiceTest {
   @Inject WorkQueue queue;
   @Inject ScriptedOperation operations;
   @Inject Pool pool;
+  @Inject MeterRegistry metrics;
+  @Inject KafkaClientService kafka;
 
   @Broker.Injected Broker.Handle broker;
 
   private final String cluster = "c-" + UUID.randomUUID();
   private final EventCodec codec = new EventCodec();
+
+  @Test
+  void formerNamesOfSettingsAndMetricsStillWork() {
+    assertThat(ConfigProvider.getConfig().getValue("capi.reconcile.clusters-in-memory", int.class))
+        .isEqualTo(199);
+    assertThat(kafka.getConsumer("states").configuration().get("client.id").toString())
+        .contains("by-former-name");
+    assertThat(metrics.find("capi.reconcile.waiting").gauge()).isNotNull();
+    assertThat(metrics.find("capi.lanes.waiting").gauge()).isNotNull();
+  }
 
   @Test
   void anOperationIsRunAndItsOutcomeTaken() {
@@ -358,10 +372,10 @@ class ServiceTest {
 
   @Test
   void factsThatCannotBeReadGoToTheDeadLetters() throws Exception {
-    send(FACTS, "no-key-of-ours", "rubbish".getBytes(StandardCharsets.UTF_8));
-    send(FACTS, key("b"), "rubbish".getBytes(StandardCharsets.UTF_8));
-    send(FACTS, key("c"), new byte[] {1, 2, 3});
-    assertThat(deadLetters(FACTS, 3))
+    send(STATES, "no-key-of-ours", "rubbish".getBytes(StandardCharsets.UTF_8));
+    send(STATES, key("b"), "rubbish".getBytes(StandardCharsets.UTF_8));
+    send(STATES, key("c"), new byte[] {1, 2, 3});
+    assertThat(deadLetters(STATES, 3))
         .allSatisfy(headers -> assertThat(headers.get("dead-letter-reason")).isNotBlank());
   }
 
