@@ -1,5 +1,6 @@
 package io.clusterapi.cluster;
 
+import io.clusterapi.loop.testing.HttpApiContract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.Test;
 /** The service with a real broker and a real database; its neighbours are played by hand. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
-class ClusterServiceTest {
+class ClusterServiceTest extends HttpApiContract {
   private enum TestReason implements Reason {
     Test
   }
@@ -60,6 +61,15 @@ class ClusterServiceTest {
   @AfterEach
   void disconnect() {
     neighbours.close();
+  }
+
+  @Override
+  protected String sample() {
+    return """
+        {"apiVersion":"addons.cluster.x-k8s.io/v1beta2","kind":"ClusterResourceSet",
+         "spec":{"clusterSelector":{"matchLabels":{"no":"cluster"}},
+          "resources":[{"kind":"ConfigMap","name":"none"}]}}
+        """;
   }
 
   @Test

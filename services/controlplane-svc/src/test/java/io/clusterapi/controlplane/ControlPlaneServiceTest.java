@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane;
 
+import io.clusterapi.loop.testing.HttpApiContract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -51,7 +52,7 @@ import org.junit.jupiter.api.Test;
 /** The service with a real broker and a real database; its neighbours are played by hand. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
-class ControlPlaneServiceTest {
+class ControlPlaneServiceTest extends HttpApiContract {
   private enum TestReason implements Reason {
     Test
   }
@@ -73,6 +74,13 @@ class ControlPlaneServiceTest {
   @AfterEach
   void disconnect() {
     neighbours.close();
+  }
+
+  @Override
+  protected String sample() {
+    return """
+        {"apiVersion":"v1","kind":"ConfigMap","data":{"key":"value"}}
+        """;
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.clusterapi.machine;
 
+import io.clusterapi.loop.testing.HttpApiContract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Test;
 /** The service with a real broker and a real database; its neighbours are played by hand. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
-class MachineServiceTest {
+class MachineServiceTest extends HttpApiContract {
   private enum TestReason implements Reason {
     Test
   }
@@ -62,6 +63,14 @@ class MachineServiceTest {
   @AfterEach
   void disconnect() {
     neighbours.close();
+  }
+
+  @Override
+  protected String sample() {
+    return """
+        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineDrainRule",
+         "spec":{"drain":{"behavior":"Skip"}}}
+        """;
   }
 
   @Test

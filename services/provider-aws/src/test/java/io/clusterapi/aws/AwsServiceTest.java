@@ -1,5 +1,6 @@
 package io.clusterapi.aws;
 
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(SimulatedCloud.class)
-class AwsServiceTest {
+class AwsServiceTest extends HttpApiContract {
   private static final String CLUSTER =
       """
       {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSCluster",
@@ -33,6 +34,11 @@ class AwsServiceTest {
       """;
 
   @Inject ResourceStore store;
+
+  @Override
+  protected String sample() {
+    return TEMPLATE;
+  }
 
   @Test
   void aClusterAndItsMachineAreCreatedAndDeleted() throws Exception {

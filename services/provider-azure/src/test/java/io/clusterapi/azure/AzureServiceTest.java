@@ -1,5 +1,6 @@
 package io.clusterapi.azure;
 
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(SimulatedCloud.class)
-class AzureServiceTest {
+class AzureServiceTest extends HttpApiContract {
   private static final String IDENTITY =
       """
       {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"AzureClusterIdentity",
@@ -43,6 +44,11 @@ class AzureServiceTest {
       """;
 
   @Inject ResourceStore store;
+
+  @Override
+  protected String sample() {
+    return TEMPLATE;
+  }
 
   @Test
   void aClusterAndItsMachineAreCreatedAndDeleted() throws Exception {

@@ -1,5 +1,6 @@
 package io.clusterapi.maas;
 
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(SimulatedCloud.class)
-class MaasServiceTest {
+class MaasServiceTest extends HttpApiContract {
   private static final String CLUSTER =
       """
       {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"MaasCluster",
@@ -32,6 +33,11 @@ class MaasServiceTest {
       """;
 
   @Inject ResourceStore store;
+
+  @Override
+  protected String sample() {
+    return TEMPLATE;
+  }
 
   @Test
   void aClusterAndItsMachineAreCreatedAndDeleted() throws Exception {

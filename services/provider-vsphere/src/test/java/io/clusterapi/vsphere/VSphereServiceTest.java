@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere;
 
+import io.clusterapi.loop.testing.HttpApiContract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(SimulatedCloud.class)
-class VSphereServiceTest {
+class VSphereServiceTest extends HttpApiContract {
   private static final String CLUSTER =
       """
       {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"VSphereCluster",
@@ -61,6 +62,11 @@ class VSphereServiceTest {
   @Inject ResourceStore store;
 
   private ServiceLife life;
+
+  @Override
+  protected String sample() {
+    return TEMPLATE;
+  }
 
   @Test
   void aClusterAndItsMachineAreCreatedAndDeleted() throws Exception {
