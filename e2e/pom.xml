@@ -24,6 +24,7 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <!-- Puts faults into running services; no service knows of it. -->
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman-submit</artifactId><scope>test</scope></dependency>

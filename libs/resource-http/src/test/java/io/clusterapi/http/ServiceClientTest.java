@@ -63,7 +63,8 @@ class ServiceClientTest {
     var cluster = Mapper.json().createObjectNode();
     cluster.putObject("metadata").put("namespace", "a").put("name", "c");
 
-    Failure named = fail(answering(422, "{\"message\":\"Cluster c is invalid\"}").apply(CLUSTER, cluster, "m"));
+    Failure named =
+        fail(answering(422, "{\"message\":\"Cluster c is invalid\"}").apply(CLUSTER, cluster, "m"));
     Failure bare = fail(answering(400, "{\"message\":\"no spec\"}").apply(CLUSTER, cluster, "m"));
 
     assertThat(named.problem()).isEqualTo(Problem.Refused);

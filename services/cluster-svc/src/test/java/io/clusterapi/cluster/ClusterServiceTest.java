@@ -1,6 +1,5 @@
 package io.clusterapi.cluster;
 
-import io.clusterapi.loop.testing.HttpApiContract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +17,7 @@ import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.loop.testing.Neighbours;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;

@@ -1,8 +1,8 @@
 package io.clusterapi.aws;
 
-import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;

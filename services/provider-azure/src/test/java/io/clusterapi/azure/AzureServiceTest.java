@@ -1,8 +1,8 @@
 package io.clusterapi.azure;
 
-import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;

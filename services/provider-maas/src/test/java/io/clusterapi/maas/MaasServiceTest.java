@@ -1,8 +1,8 @@
 package io.clusterapi.maas;
 
-import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasMachine;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;

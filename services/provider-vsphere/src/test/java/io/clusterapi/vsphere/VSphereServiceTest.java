@@ -1,12 +1,12 @@
 package io.clusterapi.vsphere;
 
-import io.clusterapi.loop.testing.HttpApiContract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.loop.testing.HttpApiContract;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZone;
 import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomain;

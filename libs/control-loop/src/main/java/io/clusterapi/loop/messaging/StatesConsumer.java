@@ -35,10 +35,7 @@ public class StatesConsumer {
   private final EventCodec codec = new EventCodec();
 
   public StatesConsumer(
-      ReceivedStates states,
-      Intake queue,
-      DeadLetters deadLetters,
-      ServiceDefinition definition) {
+      ReceivedStates states, Intake queue, DeadLetters deadLetters, ServiceDefinition definition) {
     this.states = states;
     this.queue = queue;
     this.deadLetters = deadLetters;

@@ -32,7 +32,8 @@ public class TopicSetup {
   private volatile boolean stopped;
 
   /**
-   * @param partitions {@code capi.kafka.partitions}: partitions of each topic that this service creates
+   * @param partitions {@code capi.kafka.partitions}: partitions of each topic that this service
+   *     creates
    * @param replication {@code capi.kafka.replication}: copies of each record; -1 takes the broker's
    *     default
    */

@@ -1,38 +1,28 @@
 package io.clusterapi.loop.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.events.Meta;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
-import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.ClusterState.LoadedObject;
-import io.clusterapi.loop.runtime.ClusterState.LoadedView;
 import io.clusterapi.loop.runtime.RoundEffects.Change;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.planning.Note;
-import io.clusterapi.schemas.RecordKey;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.avro.specific.SpecificRecord;
-import org.jboss.logging.Logger;
 
 /**
  * Runs the planners that a change affects until nothing changes any more, and collects all changes
@@ -110,7 +100,8 @@ final class PlanningRound {
         // its owner.
         changes.addAll(effects.settleDependants());
         for (ClusterPlanner planner : definition.clusterPlanners()) {
-          if (whole || changes.stream().anyMatch(change -> planner.isAffectedBy(change.subject()))) {
+          if (whole
+              || changes.stream().anyMatch(change -> planner.isAffectedBy(change.subject()))) {
             changes.addAll(plan(planner));
           }
         }
@@ -140,8 +131,8 @@ final class PlanningRound {
 
   private void reportUnsettled(List<Change> last) {
     faults.add(
-            "planning does not settle after %d rounds; touched: %s"
-                .formatted(MOST_ROUNDS, snapshot.touched().keySet()));
+        "planning does not settle after %d rounds; touched: %s"
+            .formatted(MOST_ROUNDS, snapshot.touched().keySet()));
     Set<String> unsettled = new LinkedHashSet<>();
     for (Change change : last) {
       if (!change.cause().isEmpty()) {

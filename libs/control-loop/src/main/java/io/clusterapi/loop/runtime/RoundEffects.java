@@ -1,37 +1,27 @@
 package io.clusterapi.loop.runtime;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.persistence.Transition;
-import io.clusterapi.loop.plan.ClusterKey;
-import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationState;
-import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.ClusterState.LoadedObject;
 import io.clusterapi.loop.runtime.ClusterState.LoadedView;
-import io.clusterapi.model.Kind;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.RecordKey;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.avro.specific.SpecificRecord;
-import org.jboss.logging.Logger;
 
 /**
  * Applies the effects of a {@link PlanningRound} to its snapshot, and collects the notes, commands,
@@ -103,7 +93,8 @@ final class RoundEffects {
     try {
       return carryOut(effect, cause);
     } catch (RuntimeException e) {
-      faults.addFailure("", effect.getClass().getSimpleName() + " effect", snapshot.key().toString(), e);
+      faults.addFailure(
+          "", effect.getClass().getSimpleName() + " effect", snapshot.key().toString(), e);
       return List.of();
     }
   }

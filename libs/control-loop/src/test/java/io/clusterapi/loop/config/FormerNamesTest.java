@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,9 @@ class FormerNamesTest {
             Map.of("mp.messaging.incoming.facts.client.rack", "a"),
             Map.of("MP_MESSAGING_INCOMING_FACTS_FETCH_MIN_BYTES", "5"));
 
-    assertThat(config.getPropertyNames())
+    List<String> names = new ArrayList<>();
+    config.getPropertyNames().forEach(names::add);
+    assertThat(names)
         .contains(
             "mp.messaging.incoming.states.client.rack",
             "mp.messaging.incoming.states.fetch.min.bytes")

@@ -1,7 +1,5 @@
 package io.clusterapi.loop.runtime;
 
-import io.smallrye.reactive.messaging.kafka.KafkaClientService;
-import io.micrometer.core.instrument.MeterRegistry;
 import static io.clusterapi.loop.ConfigMapService.BECAUSE;
 import static io.clusterapi.loop.ConfigMapService.map;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,9 +26,11 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.kafka.KafkaClientService;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.inject.Inject;

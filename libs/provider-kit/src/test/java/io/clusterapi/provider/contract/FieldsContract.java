@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.testing.UnreadFields;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -13,6 +14,7 @@ import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.provider.service.ProviderService;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,12 @@ public abstract class FieldsContract {
     silent.removeIf(path -> lines.stream().anyMatch(line -> line.covers(path) || line.names(path)));
     silent.removeIf(path -> handedOn().stream().anyMatch(whole -> path.contains(whole + ".")));
     assertThat(silent).as("fields that are stored and never read").isEmpty();
+  }
+
+  @Test
+  void noCodeReadsFieldsOfRecordsThatAreListedAsUnread() {
+    UnreadFields.check(
+        ProviderService.UNREAD, "io.clusterapi.provider", "io.clusterapi." + provider);
   }
 
   @Test

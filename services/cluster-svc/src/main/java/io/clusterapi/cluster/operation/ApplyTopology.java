@@ -1,7 +1,5 @@
 package io.clusterapi.cluster.operation;
 
-import io.clusterapi.topology.plan.TopologyLabels;
-import io.clusterapi.http.ServiceClient;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +7,7 @@ import io.clusterapi.cluster.planning.TopologyOutcome;
 import io.clusterapi.cluster.planning.TopologyRequest;
 import io.clusterapi.cluster.planning.TopologyState;
 import io.clusterapi.cluster.planning.TopologyStep;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -25,6 +24,7 @@ import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
+import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
 import io.clusterapi.topology.plan.TopologyPlanner;
 import io.fabric8.kubernetes.api.model.HasMetadata;

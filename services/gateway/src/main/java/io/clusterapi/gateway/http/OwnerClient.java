@@ -1,28 +1,18 @@
 package io.clusterapi.gateway.http;
 
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
-import io.clusterapi.http.ServiceClient;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalToken;
-import io.clusterapi.http.WholeAnswer;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.PoolOptions;
-import io.vertx.core.http.RequestOptions;
-import java.io.IOException;
-import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -32,7 +22,14 @@ public final class OwnerClient {
   private final Owners owners;
 
   public OwnerClient(Vertx vertx, InternalTls tls, Owners owners, InternalToken token) {
-    this.client = new ServiceClient(vertx, tls, owner -> Optional.ofNullable(owners.of(owner)).map(url -> url.getScheme() + "://" + url.getRawAuthority()), () -> token);
+    this.client =
+        new ServiceClient(
+            vertx,
+            tls,
+            owner ->
+                Optional.ofNullable(owners.of(owner))
+                    .map(url -> url.getScheme() + "://" + url.getRawAuthority()),
+            () -> token);
     this.owners = owners;
   }
 

@@ -1,15 +1,10 @@
 package io.clusterapi.controlplane;
 
 import io.clusterapi.controlplane.config.ControlPlaneService;
-import io.clusterapi.loop.testing.ArchitectureRules;
 import io.clusterapi.loop.testing.UnreadFields;
 import org.junit.jupiter.api.Test;
 
-class ArchitectureTest extends ArchitectureRules {
-  ArchitectureTest() {
-    super("io.clusterapi.controlplane");
-  }
-
+class UnreadFieldsTest {
   @Test
   void noCodeReadsFieldsListedAsUnread() {
     UnreadFields.check(new ControlPlaneService().unread(), "io.clusterapi.controlplane");

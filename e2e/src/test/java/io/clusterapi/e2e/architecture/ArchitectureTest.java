@@ -1,0 +1,239 @@
+package io.clusterapi.e2e.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The rules for the production code of every module. A new module needs no entry here. */
+class ArchitectureTest {
+  private static final Path ROOT =
+      Path.of(System.getProperty("capi.root", "..")).toAbsolutePath().normalize();
+  private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+
+  private static final Set<String> WITHOUT_QUARKUS =
+      Set.of(
+          "schemas",
+          "libs/planning",
+          "libs/resource-model",
+          "libs/topology",
+          "libs/workload-client",
+          "clusterctl",
+          "simulator");
+
+  /** Code that decides. It must decide the same when it runs again after a crash. */
+  private static final DescribedPredicate<JavaClass> PLANNING =
+      resideInAnyPackage(
+          "io.clusterapi..planning..",
+          "io.clusterapi.*.lifecycle..",
+          "io.clusterapi.loop.plan..",
+          "io.clusterapi.provider.part..",
+          "io.clusterapi.topology.plan..");
+
+  private static final String[] INPUT_AND_OUTPUT = {
+    "io.clusterapi.*.cloud..",
+    "io.clusterapi.*.operation..",
+    "io.clusterapi.loop.persistence..",
+    "io.clusterapi.loop.runtime..",
+    "io.quarkus..",
+    "io.smallrye..",
+    "io.vertx..",
+    "jakarta..",
+    "java.net.http..",
+    "java.nio.file..",
+    "java.sql..",
+    "java.util.concurrent..",
+    "org.apache.kafka..",
+    "org.eclipse.microprofile..",
+    "software.amazon..",
+  };
+
+  private static List<String> modules;
+  private static JavaClasses classes;
+
+  /** The folder of the module of each class, by the name of the class. */
+  private static Map<String, String> moduleOf;
+
+  @BeforeAll
+  static void readClasses() {
+    modules =
+        modulesBelow(ROOT)
+            .filter(module -> Files.isDirectory(module.resolve("src/main/java")))
+            .map(module -> ROOT.relativize(module).toString())
+            .toList();
+    List<Path> folders =
+        modules.stream().map(module -> ROOT.resolve(module).resolve("target/classes")).toList();
+    assertThat(folders)
+        .as("compiled modules; e2e/pom.xml must have each module built first")
+        .allMatch(Files::isDirectory);
+    classes = new ClassFileImporter().importPaths(folders);
+    moduleOf = new HashMap<>();
+    for (JavaClass type : classes) {
+      String file = ROOT.relativize(Path.of(type.getSource().orElseThrow().getUri())).toString();
+      moduleOf.put(type.getName(), file.substring(0, file.indexOf("/target/")));
+    }
+  }
+
+  /** The other tests of this JVM need the memory. */
+  @AfterAll
+  static void forgetClasses() {
+    classes = null;
+    moduleOf = null;
+  }
+
+  @Test
+  void packagesFormNoCycles() {
+    slices()
+        .matching("io.clusterapi.(**)")
+        .should()
+        .beFreeOfCycles()
+        .because("packages that need each other are one package")
+        .check(classes);
+  }
+
+  @Test
+  void packagesAreNamedAfterTheirContent() {
+    noClasses()
+        .should()
+        .resideInAnyPackage("..util..", "..common..", "..impl..", "..dto..", "..manager..")
+        .because("such names do not say which classes belong there")
+        .check(classes);
+  }
+
+  @Test
+  void planningDoesNoInputOrOutput() {
+    noClasses()
+        .that(PLANNING)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(INPUT_AND_OUTPUT)
+        .because("acts on the outside are operations: stored before they are tried")
+        .check(classes);
+  }
+
+  @Test
+  void planningUsesNoClockAndNoChance() {
+    noClasses()
+        .that(PLANNING)
+        .should()
+        .callMethod(Instant.class, "now")
+        .orShould()
+        .callMethod(UUID.class, "randomUUID")
+        .orShould()
+        .callMethod(Math.class, "random")
+        .orShould()
+        .callMethod(System.class, "currentTimeMillis")
+        .orShould()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .dependOnClassesThat()
+        .areAssignableTo(Clock.class)
+        .orShould()
+        .dependOnClassesThat()
+        .areAssignableTo(Random.class)
+        .because("time is part of the snapshot, and names derive from UIDs, so that plans repeat")
+        .check(classes);
+  }
+
+  @Test
+  void modulesUseOnlyTheModulesBelowThem() {
+    Stream<String> forbidden =
+        classes.stream()
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .filter(
+                use -> {
+                  String used = moduleOf.get(use.getTargetClass().getName());
+                  return used != null
+                      && !mayUse(moduleOf.get(use.getOriginClass().getName()), used);
+                })
+            .map(use -> use.getDescription());
+
+    assertThat(forbidden).isEmpty();
+  }
+
+  @Test
+  void plainModulesDoNotUseQuarkus() {
+    noClasses()
+        .that(
+            describe(
+                "run without Quarkus",
+                type -> WITHOUT_QUARKUS.contains(moduleOf.get(type.getName()))))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.quarkus..", "jakarta.enterprise..")
+        .check(classes);
+  }
+
+  @Test
+  void everyServiceTestsItsHttpApi() {
+    assertThat(modules)
+        .filteredOn(
+            module -> read(ROOT.resolve(module + "/pom.xml")).contains("quarkus-maven-plugin"))
+        .as("services; a test of each extends HttpApiContract or uses REST Assured itself")
+        .isNotEmpty()
+        .allMatch(module -> testsMention(module, "extends HttpApiContract", "io.restassured"));
+  }
+
+  private static boolean mayUse(String user, String used) {
+    if (user.equals(used) || user.equals("benchmarks")) {
+      return true;
+    }
+    if (user.equals("libs/planning")) {
+      return false;
+    }
+    if (used.equals("schemas") || used.startsWith("libs/")) {
+      return true;
+    }
+    return user.equals("deploy/local") && Set.of("clusterctl", "deploy/embedded").contains(used);
+  }
+
+  private static Stream<Path> modulesBelow(Path parent) {
+    return MODULE
+        .matcher(read(parent.resolve("pom.xml")))
+        .results()
+        .map(match -> parent.resolve(match.group(1)).normalize())
+        .flatMap(module -> Stream.concat(Stream.of(module), modulesBelow(module)));
+  }
+
+  private static boolean testsMention(String module, String... texts) {
+    try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
+      return files
+          .filter(file -> file.toString().endsWith(".java"))
+          .map(ArchitectureTest::read)
+          .anyMatch(source -> Stream.of(texts).anyMatch(source::contains));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

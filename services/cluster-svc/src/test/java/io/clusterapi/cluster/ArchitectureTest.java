@@ -1,9 +1,0 @@
-package io.clusterapi.cluster;
-
-import io.clusterapi.loop.testing.ArchitectureRules;
-
-class ArchitectureTest extends ArchitectureRules {
-  ArchitectureTest() {
-    super("io.clusterapi.cluster");
-  }
-}
