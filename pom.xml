@@ -17,6 +17,7 @@
     <module>schemas</module>
     <module>libs/planning</module>
     <module>libs/resource-model</module>
+    <module>libs/provider-catalog</module>
     <module>libs/topology</module>
     <module>deploy/embedded</module>
     <module>libs/control-loop</module>
@@ -27,9 +28,13 @@
     <module>services/cluster-svc</module>
     <module>services/machine-svc</module>
     <module>services/controlplane-svc</module>
+    <module>services/provider-aws/api</module>
     <module>services/provider-aws</module>
+    <module>services/provider-maas/api</module>
     <module>services/provider-maas</module>
+    <module>services/provider-vsphere/api</module>
     <module>services/provider-vsphere</module>
+    <module>services/provider-azure/api</module>
     <module>services/provider-azure</module>
     <module>services/gateway</module>
     <module>clusterctl</module>
@@ -138,6 +143,7 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>signin</artifactId><version>${awssdk.signin.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><version>${project.version}</version></dependency>

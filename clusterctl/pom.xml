@@ -6,6 +6,7 @@
   <name>clusterctl</name>
   <dependencies>
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -510,6 +510,26 @@ channels:
           retention.ms: 604800000
         bindingVersion: 0.5.0
     x-dead-letters: capi.audit.v1.dlq
+  capi.provisioning.commands.v1:
+    address: "capi.provisioning.{provider}.commands.v1"
+    title: "Requests to the provider {provider} for hosts"
+    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    messages:
+      ProvisionMachine:
+        $ref: "#/components/messages/ProvisionMachine"
+      DeprovisionMachine:
+        $ref: "#/components/messages/DeprovisionMachine"
+    bindings:
+      kafka:
+        topicConfiguration:
+          cleanup.policy:
+            - delete
+          retention.ms: 604800000
+        bindingVersion: 0.5.0
+    x-dead-letters: "capi.provisioning.{provider}.commands.v1.dlq"
+    parameters:
+      provider:
+        description: The provider's name; every provider has such a topic.
 operations:
   send.capi.cluster.desired.v1:
     action: send

@@ -25,14 +25,6 @@
     </resources>
     <plugins>
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
-      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <!-- mvn -q -pl libs/resource-model compile exec:java@crds -->
-          <execution><id>crds</id><goals><goal>java</goal></goals><configuration>
-            <mainClass>io.clusterapi.model.schema.generation.WriteCustomResourceDefinitions</mainClass>
-            <arguments><argument>${project.basedir}/../../deploy/kubernetes/crds</argument></arguments>
-          </configuration></execution>
-        </executions></plugin>
     </plugins>
   </build>
 </project>

@@ -6,6 +6,7 @@
   <name>Topology</name>
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>zjsonpatch</artifactId></dependency>
     <!-- Regular expressions with the syntax and the speed of Go's, which templates are written for. -->

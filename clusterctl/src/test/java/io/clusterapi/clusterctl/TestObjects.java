@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
@@ -23,18 +24,22 @@ public final class TestObjects {
 
   /**
    * The expected text. With {@code -Dgolden.write=true} the actual text replaces it; check the
-   * difference before you commit.
+   * difference before you commit. {@code <providers>} in a file stands for the providers' names.
    */
   public static String golden(String name, String actual) {
+    String providers = String.join(", ", ProviderCatalog.names());
     if (Boolean.getBoolean("golden.write")) {
       try {
-        Files.writeString(Path.of("src/test/resources/golden").resolve(name), actual);
+        Files.writeString(
+            Path.of("src/test/resources/golden").resolve(name),
+            actual.replace(providers, "<providers>"));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
       return actual;
     }
-    return new String(resource("/golden/" + name), java.nio.charset.StandardCharsets.UTF_8);
+    return new String(resource("/golden/" + name), java.nio.charset.StandardCharsets.UTF_8)
+        .replace("<providers>", providers);
   }
 
   private static byte[] resource(String path) {

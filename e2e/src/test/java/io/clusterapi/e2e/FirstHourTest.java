@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -205,7 +204,7 @@ class FirstHourTest {
     Random random = Settings.random("ports");
     while (true) {
       int offset = 1_000 + random.nextInt(11_000);
-      if (Arrays.stream(Component.values())
+      if (Component.values().stream()
           .allMatch(component -> Ports.isFree(component.defaultPort() + offset))) {
         return offset;
       }

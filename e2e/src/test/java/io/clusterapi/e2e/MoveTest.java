@@ -131,7 +131,7 @@ class MoveTest {
     int millis = random.nextInt(1500);
     LocalStack side = (round % 2 == 0 ? source : target).local();
     List<Component> victims =
-        Stream.of(Component.values()).filter(one -> one != Component.SIMULATOR).toList();
+        Component.simulatedStack().stream().filter(one -> one != Component.SIMULATOR).toList();
     Component victim = victims.get(random.nextInt(victims.size()));
     Process move = move();
     awaitStep(move, step);

@@ -37,6 +37,7 @@ import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.events.WorkloadObserved;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -140,6 +141,8 @@ public final class Topics {
           COMMAND,
           List.of(PrepareBootstrap.class, DiscardBootstrap.class),
           "Requests to controlplane-svc for bootstrap configurations");
+
+  // A further provider needs no constant: see provisioning(String).
   public static final Topic PROVISIONING_AWS = provisioning("aws");
   public static final Topic PROVISIONING_VSPHERE = provisioning("vsphere");
   public static final Topic PROVISIONING_AZURE = provisioning("azure");
@@ -160,8 +163,7 @@ public final class Topics {
   public static final Topic AUDIT =
       new Topic("capi.audit.v1", LOG, List.of(Audited.class), "Who changed what");
 
-  /** All topics, in the order of the documentation. */
-  public static final List<Topic> ALL =
+  private static final List<Topic> CONSTANTS =
       List.of(
           CLUSTER_DESIRED,
           CLUSTER_OBSERVED,
@@ -193,6 +195,16 @@ public final class Topics {
           MANIFESTS,
           MANIFEST_RESULTS,
           AUDIT);
+
+  /** All topics: the constants, then the topics of further providers on the class path. */
+  public static final List<Topic> ALL =
+      Stream.concat(
+              CONSTANTS.stream(),
+              ServiceLoader.load(ProviderNames.class, ProviderNames.class.getClassLoader()).stream()
+                  .flatMap(source -> source.get().names().stream())
+                  .map(Topics::provisioning))
+          .distinct()
+          .toList();
 
   private static final Map<String, Topic> BY_NAME =
       ALL.stream().collect(Collectors.toMap(Topic::name, Function.identity()));

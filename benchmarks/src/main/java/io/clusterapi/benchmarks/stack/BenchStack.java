@@ -18,12 +18,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The stack a benchmark measures: one of its own, or the one that runs. */
@@ -106,7 +106,7 @@ public final class BenchStack implements AutoCloseable {
     Path state = folder.toAbsolutePath();
     deleteTree(state);
     Options free = Options.onFreePorts(project, state);
-    Set<Component> components = EnumSet.copyOf(free.components());
+    Set<Component> components = new TreeSet<>(free.components());
     components.removeIf(
         each ->
             each.infrastructure()

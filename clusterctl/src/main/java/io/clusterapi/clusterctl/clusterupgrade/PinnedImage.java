@@ -3,8 +3,8 @@ package io.clusterapi.clusterctl.clusterupgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.model.ProviderCatalog;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,22 +18,12 @@ import org.semver4j.Semver;
  */
 record PinnedImage(String path, String value) {
   private static final String SPEC = "/spec/template/spec";
-  private static final Map<String, List<String>> PATHS =
-      Map.of(
-          "AWSMachineTemplate", List.of("/ami/id", "/imageLookupFormat"),
-          "AzureMachineTemplate",
-              List.of(
-                  "/image/id",
-                  "/image/computeGallery/version",
-                  "/image/sharedGallery/version",
-                  "/image/marketplace/version"),
-          "VSphereMachineTemplate", List.of("/template"),
-          "MaasMachineTemplate", List.of("/image"));
   private static final Pattern BUILTIN_VERSION = Pattern.compile("builtin\\.[\\w.]+\\.version");
 
   /** Empty when the provider looks the image up by the version. */
   static Optional<PinnedImage> of(JsonNode template) {
-    return PATHS.getOrDefault(template.path("kind").asText(), List.of()).stream()
+    return ProviderCatalog.ofKind(template.path("kind").asText()).stream()
+        .flatMap(provider -> provider.imageFields().stream())
         .map(path -> new PinnedImage(path, template.at(SPEC + path).asText()))
         .filter(image -> !image.value.isEmpty() && !image.value.contains(".K8sVersion"))
         .findFirst();

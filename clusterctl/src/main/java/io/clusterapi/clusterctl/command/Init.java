@@ -46,7 +46,7 @@ final class Init implements Runnable {
     @Option(
         names = "--credentials-from-env",
         description =
-            "Makes the missing Secrets of providers from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, VSPHERE_USERNAME and VSPHERE_PASSWORD, MAAS_ENDPOINT and MAAS_API_KEY.")
+            "Makes the missing Secrets of providers from their variables, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. An error names each missing variable.")
     private boolean fromEnvironment;
 
     @Option(

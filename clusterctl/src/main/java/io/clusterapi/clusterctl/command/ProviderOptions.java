@@ -12,7 +12,8 @@ final class ProviderOptions {
       names = {"-i", "--infrastructure"},
       split = ",",
       paramLabel = "NAME",
-      description = "Infrastructure providers: aws, azure, maas, vsphere.")
+      description =
+          "Infrastructure providers, such as aws. clusterctl config repositories lists them.")
   private List<String> infrastructure = new ArrayList<>();
 
   @Option(names = "--core", paramLabel = "NAME", description = "The core provider: cluster-api.")

@@ -1,24 +1,17 @@
 package io.clusterapi.clusterctl.generate;
 
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The built-in templates, by provider and flavor. The default flavor has no name. */
 public final class BuiltInTemplates {
-  private static final Map<String, List<String>> FLAVORS =
-      new TreeMap<>(
-          Map.of(
-              "aws", List.of("", "topology"),
-              "azure", List.of("", "topology"),
-              "maas", List.of("", "topology"),
-              "vsphere", List.of("", "topology")));
-
   private BuiltInTemplates() {}
 
   /**
@@ -31,20 +24,23 @@ public final class BuiltInTemplates {
    */
   public static String read(String infrastructure, String flavor) {
     String provider = infrastructure.isEmpty() ? "aws" : infrastructure.split(":", 2)[0];
-    List<String> flavors = FLAVORS.get(provider);
+    List<String> flavors =
+        ProviderCatalog.named(provider).map(ProviderDescriptor::flavors).orElse(null);
     if (flavors == null) {
       throw new Failure(
           "There is no built-in template for the provider \""
               + provider
               + "\"; there are: "
-              + String.join(", ", FLAVORS.keySet())
+              + String.join(", ", ProviderCatalog.names())
               + ".",
           "Name one of these with --infrastructure, or a template file with --from FILE.");
     }
     if (!flavors.contains(flavor)) {
       throw new Failure(
           "The provider " + provider + " has no template flavor \"" + flavor + "\".",
-          "Omit --flavor, use --flavor topology, or name a template with --from FILE.");
+          flavors.stream()
+              .map(known -> known.isEmpty() ? "Omit --flavor, " : "use --flavor " + known + ", ")
+              .collect(Collectors.joining("", "", "or name a template with --from FILE.")));
     }
     String path =
         "/templates/"

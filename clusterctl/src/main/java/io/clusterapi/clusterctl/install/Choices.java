@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.install;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ProviderCatalog;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +38,7 @@ public record Choices(
     String serverImageRepository,
     String imageTag) {
   /** The infrastructure providers that exist. */
-  public static final List<String> PROVIDERS = List.of("aws", "azure", "maas", "vsphere");
+  public static final List<String> PROVIDERS = ProviderCatalog.names();
 
   private static final String EVALUATION = "evaluation";
   private static final String BROKER = "[\\w.\\[\\]:-]+:\\d{1,5}";

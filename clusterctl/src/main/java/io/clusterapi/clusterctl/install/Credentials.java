@@ -1,11 +1,15 @@
 package io.clusterapi.clusterctl.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderCredentials;
+import io.clusterapi.model.ProviderDescriptor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -16,29 +20,17 @@ import java.util.TreeMap;
  */
 public record Credentials(
     Map<String, String> environment, boolean forClouds, Map<String, String> authorities) {
-  /** For each provider, the key of its Secret by variable. Azure's clusters name an identity. */
-  private static final Map<String, Map<String, String>> KEYS =
-      Map.of(
-          "aws",
-              Map.of(
-                  "AWS_ACCESS_KEY_ID",
-                  "AWS_ACCESS_KEY_ID",
-                  "AWS_SECRET_ACCESS_KEY",
-                  "AWS_SECRET_ACCESS_KEY"),
-          "vsphere",
-              Map.of(
-                  "VSPHERE_USERNAME",
-                  "capi.vsphere.username",
-                  "VSPHERE_PASSWORD",
-                  "capi.vsphere.password"),
-          "maas",
-              Map.of("MAAS_ENDPOINT", "capi.maas.endpoint", "MAAS_API_KEY", "capi.maas.api-key"));
-
-  private static final String SESSION = "AWS_SESSION_TOKEN";
+  private static Optional<ProviderCredentials> takenBy(String provider) {
+    return ProviderCatalog.named(provider).flatMap(ProviderDescriptor::credentials);
+  }
 
   /** The environment variables with a provider's credentials. */
   public static List<String> variables(String provider) {
-    return KEYS.getOrDefault(provider, Map.of()).keySet().stream().sorted().toList();
+    return takenBy(provider).stream()
+        .flatMap(taken -> taken.keys().stream())
+        .map(ProviderCredentials::variable)
+        .sorted()
+        .toList();
   }
 
   static ObjectId secretOf(String provider) {
@@ -48,7 +40,7 @@ public record Credentials(
   /** The chosen providers that take a Secret and have none. */
   static List<String> lacking(Host host, Choices choices) {
     return choices.providers().stream()
-        .filter(provider -> KEYS.containsKey(provider) && host.get(secretOf(provider)).isEmpty())
+        .filter(provider -> takenBy(provider).isPresent() && host.get(secretOf(provider)).isEmpty())
         .toList();
   }
 
@@ -81,14 +73,19 @@ public record Credentials(
 
   private ObjectNode ofCloud(String provider) {
     ObjectId id = secretOf(provider);
-    if (provider.equals("aws") && !environment.getOrDefault(SESSION, "").isEmpty()) {
+    ProviderCredentials taken = takenBy(provider).orElseThrow();
+    Optional<String> expiry =
+        taken.expiryVariable().filter(name -> !environment.getOrDefault(name, "").isEmpty());
+    if (expiry.isPresent()) {
       throw Text.failure(
-          SESSION + " is set: these credentials expire, and the provider would stop working.",
-          "Use an access key that lasts, or give the service account provider-aws a role.");
+          expiry.get() + " is set: these credentials expire, and the provider would stop working.",
+          "Use an access key that lasts, or give the service account provider-%s a role."
+              .formatted(provider));
     }
     Map<String, String> data = new TreeMap<>();
-    variables(provider)
-        .forEach(variable -> data.put(KEYS.get(provider).get(variable), value(id, variable)));
+    taken.keys().stream()
+        .sorted()
+        .forEach(key -> data.put(key, value(id, ProviderCredentials.variable(key))));
     return secret(id, data);
   }
 

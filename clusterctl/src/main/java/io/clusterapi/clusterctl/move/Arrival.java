@@ -3,7 +3,7 @@ package io.clusterapi.clusterctl.move;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -84,15 +83,14 @@ final class Arrival {
             owner ->
                 problems.add(
                     "The target does not run %s.\nAdd it with clusterctl init --infrastructure %s."
-                        .formatted(RemoteService.name(owner), cloud(owner))));
+                        .formatted(owner.service(), owner.id())));
     for (MoveEntry entry : plan.copied()) {
       String wanted = source.identityNamespaces().get(entry.service());
       String found = target.identityNamespaces().get(entry.service());
-      if (Set.of("AWSClusterStaticIdentity", "VSphereClusterIdentity").contains(entry.kind())
-          && !Objects.equals(wanted, found)) {
+      if (usesIdentityNamespace(entry) && !Objects.equals(wanted, found)) {
         problems.add(
             "%s has its Secret in %s.\nSet capi.%s.identity-namespace of the target to that; it is %s."
-                .formatted(entry.key(), wanted, cloud(entry.service()), found));
+                .formatted(entry.key(), wanted, entry.service().id(), found));
       }
     }
   }
@@ -179,7 +177,14 @@ final class Arrival {
     return new MoveItem(item.entry(), content, item.memory());
   }
 
-  private static String cloud(Owner provider) {
-    return provider.name().toLowerCase(Locale.ROOT);
+  private static boolean usesIdentityNamespace(MoveEntry entry) {
+    return ProviderCatalog.of(entry.service()).stream()
+        .anyMatch(
+            provider ->
+                provider.kinds().stream()
+                    .anyMatch(
+                        kind ->
+                            kind.kind().equals(entry.kind())
+                                && provider.usesIdentityNamespace(kind)));
   }
 }

@@ -40,9 +40,7 @@ record Departure(MovePlan plan, List<String> problems) {
       for (MoveItem item : source.read(page)) {
         MoveEntry entry = item.entry();
         uses.put(entry.key(), References.of(item, source.identityNamespaces()));
-        if (entry.kind().equals(References.ZONES)) {
-          uses.computeIfAbsent(References.ZONES, all -> new HashSet<>()).add(entry.key());
-        } else if (entry.kind().equals("Namespace")) {
+        if (entry.kind().equals("Namespace")) {
           stored.put(entry.name(), item.content());
           if (namespaces.contains(entry.name())
               && item.content().path("metadata").has("deletionTimestamp")) {
@@ -51,6 +49,12 @@ record Departure(MovePlan plan, List<String> problems) {
         } else if (MovePlan.isCluster(entry) && namespaces.contains(entry.namespace())) {
           missingProvider(source, item).ifPresent(problems::add);
         }
+      }
+    }
+    for (MoveEntry entry : entries) {
+      if (entry.type() == MoveEntry.Type.OBJECT && entry.namespace().isEmpty()) {
+        uses.computeIfAbsent(References.every(entry.kind()), all -> new HashSet<>())
+            .add(entry.key());
       }
     }
     MovePlan plan = MovePlan.of(namespaces, entries, uses, stored);
@@ -72,7 +76,7 @@ record Departure(MovePlan plan, List<String> problems) {
 
   private static boolean decides(MoveEntry entry) {
     return entry.type() == MoveEntry.Type.OBJECT
-        && (References.KINDS.contains(entry.kind()) || entry.kind().equals("Namespace"));
+        && (References.existIn(entry) || entry.kind().equals("Namespace"));
   }
 
   /**
@@ -86,6 +90,6 @@ record Departure(MovePlan plan, List<String> problems) {
         .map(
             owner ->
                 "%s has spec.infrastructureRef.kind %s.\nThe source does not run %s: start it there."
-                    .formatted(cluster.entry().key(), kind, RemoteService.name(owner)));
+                    .formatted(cluster.entry().key(), kind, owner.service()));
   }
 }

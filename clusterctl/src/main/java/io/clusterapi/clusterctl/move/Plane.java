@@ -13,7 +13,6 @@ import io.clusterapi.model.move.MoveParticipant;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -62,7 +61,7 @@ public final class Plane implements Store {
   public static Plane at(ApiClient api, Duration timeout) {
     Description description = describe(api);
     Patience patience = new Patience(timeout);
-    Map<Owner, MoveParticipant> services = new EnumMap<>(Owner.class);
+    Map<Owner, MoveParticipant> services = new TreeMap<>();
     description
         .services()
         .forEach(owner -> services.put(owner, new RemoteService(api, owner, patience)));
@@ -179,7 +178,7 @@ public final class Plane implements Store {
   }
 
   private Map<Owner, Long> publish(Move move) {
-    Map<Owner, Long> revisions = new EnumMap<>(Owner.class);
+    Map<Owner, Long> revisions = new TreeMap<>();
     services.forEach(
         (owner, service) ->
             patience.until(
@@ -227,6 +226,6 @@ public final class Plane implements Store {
   }
 
   private String at(Owner owner) {
-    return RemoteService.name(owner) + " at " + name;
+    return owner.service() + " at " + name;
   }
 }

@@ -2,33 +2,30 @@ package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What an object uses that may be outside its namespace. Pure. */
 final class References {
-  /** The kinds that have such references. */
-  static final Set<String> KINDS =
-      Set.of(
-          "Cluster",
-          "ClusterClass",
-          "AWSCluster",
-          "AWSClusterTemplate",
-          "AWSClusterRoleIdentity",
-          "AWSClusterStaticIdentity",
-          "AzureClusterIdentity",
-          "VSphereCluster",
-          "VSphereClusterTemplate",
-          "VSphereClusterIdentity",
-          "VSphereDeploymentZone");
-
-  /** Stands for all zones: a VSphereCluster chooses them by labels, and may choose others later. */
-  static final String ZONES = "VSphereDeploymentZone";
-
   private References() {}
+
+  /** Whether objects of this kind have such references. */
+  static boolean existIn(MoveEntry entry) {
+    return Set.of("Cluster", "ClusterClass").contains(entry.kind()) || !readers(entry).isEmpty();
+  }
+
+  /** The key that stands for all objects of a cluster-scoped kind. */
+  static String every(String kind) {
+    return key(UsedObject.every(kind));
+  }
 
   /** The keys of the objects that an object uses. They need not exist. */
   static Set<String> of(MoveItem item, Map<Owner, String> identityNamespaces) {
@@ -42,34 +39,29 @@ final class References {
           spec.findValues("templateRef").stream()
               .map(template -> named(template.path("kind").asText(), template, entry))
               .collect(Collectors.toSet());
-      case "AWSCluster", "AWSClusterTemplate" -> Set.of(awsIdentity(spec.path("identityRef")));
-      case "AWSClusterRoleIdentity" -> Set.of(awsIdentity(spec.path("sourceIdentityRef")));
-      case "AWSClusterStaticIdentity" ->
-          Set.of(MoveEntry.key("Secret", secrets, spec.path("secretRef").asText()));
-      case "AzureClusterIdentity" -> Set.of(named("Secret", spec.path("clientSecret"), entry));
-      case "VSphereCluster", "VSphereClusterTemplate" ->
-          Set.of(ZONES, clusterScoped(spec.path("identityRef")));
-      case "VSphereClusterIdentity" ->
-          Set.of(MoveEntry.key("Secret", secrets, spec.path("secretName").asText()));
-      case "VSphereDeploymentZone" ->
-          Set.of(MoveEntry.key("VSphereFailureDomain", "", spec.path("failureDomain").asText()));
-      default -> Set.of();
+      default ->
+          readers(entry).stream()
+              .flatMap(reader -> reader.read(spec, entry.namespace(), secrets).stream())
+              .map(References::key)
+              .collect(Collectors.toSet());
     };
+  }
+
+  private static List<UsedObject.Reader> readers(MoveEntry entry) {
+    return ProviderCatalog.of(entry.service()).stream()
+        .flatMap(provider -> Stream.of(provider.usedSecrets(), provider.usedObjects()))
+        .map(byKind -> byKind.get(entry.kind()))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private static String key(UsedObject used) {
+    return MoveEntry.key(used.kind(), used.namespace(), used.name());
   }
 
   private static String named(String kind, JsonNode reference, MoveEntry user) {
     String namespace = reference.path("namespace").asText();
     return MoveEntry.key(
         kind, namespace.isEmpty() ? user.namespace() : namespace, reference.path("name").asText());
-  }
-
-  private static String awsIdentity(JsonNode reference) {
-    return reference.has("name")
-        ? clusterScoped(reference)
-        : MoveEntry.key("AWSClusterControllerIdentity", "", "default");
-  }
-
-  private static String clusterScoped(JsonNode reference) {
-    return MoveEntry.key(reference.path("kind").asText(), "", reference.path("name").asText());
   }
 }

@@ -11,18 +11,9 @@ import io.clusterapi.model.move.MoveParticipant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /** A service behind the gateway of a management plane. */
 record RemoteService(ApiClient api, Owner service, Patience patience) implements MoveParticipant {
-  /** For example {@code machine-svc} or {@code provider-aws}. */
-  static String name(Owner service) {
-    String name = service.name().toLowerCase(Locale.ROOT);
-    return Set.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE).contains(service)
-        ? name + "-svc"
-        : "provider-" + name;
-  }
-
   @Override
   public MoveParticipant.State state(String id) {
     return Mapper.value(take("state", Map.of("id", id)), MoveParticipant.State.class);
@@ -77,7 +68,7 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
     String path =
         "%s/%s/%s".formatted(MoveParticipant.PATH, service.name().toLowerCase(Locale.ROOT), step);
     String subject =
-        "take the step \"%s\" in %s at %s".formatted(step, name(service), api.server());
+        "take the step \"%s\" in %s at %s".formatted(step, service.service(), api.server());
     return patience
         .answered(() -> api.post(path, Mapper.valueToTree(arguments), subject))
         .path("result");

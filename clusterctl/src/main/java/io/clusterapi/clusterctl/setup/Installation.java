@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Owner;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -32,14 +33,7 @@ import java.util.stream.Stream;
  */
 public record Installation(ApiClient api, String namespace, Instant now, Consumer<String> said) {
   private static final List<String> SERVICES =
-      List.of(
-          "cluster-svc",
-          "machine-svc",
-          "controlplane-svc",
-          "provider-aws",
-          "provider-azure",
-          "provider-vsphere",
-          "provider-maas");
+      Owner.values().stream().filter(owner -> owner != Owner.GATEWAY).map(Owner::service).toList();
 
   /** What {@code kubectl rollout restart} sets. */
   private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";

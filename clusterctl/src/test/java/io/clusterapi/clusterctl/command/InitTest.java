@@ -7,6 +7,7 @@ import io.clusterapi.clusterctl.install.Choices;
 import io.clusterapi.clusterctl.install.ObjectId;
 import io.clusterapi.clusterctl.install.Release;
 import io.clusterapi.clusterctl.setup.CertificateAuthority;
+import io.clusterapi.model.ProviderCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -120,12 +121,34 @@ class InitTest extends HostClusterTest {
   }
 
   @Test
+  void repositoriesListTheCoreAndEveryProvider() {
+    ok("config repositories");
+    assertThat(out.toString().replaceAll(" +", " ").lines())
+        .startsWith(
+            "NAME TYPE URL FILE",
+            "cluster-api CoreProvider built-in base",
+            "kubeadm BootstrapProvider built-in base",
+            "kubeadm ControlPlaneProvider built-in base")
+        .containsSequence(
+            ProviderCatalog.names().stream()
+                .map(name -> name + " InfrastructureProvider built-in components/provider-" + name)
+                .toList());
+    ok("config repositories -o yaml");
+    assertThat(out.toString())
+        .contains(
+            """
+            - File: components/provider-aws
+              Name: aws
+              ProviderType: InfrastructureProvider
+              URL: built-in
+            """);
+  }
+
+  @Test
   void imagesAndManifestsNeedNoCluster() throws IOException {
     show(
         "init list-images -i aws,vsphere",
         "init list-images --image-repository example.org/team --image-tag 7 --server-image-repository example.org/hub",
-        "config repositories",
-        "config repositories -o yaml",
         "config repositories -o xml",
         "generate provider",
         "generate provider -i maas --describe",

@@ -11,7 +11,6 @@ import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.move.MoveParticipant;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The services of a management plane, in memory. */
 final class FakePlane {
-  final Map<Owner, FakeService> services = new EnumMap<>(Owner.class);
+  final Map<Owner, FakeService> services = new TreeMap<>();
   String version = "0.2.0";
 
   private final String name;
@@ -32,7 +31,7 @@ final class FakePlane {
   FakePlane(String name, Runnable beforeChange) {
     this.name = name;
     this.beforeChange = beforeChange;
-    Stream.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.AWS)
+    Stream.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.provider("aws"))
         .forEach(owner -> services.put(owner, new FakeService()));
   }
 
@@ -40,7 +39,7 @@ final class FakePlane {
     return new Plane(
         "https://" + name,
         services,
-        Map.of(Owner.AWS, "capa-system"),
+        Map.of(Owner.provider("aws"), "capa-system"),
         namespace -> {},
         new Patience(Duration.ZERO));
   }

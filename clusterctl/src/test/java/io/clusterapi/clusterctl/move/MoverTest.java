@@ -196,9 +196,9 @@ class MoverTest {
         .put("Machine", "team/web/web-0", "{}");
     show("names that are taken", this::move);
     target.version = "0.1.0";
-    target.services.remove(Owner.AWS);
+    target.services.remove(Owner.provider("aws"));
     show("an older target without the provider", this::move);
-    source.services.remove(Owner.AWS);
+    source.services.remove(Owner.provider("aws"));
     source.put(
         "Machine",
         "team/web/web-0",

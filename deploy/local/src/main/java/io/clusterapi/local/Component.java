@@ -1,22 +1,34 @@
 package io.clusterapi.local;
 
-import java.util.Arrays;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderSimulation;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The components of the local stack, in display order. */
-public enum Component {
-  KAFKA("kafka", Role.BASE, 19092, ""),
-  POSTGRES("postgres", Role.BASE, 15432, ""),
-  SIMULATOR("simulator", Role.CLOUD, 14566, ""),
-  CLUSTER("cluster-svc", Role.SERVICE, 18081, "capi.services.cluster.url"),
-  MACHINE("machine-svc", Role.SERVICE, 18082, "capi.services.machine.url"),
-  CONTROL_PLANE("controlplane-svc", Role.SERVICE, 18083, "capi.services.controlplane.url"),
-  AWS("provider-aws", Role.SERVICE, 18084, "capi.services.aws.url"),
-  VSPHERE("provider-vsphere", Role.SERVICE, 18085, "capi.services.vsphere.url"),
-  AZURE("provider-azure", Role.SERVICE, 18086, "capi.services.azure.url"),
-  MAAS("provider-maas", Role.SERVICE, 18087, "capi.services.maas.url"),
-  GATEWAY("gateway", Role.SERVICE, 16443, "");
+/**
+ * A component of the local stack. Each has one instance, so {@code ==} compares components. Their
+ * natural order is the display order.
+ */
+public final class Component implements Comparable<Component> {
+  public static final Component KAFKA = new Component("kafka", Role.BASE, 19092, null);
+  public static final Component POSTGRES = new Component("postgres", Role.BASE, 15432, null);
+  public static final Component SIMULATOR = new Component("simulator", Role.CLOUD, 14566, null);
+  public static final Component CLUSTER = service(Owner.CLUSTER, 18081);
+  public static final Component MACHINE = service(Owner.MACHINE, 18082);
+  public static final Component CONTROL_PLANE = service(Owner.CONTROLPLANE, 18083);
+  public static final Component GATEWAY = service(Owner.GATEWAY, 16443);
+
+  private static final List<Component> ALL =
+      Stream.of(
+              Stream.of(KAFKA, POSTGRES, SIMULATOR, CLUSTER, MACHINE, CONTROL_PLANE),
+              ProviderCatalog.all().stream()
+                  .map(provider -> service(provider.owner(), provider.port())),
+              Stream.of(GATEWAY))
+          .flatMap(components -> components)
+          .toList();
 
   /** The role of a component, which decides the order of starting and stopping. */
   public enum Role {
@@ -28,18 +40,31 @@ public enum Component {
     SERVICE
   }
 
-  private static final String PROVIDER = "provider-";
-
   private final String name;
   private final Role role;
   private final int defaultPort;
-  private final String addressKey;
+  private final Optional<Owner> owner;
 
-  Component(String name, Role role, int defaultPort, String addressKey) {
+  private Component(String name, Role role, int defaultPort, Owner owner) {
     this.name = name;
     this.role = role;
     this.defaultPort = defaultPort;
-    this.addressKey = addressKey;
+    this.owner = Optional.ofNullable(owner);
+  }
+
+  private static Component service(Owner owner, int defaultPort) {
+    return new Component(owner.service(), Role.SERVICE, defaultPort, owner);
+  }
+
+  /** All components, in display order. */
+  public static List<Component> values() {
+    return ALL;
+  }
+
+  /** The service of a provider, such as {@code aws}. */
+  public static Component provider(String infrastructure) {
+    return named("provider-" + infrastructure)
+        .orElseThrow(() -> new IllegalArgumentException("there is no provider " + infrastructure));
   }
 
   /** The name for users. */
@@ -66,30 +91,69 @@ public enum Component {
    * Providers run only when needed: each takes 250 MB, and 2.5 s of CPU at its start.
    */
   public Optional<String> infrastructure() {
-    return name.startsWith(PROVIDER)
-        ? Optional.of(name.substring(PROVIDER.length()))
-        : Optional.empty();
+    return descriptor().map(ProviderDescriptor::name);
   }
 
-  /** The names of all infrastructures, in display order. */
+  Optional<ProviderDescriptor> descriptor() {
+    return owner.flatMap(ProviderCatalog::of);
+  }
+
+  /** How it reaches its simulated cloud; empty for all but the providers that have one. */
+  Optional<ProviderSimulation> simulation() {
+    return descriptor().flatMap(ProviderDescriptor::simulation);
+  }
+
+  /**
+   * The infrastructures that {@code all} stands for, in display order: those with a simulated
+   * cloud. {@link ProviderCatalog#names} has the others too.
+   */
   public static List<String> infrastructures() {
-    return Arrays.stream(values())
+    return simulatedStack().stream()
         .flatMap(component -> component.infrastructure().stream())
         .toList();
   }
 
+  /** All components but the providers without a simulated cloud, which need real servers. */
+  public static List<Component> simulatedStack() {
+    return ALL.stream()
+        .filter(component -> component.descriptor().isEmpty() || component.simulation().isPresent())
+        .toList();
+  }
+
+  /** The services of {@link #simulatedStack}. */
+  public static List<Component> simulatedStackServices() {
+    return simulatedStack().stream().filter(component -> component.role == Role.SERVICE).toList();
+  }
+
   /** The setting with which other services learn its address; empty when none needs it. */
   Optional<String> addressKey() {
-    return addressKey.isEmpty() ? Optional.empty() : Optional.of(addressKey);
+    return owner
+        .filter(known -> known != Owner.GATEWAY)
+        .map(known -> "capi.services." + known.id() + ".url");
   }
 
   /** The component with that name. */
   public static Optional<Component> named(String name) {
-    return Arrays.stream(values()).filter(component -> component.name.equals(name)).findFirst();
+    return ALL.stream().filter(component -> component.name.equals(name)).findFirst();
   }
 
   /** All services of the project. */
   public static List<Component> services() {
-    return Arrays.stream(values()).filter(component -> component.role == Role.SERVICE).toList();
+    return ALL.stream().filter(component -> component.role == Role.SERVICE).toList();
+  }
+
+  /** The position in {@link #values}. */
+  public int ordinal() {
+    return ALL.indexOf(this);
+  }
+
+  @Override
+  public int compareTo(Component other) {
+    return Integer.compare(ordinal(), other.ordinal());
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 }

@@ -24,14 +24,13 @@ final class Health implements BooleanSupplier {
   }
 
   static Health of(Component component, int port, ManagementPki pki) {
-    return switch (component) {
-      case SIMULATOR -> new Health(URI.create("http://127.0.0.1:%d/healthz".formatted(port)), null);
-      case GATEWAY ->
-          new Health(
-              URI.create("https://127.0.0.1:%d/q/health/ready".formatted(port)),
-              AdminTls.context(pki).getSocketFactory());
-      default -> new Health(URI.create("http://127.0.0.1:%d/q/health/ready".formatted(port)), null);
-    };
+    if (component == Component.GATEWAY) {
+      return new Health(
+          URI.create("https://127.0.0.1:%d/q/health/ready".formatted(port)),
+          AdminTls.context(pki).getSocketFactory());
+    }
+    String path = component == Component.SIMULATOR ? "/healthz" : "/q/health/ready";
+    return new Health(URI.create("http://127.0.0.1:" + port + path), null);
   }
 
   /** Whether it reports that it is ready. Returns false within 40 ms of the last question. */

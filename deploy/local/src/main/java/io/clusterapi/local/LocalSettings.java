@@ -1,11 +1,11 @@
 package io.clusterapi.local;
 
+import io.clusterapi.model.ProviderCatalog;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,7 +69,7 @@ public record LocalSettings(
         };
     refuseUnknown(properties, file);
     int offset = number(value, PREFIX + "port-offset", 0, 0, 40_000);
-    Map<Component, Integer> ports = new EnumMap<>(Component.class);
+    Map<Component, Integer> ports = new TreeMap<>();
     for (Component component : Component.values()) {
       int standard = component.defaultPort() + offset;
       ports.put(component, number(value, component.portSetting(), standard, 1, 65_535));
@@ -116,9 +116,11 @@ public record LocalSettings(
       return Set.of();
     }
     String chosen = text.strip();
-    List<String> known = Component.infrastructures();
+    List<String> known = ProviderCatalog.names();
     Set<String> providers =
-        chosen.equals("all") ? Set.copyOf(known) : Set.of(chosen.split("\\s*,\\s*"));
+        chosen.equals("all")
+            ? Set.copyOf(Component.infrastructures())
+            : Set.of(chosen.split("\\s*,\\s*"));
     for (String provider : providers) {
       if (!known.contains(provider)) {
         throw new InvalidSetting(

@@ -18,12 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
@@ -42,8 +42,7 @@ public final class LocalStack implements AutoCloseable {
   private final Options options;
   private final ManagementPki pki;
   private final StackListener listener;
-  private final Map<Component, Running> running =
-      Collections.synchronizedMap(new EnumMap<>(Component.class));
+  private final Map<Component, Running> running = Collections.synchronizedMap(new TreeMap<>());
   // Processes instead of components: the end of a killed process may be reported when its successor
   // already runs.
   private final Set<Running> toldToStop = ConcurrentHashMap.newKeySet();
@@ -83,7 +82,7 @@ public final class LocalStack implements AutoCloseable {
     StackRecords records = new StackRecords(options.state());
     try (StackRecords.Lock lock = records.lock()) {
       LocalStack stack = new LocalStack(options.withEndsWithThisJvm(false), listener);
-      Set<Component> missing = EnumSet.copyOf(options.components());
+      Set<Component> missing = new TreeSet<>(options.components());
       missing.removeAll(records.running().keySet());
       Set<Component> changed = stack.changed(records.recorded());
       changed.removeAll(missing);
@@ -120,7 +119,7 @@ public final class LocalStack implements AutoCloseable {
   /** Services whose settings differ from those with the known components only. */
   private Set<Component> changed(Set<Component> known) {
     Options before = options.withComponents(known);
-    Set<Component> changed = EnumSet.noneOf(Component.class);
+    Set<Component> changed = new TreeSet<>();
     for (Component component : known) {
       if (component.role() == Component.Role.SERVICE
           && !ServiceEnvironment.of(component, before, pki)
@@ -187,16 +186,20 @@ public final class LocalStack implements AutoCloseable {
         this::startOne);
   }
 
+  private Running startProcess(Component component) {
+    if (component == Component.KAFKA) {
+      return EmbeddedKafka.start(kafkaSettings());
+    }
+    return component == Component.POSTGRES
+        ? EmbeddedPostgres.start(postgresSettings())
+        : startProgram(component);
+  }
+
   private void startOne(Component component) {
     Instant start = Instant.now();
     listener.starting(component);
     try {
-      Running process =
-          switch (component) {
-            case KAFKA -> EmbeddedKafka.start(kafkaSettings());
-            case POSTGRES -> EmbeddedPostgres.start(postgresSettings());
-            default -> startProgram(component);
-          };
+      Running process = startProcess(component);
       running.put(component, process);
       process.onExit().thenAccept(exitCode -> ended(component, process, exitCode));
       listener.ready(component, Duration.between(start, Instant.now()));
@@ -368,7 +371,7 @@ public final class LocalStack implements AutoCloseable {
     synchronized (running) {
       toldToStop.addAll(running.values());
     }
-    int atOnce = options.training() ? WRITING_AT_ONCE : Component.values().length;
+    int atOnce = options.training() ? WRITING_AT_ONCE : Component.values().size();
     Semaphore stopping = new Semaphore(atOnce);
     StackRecords.stopInOrder(
         component -> {

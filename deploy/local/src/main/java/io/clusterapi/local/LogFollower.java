@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** Reports new lines of log files, triggered by events of the file system. */
 public final class LogFollower {
   private final StateFolder state;
   private final BiConsumer<Component, String> lines;
-  private final Map<Component, Long> told = new EnumMap<>(Component.class);
+  private final Map<Component, Long> told = new TreeMap<>();
 
   private LogFollower(StateFolder state, BiConsumer<Component, String> lines) {
     this.state = state;

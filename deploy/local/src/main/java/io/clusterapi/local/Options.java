@@ -4,12 +4,11 @@ import io.clusterapi.embedded.Ports;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -93,7 +92,7 @@ public record Options(
   }
 
   private static Map<Component, Integer> freePorts() {
-    Map<Component, Integer> ports = new EnumMap<>(Component.class);
+    Map<Component, Integer> ports = new TreeMap<>();
     Set<Integer> chosen = new HashSet<>();
     for (Component component : Component.values()) {
       int port = Ports.free();
@@ -107,13 +106,13 @@ public record Options(
 
   /** The same with the clouds' own endpoints and the credentials of the environment. */
   public Options withRealClouds() {
-    Set<Component> kept = EnumSet.copyOf(components);
+    Set<Component> kept = new TreeSet<>(components);
     kept.remove(Component.SIMULATOR);
     return withComponents(kept);
   }
 
   private static Set<Component> withProviders(Set<String> infrastructures) {
-    Set<Component> chosen = EnumSet.allOf(Component.class);
+    Set<Component> chosen = new TreeSet<>(Component.values());
     chosen.removeIf(
         component ->
             component.infrastructure().map(name -> !infrastructures.contains(name)).orElse(false));
@@ -122,7 +121,7 @@ public record Options(
 
   /** The same with the provider of another infrastructure; unknown names are ignored. */
   public Options withInfrastructure(String infrastructure) {
-    Set<Component> more = EnumSet.copyOf(components);
+    Set<Component> more = new TreeSet<>(components);
     Component.named("provider-" + infrastructure).ifPresent(more::add);
     return withComponents(more);
   }

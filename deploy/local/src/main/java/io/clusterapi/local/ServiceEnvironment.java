@@ -1,8 +1,11 @@
 package io.clusterapi.local;
 
 import io.clusterapi.local.pki.ManagementPki;
+import io.clusterapi.model.ProviderSimulation;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Builds a service's settings as environment variables, since other users of the machine can read a
@@ -54,8 +57,8 @@ final class ServiceEnvironment {
     if (simulated) {
       keys.putAll(simulatedCloud(service, options));
     }
-    if (simulated && options.components().contains(Component.MAAS)) {
-      // The simulated MAAS is the DNS server of its machines only.
+    if (simulated
+        && simulations(options.components()).anyMatch(ProviderSimulation::needsNameServer)) {
       keys.put("capi.workload.dns-servers", options.simulatedDns());
     }
     keys.putAll(options.serviceSettings());
@@ -63,7 +66,8 @@ final class ServiceEnvironment {
     Map<String, String> environment = new TreeMap<>();
     keys.forEach((key, value) -> environment.put(LocalSettings.variable(key), value));
     if (simulated) {
-      environment.putAll(simulatedCredentials());
+      // Requests to a simulator must not be signed with the user's real credentials.
+      simulations(Component.values()).forEach(cloud -> environment.putAll(cloud.environment()));
     }
     return environment;
   }
@@ -71,52 +75,14 @@ final class ServiceEnvironment {
   /** The settings that lead a provider to its simulated cloud. */
   static Map<String, String> simulatedCloud(Component service, Options options) {
     String simulator = "http://127.0.0.1:" + port(options, Component.SIMULATOR);
-    return switch (service) {
-      case AWS -> Map.of("capi.aws.endpoint", simulator);
-      case VSPHERE -> Map.of("capi.vsphere.endpoint", simulator);
-      case MAAS ->
-          Map.of(
-              "capi.maas.endpoint",
-              simulator + "/MAAS",
-              "capi.maas.api-key",
-              SimulatedImages.MAAS_KEY);
-      case AZURE ->
-          Map.of(
-              "capi.azure.endpoint",
-              simulator,
-              "capi.azure.authority-host",
-              simulator,
-              "capi.azure.metadata-endpoint",
-              simulator,
-              // Stands for the token of a Kubernetes service account, which workload identity
-              // needs.
-              "capi.azure.federated-token-file",
-              options.state().simulatedFederatedToken().toString());
-      default -> Map.of();
-    };
+    return service
+        .simulation()
+        .map(cloud -> cloud.settings(simulator, options.state().simulatedFederatedToken()))
+        .orElse(Map.of());
   }
 
-  // Requests to a simulator must not be signed with the user's real credentials. An empty value
-  // removes a variable.
-  private static Map<String, String> simulatedCredentials() {
-    Map<String, String> environment = new TreeMap<>();
-    environment.put("AWS_ACCESS_KEY_ID", "AKIASIMULATED0000000");
-    environment.put("AWS_SECRET_ACCESS_KEY", "simulated");
-    environment.put("AWS_EC2_METADATA_DISABLED", "true");
-    environment.put("AWS_CONFIG_FILE", "/dev/null");
-    environment.put("AWS_SHARED_CREDENTIALS_FILE", "/dev/null");
-    for (String real :
-        new String[] {
-          "AWS_PROFILE",
-          "AWS_SESSION_TOKEN",
-          "AWS_ROLE_ARN",
-          "AWS_WEB_IDENTITY_TOKEN_FILE",
-          "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-          "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"
-        }) {
-      environment.put(real, "");
-    }
-    return environment;
+  private static Stream<ProviderSimulation> simulations(Collection<Component> components) {
+    return components.stream().flatMap(component -> component.simulation().stream());
   }
 
   private static int port(Options options, Component component) {

@@ -9,9 +9,6 @@ import java.util.List;
 
 /** Tells the simulator which programs of this machine stand for the images of an installation. */
 public final class SimulatedImages {
-  /** A key that the simulated MAAS accepts. */
-  public static final String MAAS_KEY = "simulated-consumer:simulated-token:simulated-secret";
-
   private SimulatedImages() {}
 
   /** The services, clusterctl, Kafka and PostgreSQL, in the form of the simulator's file. */

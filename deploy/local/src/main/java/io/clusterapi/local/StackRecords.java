@@ -16,13 +16,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -42,7 +42,7 @@ public record StackRecords(StateFolder state) {
 
   /** The components whose recorded process runs. */
   public Map<Component, ProcessRecord> running() {
-    Map<Component, ProcessRecord> running = new EnumMap<>(Component.class);
+    Map<Component, ProcessRecord> running = new TreeMap<>();
     for (Component component : Component.values()) {
       read(component)
           .filter(record -> record.running().isPresent())
@@ -53,7 +53,7 @@ public record StackRecords(StateFolder state) {
 
   /** The components that were started and not stopped, whether or not they still run. */
   public Set<Component> recorded() {
-    Set<Component> recorded = EnumSet.noneOf(Component.class);
+    Set<Component> recorded = new TreeSet<>();
     for (Component component : Component.values()) {
       read(component).ifPresent(record -> recorded.add(component));
     }
@@ -102,7 +102,7 @@ public record StackRecords(StateFolder state) {
       anything = true;
       ChildProcess.stop(state.launcherRecord(), StopSignal.TERM, LAUNCHER_STOP);
     }
-    stop(EnumSet.allOf(Component.class), listener);
+    stop(new TreeSet<>(Component.values()), listener);
     return anything;
   }
 
@@ -135,8 +135,7 @@ public record StackRecords(StateFolder state) {
   static void stopInOrder(Consumer<Component> stop) {
     for (Component.Role role :
         List.of(Component.Role.SERVICE, Component.Role.CLOUD, Component.Role.BASE)) {
-      Together.all(
-          List.of(Component.values()).stream().filter(each -> each.role() == role).toList(), stop);
+      Together.all(Component.values().stream().filter(each -> each.role() == role).toList(), stop);
     }
   }
 

@@ -6,7 +6,6 @@ import io.clusterapi.local.pki.ManagementPki;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,7 +18,7 @@ public final class StackStatus {
   public static List<ComponentStatus> of(StateFolder state) {
     StackRecords records = new StackRecords(state);
     ManagementPki pki = new ManagementPki(state);
-    return Arrays.stream(Component.values())
+    return Component.values().stream()
         .map(component -> one(component, records.read(component), pki))
         .toList();
   }

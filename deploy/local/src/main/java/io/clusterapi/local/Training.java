@@ -6,9 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -102,8 +102,8 @@ public final class Training {
   }
 
   private static Set<Component> built(Options options) {
-    Set<Component> built = EnumSet.of(Component.KAFKA, Component.POSTGRES);
-    for (Component component : Component.values()) {
+    Set<Component> built = new TreeSet<>(List.of(Component.KAFKA, Component.POSTGRES));
+    for (Component component : Component.simulatedStack()) {
       if (component.role() != Component.Role.BASE
           && Files.isRegularFile(Program.of(component, options).jar())) {
         built.add(component);

@@ -25,7 +25,7 @@ class LocalSettingsTest {
         .containsEntry(Component.CLUSTER, 18081)
         .containsEntry(Component.MACHINE, 18082)
         .containsEntry(Component.CONTROL_PLANE, 18083)
-        .containsEntry(Component.AWS, 18084)
+        .containsEntry(Component.provider("aws"), 18084)
         .containsEntry(Component.GATEWAY, 16443);
     assertThat(settings.handedOn()).isEmpty();
     assertThat(settings.providers()).isEmpty();

@@ -25,18 +25,20 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalStackTest {
   private static final Set<Component> SMALL =
-      EnumSet.of(Component.KAFKA, Component.POSTGRES, Component.CLUSTER, Component.AWS);
+      new TreeSet<>(
+          List.of(
+              Component.KAFKA, Component.POSTGRES, Component.CLUSTER, Component.provider("aws")));
 
   @TempDir Path project;
   private Options options;
@@ -44,7 +46,7 @@ class LocalStackTest {
   @BeforeEach
   void buildServices() throws IOException {
     StandInService.buildAs(Component.CLUSTER, project);
-    StandInService.buildAs(Component.AWS, project);
+    StandInService.buildAs(Component.provider("aws"), project);
     // The programs that other tests have unpacked are reused.
     Files.createDirectories(project.resolve(".local"));
     Files.createDirectories(CacheFolder.locate());
@@ -73,7 +75,8 @@ class LocalStackTest {
   void theGatewayRequiresTheAdministratorsCertificate() throws Exception {
     StandInService.buildAs(Component.GATEWAY, project);
     Options withGateway =
-        options.withComponents(EnumSet.of(Component.KAFKA, Component.POSTGRES, Component.GATEWAY));
+        options.withComponents(
+            new TreeSet<>(List.of(Component.KAFKA, Component.POSTGRES, Component.GATEWAY)));
     try (LocalStack stack = LocalStack.start(withGateway)) {
       HttpRequest request =
           HttpRequest.newBuilder(stack.address(Component.GATEWAY).resolve("/q/health/ready"))
@@ -99,7 +102,8 @@ class LocalStackTest {
           }
         };
     LocalStack.start(options, order).close();
-    assertThat(stopped.subList(0, 2)).containsExactlyInAnyOrder(Component.CLUSTER, Component.AWS);
+    assertThat(stopped.subList(0, 2))
+        .containsExactlyInAnyOrder(Component.CLUSTER, Component.provider("aws"));
     assertThat(stopped.subList(2, 4))
         .containsExactlyInAnyOrder(Component.KAFKA, Component.POSTGRES);
   }
@@ -139,8 +143,8 @@ class LocalStackTest {
   @Test
   void aUsedPortIsReportedBeforeAnythingStarts() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      Map<Component, Integer> ports = new EnumMap<>(options.ports());
-      ports.put(Component.AWS, taken.getLocalPort());
+      Map<Component, Integer> ports = new TreeMap<>(options.ports());
+      ports.put(Component.provider("aws"), taken.getLocalPort());
       Options onTaken = withPorts(ports);
       assertThatThrownBy(() -> LocalStack.start(onTaken))
           .isInstanceOf(PortTakenException.class)
@@ -165,7 +169,8 @@ class LocalStackTest {
 
   @Test
   void aMissingProgramIsReportedWithTheBuildCommand() {
-    Options withMachine = options.withComponents(EnumSet.of(Component.POSTGRES, Component.MACHINE));
+    Options withMachine =
+        options.withComponents(new TreeSet<>(List.of(Component.POSTGRES, Component.MACHINE)));
     assertThatThrownBy(() -> LocalStack.start(withMachine))
         .isInstanceOf(StartException.class)
         .hasMessageContaining("machine-svc is not built")
@@ -196,33 +201,34 @@ class LocalStackTest {
   @Test
   void statusDistinguishesEndedFromStoppedServices() {
     try (LocalStack stack = LocalStack.start(options)) {
-      ProcessHandle aws = ProcessHandle.of(stack.pid(Component.AWS)).orElseThrow();
+      ProcessHandle aws = ProcessHandle.of(stack.pid(Component.provider("aws"))).orElseThrow();
       aws.destroyForcibly();
       aws.onExit().join();
       assertThat(StackStatus.of(options.state()))
           .extracting(ComponentStatus::component, ComponentStatus::condition)
           .contains(
               tuple(Component.CLUSTER, ComponentStatus.Condition.READY),
-              tuple(Component.AWS, ComponentStatus.Condition.ENDED),
+              tuple(Component.provider("aws"), ComponentStatus.Condition.ENDED),
               tuple(Component.MACHINE, ComponentStatus.Condition.STOPPED));
     }
   }
 
   @Test
   void aServiceGetsTheUsersCredentialsOnlyWithoutSimulator() throws Exception {
-    Map<String, String> simulated = ServiceEnvironment.of(Component.AWS, all(), prepared(all()));
+    Map<String, String> simulated =
+        ServiceEnvironment.of(Component.provider("aws"), all(), prepared(all()));
     assertThat(simulated)
         .containsEntry(
             "CAPI_AWS_ENDPOINT", "http://127.0.0.1:" + options.ports().get(Component.SIMULATOR))
         .containsEntry("AWS_PROFILE", "")
         .containsKey("AWS_ACCESS_KEY_ID");
     Map<String, String> real =
-        ServiceEnvironment.of(Component.AWS, all().withRealClouds(), prepared(all()));
+        ServiceEnvironment.of(Component.provider("aws"), all().withRealClouds(), prepared(all()));
     assertThat(real).doesNotContainKeys("CAPI_AWS_ENDPOINT", "AWS_PROFILE", "AWS_ACCESS_KEY_ID");
   }
 
   private Options all() {
-    return options.withComponents(EnumSet.allOf(Component.class));
+    return options.withComponents(new TreeSet<>(Component.values()));
   }
 
   private static ManagementPki prepared(Options options) {

@@ -60,7 +60,7 @@ public final class Agent {
 
   /** Takes all rules out of all services. */
   public void removeAll() throws Exception {
-    for (Component service : Component.services()) {
+    for (Component service : Component.simulatedStackServices()) {
       remove(service);
     }
   }

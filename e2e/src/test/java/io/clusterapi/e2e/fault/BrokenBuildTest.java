@@ -37,7 +37,7 @@ class BrokenBuildTest {
   @AfterEach
   void putTheProtectionBack() throws Exception {
     agent.removeAll();
-    for (Component service : Component.services()) {
+    for (Component service : Component.simulatedStackServices()) {
       if (!stack.local().isAlive(service)) {
         stack.local().startService(service);
       }

@@ -50,7 +50,11 @@ class ClockTest {
       int workers = 1;
       for (int round = 0; round < FaultSettings.rounds(2, 10); round++) {
         for (Component service :
-            List.of(Component.CLUSTER, Component.MACHINE, Component.CONTROL_PLANE, Component.AWS)) {
+            List.of(
+                Component.CLUSTER,
+                Component.MACHINE,
+                Component.CONTROL_PLANE,
+                Component.provider("aws"))) {
           Duration step = STEPS.get(random.nextInt(STEPS.size()));
           run.fault(
               "clock " + step,

@@ -51,7 +51,9 @@ class KillTest {
       // 300 kills take the better part of an hour: who dies needs seconds to be there again.
       long end = System.nanoTime() + FaultSettings.longest().toNanos();
       while ((!users.isDone() || !enough.get()) && System.nanoTime() < end) {
-        kills += nemesis.killAtRandom(Component.services(), random, Duration.ofSeconds(4), 1);
+        kills +=
+            nemesis.killAtRandom(
+                Component.simulatedStackServices(), random, Duration.ofSeconds(4), 1);
         enough.set(kills >= FaultSettings.rounds(3, 300));
       }
       enough.set(true);
@@ -70,7 +72,7 @@ class KillTest {
       for (FaultCluster cluster : clusters) {
         cluster.delete();
       }
-      nemesis.killAtRandom(Component.services(), random, Duration.ofMinutes(1), 2);
+      nemesis.killAtRandom(Component.simulatedStackServices(), random, Duration.ofMinutes(1), 2);
       for (FaultCluster cluster : clusters) {
         cluster.awaitGone();
       }

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -18,7 +18,7 @@ public final class Nemesis {
   private final Recording run;
   private final LocalStack local;
   private final List<Duration> recoveries = new ArrayList<>();
-  private final Map<Component, List<Duration>> ofEach = new EnumMap<>(Component.class);
+  private final Map<Component, List<Duration>> ofEach = new TreeMap<>();
 
   public Nemesis(Recording run) {
     this.run = run;

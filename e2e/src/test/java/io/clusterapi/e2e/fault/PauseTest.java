@@ -27,12 +27,12 @@ class PauseTest {
       FaultCluster cluster = run.cluster("aws", 1, 1).apply().awaitReached();
       List<Component> victims =
           FaultSettings.size(0, 1) == 0
-              ? List.of(Component.MACHINE, Component.AWS)
+              ? List.of(Component.MACHINE, Component.provider("aws"))
               : List.of(
                   Component.CLUSTER,
                   Component.MACHINE,
                   Component.CONTROL_PLANE,
-                  Component.AWS,
+                  Component.provider("aws"),
                   Component.GATEWAY,
                   Component.KAFKA,
                   Component.POSTGRES);

@@ -11,7 +11,7 @@ public enum Protection {
   /** The token that lets a cloud make one host of the same call made twice. */
   CLIENT_TOKEN(
       Broken::lostAnswer,
-      List.of(Component.AWS),
+      List.of(Component.provider("aws")),
       rule(
           "io.clusterapi.provider.driver.PartTry",
           "token()",
@@ -20,7 +20,7 @@ public enum Protection {
   /** Looking up what an earlier try may have made, before making it. */
   LOOK_UP_FIRST(
       Broken::lostAllocation,
-      List.of(Component.MAAS),
+      List.of(Component.provider("maas")),
       rule(
           "io.clusterapi.maas.cloud.MachineDriver",
           "find(PartTry)",
@@ -34,7 +34,7 @@ public enum Protection {
   /** The finalizer that is there before anything is made in the cloud. */
   FINALIZER_FIRST(
       Broken::comeAndGo,
-      List.of(Component.AWS),
+      List.of(Component.provider("aws")),
       rule(
           "io.clusterapi.provider.lifecycle.Marks",
           "addFinalizer(HasMetadata,String)",
@@ -43,7 +43,7 @@ public enum Protection {
   /** The inbox by which a command is taken once. */
   COMMANDS_ONCE(
       Broken::replay,
-      List.of(Component.AWS, Component.MACHINE, Component.CONTROL_PLANE),
+      List.of(Component.provider("aws"), Component.MACHINE, Component.CONTROL_PLANE),
       rule(
           "io.clusterapi.loop.runtime.RoundWrites",
           "transition(List)",
@@ -52,7 +52,8 @@ public enum Protection {
   /** The revision by which an older state is dropped. */
   NEWER_STATES_ONLY(
       Broken::replay,
-      List.of(Component.AWS, Component.MACHINE, Component.CONTROL_PLANE, Component.CLUSTER),
+      List.of(
+          Component.provider("aws"), Component.MACHINE, Component.CONTROL_PLANE, Component.CLUSTER),
       rule(
           "io.clusterapi.loop.persistence.ReceivedStates$ReceivedState",
           "revision()",
@@ -93,7 +94,7 @@ public enum Protection {
   /** The mark with the owner's UID, not a name, by which what is one's own is found. */
   OWNED_BY_UID(
       Broken::sameName,
-      List.of(Component.AWS),
+      List.of(Component.provider("aws")),
       rule(
           "io.clusterapi.aws.cloud.AwsCalls",
           "mine(PartTry)",

@@ -50,7 +50,11 @@ class ReplayTest {
             .toList();
 
     for (Component service :
-        List.of(Component.CLUSTER, Component.MACHINE, Component.CONTROL_PLANE, Component.AWS)) {
+        List.of(
+            Component.CLUSTER,
+            Component.MACHINE,
+            Component.CONTROL_PLANE,
+            Component.provider("aws"))) {
       run.fault("offsets to 0", service.id(), () -> stack.local().stop(service));
       replay.fromTheBeginning(service.id());
       nemesis.restart(service);

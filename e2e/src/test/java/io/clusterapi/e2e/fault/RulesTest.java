@@ -33,7 +33,7 @@ class RulesTest {
     Map<Component, List<Rule>> rules = new TreeMap<>();
     for (Failpoint point : Failpoint.values()) {
       rules
-          .computeIfAbsent(Component.AWS, service -> new ArrayList<>())
+          .computeIfAbsent(Component.provider("aws"), service -> new ArrayList<>())
           .add(point.rule(1, Path.of("reached")));
     }
     for (Protection protection : Protection.values()) {
@@ -60,7 +60,7 @@ class RulesTest {
             "AT ENTRY",
             "TRUE",
             "RETURN");
-    assertThat(checked(Component.AWS, List.of(rule))).doesNotContain("no errors");
+    assertThat(checked(Component.provider("aws"), List.of(rule))).doesNotContain("no errors");
   }
 
   @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @OnTheStack
 class StandbyTest {
   private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final Component SERVICE = Component.AWS;
+  private static final Component SERVICE = Component.provider("aws");
 
   @Test
   void theSecondProcessTakesOverAndNothingIsDoneTwice(Stack stack) throws Exception {

@@ -46,7 +46,7 @@ class KubectlTest {
       """;
 
   private static final Set<Owner> SERVED =
-      Set.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.AWS);
+      Set.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.provider("aws"));
 
   private static final String MAP =
       """

@@ -31,5 +31,8 @@ public final class Groups {
   /** Annotation of infrastructure clusters that another program manages. */
   public static final String MANAGED_BY_ANNOTATION = "cluster.x-k8s.io/managed-by";
 
+  /** Label on the CRD of a kind that upstream's clusterctl moves although no cluster owns it. */
+  public static final String MOVE_HIERARCHY_LABEL = "clusterctl.cluster.x-k8s.io/move-hierarchy";
+
   private Groups() {}
 }

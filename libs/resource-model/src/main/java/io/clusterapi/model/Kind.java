@@ -2,7 +2,9 @@ package io.clusterapi.model;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The definition of a kind in the API.
@@ -58,6 +60,19 @@ public record Kind(
   /** {@code plural.group}, the name of the CRD; just the plural for core kinds. */
   public String resourceName() {
     return group.isEmpty() ? plural : plural + "." + group;
+  }
+
+  /**
+   * The CRD's labels by which upstream's controllers find the version for a contract. A kind with
+   * one version serves both contracts with it, unless that version is newer than the contract.
+   */
+  public Map<String, String> contractLabels() {
+    Map<String, String> labels = new TreeMap<>();
+    if (serves(Groups.V1BETA1)) {
+      labels.put(Groups.CLUSTER + "/" + Groups.V1BETA1, Groups.V1BETA1);
+    }
+    labels.put(Groups.CLUSTER + "/" + Groups.V1BETA2, storageVersion);
+    return labels;
   }
 
   public String listKind() {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Builds a row of the table in {@link Kinds}, with defaults for most kinds. */
-final class KindEntry {
-  static final Column AGE = new Column("Age", "date", ".metadata.creationTimestamp", 0);
-  static final Column PAUSED =
+/** Builds a row of {@link Kinds} or of a provider's kinds, with defaults for most kinds. */
+public final class KindEntry {
+  public static final Column AGE = new Column("Age", "date", ".metadata.creationTimestamp", 0);
+  public static final Column PAUSED =
       wide("Paused", "string", ".status.conditions[?(@.type==\"Paused\")].status");
 
   private static final Kind.Scale REPLICAS =
@@ -34,30 +34,30 @@ final class KindEntry {
     this.owner = owner;
   }
 
-  static KindEntry entry(Class<? extends HasMetadata> type, String group, Owner owner) {
+  public static KindEntry entry(Class<? extends HasMetadata> type, String group, Owner owner) {
     return new KindEntry(type, group, owner);
   }
 
-  static Column column(String name, String columnType, String jsonPath) {
+  public static Column column(String name, String columnType, String jsonPath) {
     return new Column(name, columnType, jsonPath, 0);
   }
 
   /** A column shown only with {@code -o wide}; upstream gives these priority 10. */
-  static Column wide(String name, String columnType, String jsonPath) {
+  public static Column wide(String name, String columnType, String jsonPath) {
     return new Column(name, columnType, jsonPath, 10);
   }
 
-  static Column condition(String name, String conditionType) {
+  public static Column condition(String name, String conditionType) {
     return column(
         name, "string", ".status.conditions[?(@.type==\"" + conditionType + "\")].status");
   }
 
-  KindEntry plural(String value) {
+  public KindEntry plural(String value) {
     plural = value;
     return this;
   }
 
-  KindEntry shortNames(String... values) {
+  public KindEntry shortNames(String... values) {
     shortNames = List.of(values);
     return this;
   }
@@ -72,38 +72,44 @@ final class KindEntry {
   }
 
   /** A kind of a provider whose only version is v1beta1. */
-  KindEntry onlyV1Beta1() {
+  public KindEntry onlyV1Beta1() {
     storageVersion = Groups.V1BETA1;
     servedVersions = List.of(Groups.V1BETA1);
     return this;
   }
 
-  KindEntry clusterScoped() {
+  /** A kind of a provider whose only version is v1beta2. */
+  public KindEntry onlyV1Beta2() {
+    servedVersions = List.of(Groups.V1BETA2);
+    return this;
+  }
+
+  public KindEntry clusterScoped() {
     namespaced = false;
     return this;
   }
 
-  KindEntry specRequired() {
+  public KindEntry specRequired() {
     specRequired = true;
     return this;
   }
 
-  KindEntry status() {
+  public KindEntry status() {
     status = true;
     return this;
   }
 
-  KindEntry scale() {
+  public KindEntry scale() {
     scale = Optional.of(REPLICAS);
     return this;
   }
 
-  KindEntry columns(Column... values) {
+  public KindEntry columns(Column... values) {
     columns = List.of(values);
     return this;
   }
 
-  Kind build() {
+  public Kind build() {
     String name = type.getSimpleName();
     return new Kind(
         group,

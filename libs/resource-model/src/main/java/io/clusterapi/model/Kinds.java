@@ -20,22 +20,6 @@ import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDrainRule;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachineSet;
-import io.clusterapi.model.infrastructure.aws.AWSCluster;
-import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentity;
-import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
-import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentity;
-import io.clusterapi.model.infrastructure.aws.AWSClusterTemplate;
-import io.clusterapi.model.infrastructure.aws.AWSMachine;
-import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
-import io.clusterapi.model.infrastructure.azure.AzureCluster;
-import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
-import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
-import io.clusterapi.model.infrastructure.azure.AzureMachine;
-import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
-import io.clusterapi.model.infrastructure.maas.MaasCluster;
-import io.clusterapi.model.infrastructure.maas.MaasClusterTemplate;
-import io.clusterapi.model.infrastructure.maas.MaasMachine;
-import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -50,8 +34,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Every kind of the API. The table is code, so that the start needs no classpath scan and parses no
- * schemas.
+ * Every kind of the API: the table here, then the kinds of each provider. The tables are code, so
+ * that the start parses no schemas.
  */
 public final class Kinds {
 
@@ -235,148 +219,6 @@ public final class Kinds {
               .specRequired()
               .columns(column("Cluster", "string", ".spec.clusterName"), AGE)
               .build(),
-          entry(AWSCluster.class, Groups.INFRASTRUCTURE, Owner.AWS)
-              .plural("awsclusters")
-              .shortNames("awsc")
-              .status()
-              .columns(
-                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
-                  column("Ready", "string", ".status.ready"),
-                  column("VPC", "string", ".spec.network.vpc.id"),
-                  new Column("Endpoint", "string", ".spec.controlPlaneEndpoint", 1),
-                  column("Bastion IP", "string", ".status.bastion.publicIp"),
-                  column("Bastion IPv6", "string", ".status.bastion.ipv6Address"))
-              .build(),
-          entry(AWSClusterTemplate.class, Groups.INFRASTRUCTURE, Owner.AWS)
-              .plural("awsclustertemplates")
-              .shortNames("awsct")
-              .columns(AGE)
-              .build(),
-          entry(AWSMachine.class, Groups.INFRASTRUCTURE, Owner.AWS)
-              .plural("awsmachines")
-              .shortNames("awsm")
-              .status()
-              .columns(
-                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
-                  column("State", "string", ".status.instanceState"),
-                  column("Ready", "string", ".status.ready"),
-                  column("InstanceID", "string", ".spec.providerID"),
-                  column(
-                      "Machine",
-                      "string",
-                      ".metadata.ownerReferences[?(@.kind==\"Machine\")].name"))
-              .build(),
-          entry(AWSMachineTemplate.class, Groups.INFRASTRUCTURE, Owner.AWS)
-              .plural("awsmachinetemplates")
-              .shortNames("awsmt")
-              .status()
-              .columns(AGE)
-              .build(),
-          entry(AWSClusterControllerIdentity.class, Groups.INFRASTRUCTURE, Owner.AWS)
-              .plural("awsclustercontrolleridentities")
-              .shortNames("awsci")
-              .clusterScoped()
-              .columns(AGE)
-              .build(),
-          entry(AWSClusterRoleIdentity.class, Groups.INFRASTRUCTURE, Owner.AWS)
-              .plural("awsclusterroleidentities")
-              .shortNames("awsri")
-              .clusterScoped()
-              .columns(AGE)
-              .build(),
-          entry(AWSClusterStaticIdentity.class, Groups.INFRASTRUCTURE, Owner.AWS)
-              .plural("awsclusterstaticidentities")
-              .shortNames("awssi")
-              .clusterScoped()
-              .columns(AGE)
-              .build(),
-          entry(AzureCluster.class, Groups.INFRASTRUCTURE, Owner.AZURE)
-              .plural("azureclusters")
-              .onlyV1Beta1()
-              .status()
-              .columns(
-                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
-                  condition("Ready", "Ready"),
-                  column("Reason", "string", ".status.conditions[?(@.type==\"Ready\")].reason"),
-                  new Column(
-                      "Message", "string", ".status.conditions[?(@.type==\"Ready\")].message", 1),
-                  column("Resource Group", "string", ".spec.resourceGroup"),
-                  new Column("SubscriptionID", "string", ".spec.subscriptionID", 1),
-                  column("Location", "string", ".spec.location"),
-                  new Column("Endpoint", "string", ".spec.controlPlaneEndpoint.host", 1),
-                  AGE)
-              .build(),
-          entry(AzureClusterTemplate.class, Groups.INFRASTRUCTURE, Owner.AZURE)
-              .plural("azureclustertemplates")
-              .onlyV1Beta1()
-              .columns(AGE)
-              .build(),
-          entry(AzureMachine.class, Groups.INFRASTRUCTURE, Owner.AZURE)
-              .plural("azuremachines")
-              .onlyV1Beta1()
-              .status()
-              .columns(
-                  condition("Ready", "Ready"),
-                  column("Reason", "string", ".status.conditions[?(@.type==\"Ready\")].reason"),
-                  new Column(
-                      "Message", "string", ".status.conditions[?(@.type==\"Ready\")].message", 1),
-                  column("State", "string", ".status.vmState"),
-                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
-                  new Column(
-                      "Machine",
-                      "string",
-                      ".metadata.ownerReferences[?(@.kind==\"Machine\")].name",
-                      1),
-                  new Column("VM ID", "string", ".spec.providerID", 1),
-                  new Column("VM Size", "string", ".spec.vmSize", 1),
-                  AGE)
-              .build(),
-          entry(AzureMachineTemplate.class, Groups.INFRASTRUCTURE, Owner.AZURE)
-              .plural("azuremachinetemplates")
-              .onlyV1Beta1()
-              .status()
-              .columns(AGE)
-              .build(),
-          entry(AzureClusterIdentity.class, Groups.INFRASTRUCTURE, Owner.AZURE)
-              .plural("azureclusteridentities")
-              .onlyV1Beta1()
-              .status()
-              .columns(column("Type", "string", ".spec.type"), AGE)
-              .build(),
-          entry(MaasCluster.class, Groups.INFRASTRUCTURE, Owner.MAAS)
-              .plural("maasclusters")
-              .onlyV1Beta1()
-              .status()
-              .columns(
-                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
-                  column("Ready", "string", ".status.ready"),
-                  new Column("Endpoint", "string", ".spec.controlPlaneEndpoint.host", 1),
-                  AGE)
-              .build(),
-          entry(MaasClusterTemplate.class, Groups.INFRASTRUCTURE, Owner.MAAS)
-              .plural("maasclustertemplates")
-              .onlyV1Beta1()
-              .columns(AGE)
-              .build(),
-          entry(MaasMachine.class, Groups.INFRASTRUCTURE, Owner.MAAS)
-              .plural("maasmachines")
-              .onlyV1Beta1()
-              .status()
-              .columns(
-                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
-                  column("State", "string", ".status.machineState"),
-                  column("Ready", "string", ".status.ready"),
-                  column("ProviderID", "string", ".spec.providerID"),
-                  column(
-                      "Machine",
-                      "string",
-                      ".metadata.ownerReferences[?(@.kind==\"Machine\")].name"))
-              .build(),
-          entry(MaasMachineTemplate.class, Groups.INFRASTRUCTURE, Owner.MAAS)
-              .plural("maasmachinetemplates")
-              .onlyV1Beta1()
-              .columns(AGE)
-              .build(),
           entry(Secret.class, Groups.CORE, Owner.CONTROLPLANE)
               .plural("secrets")
               .core()
@@ -396,7 +238,10 @@ public final class Kinds {
               .build());
 
   private static final List<Kind> ALL =
-      Stream.of(COMMON, VSphereKinds.ALL).flatMap(List::stream).toList();
+      Stream.concat(
+              COMMON.stream(),
+              ProviderCatalog.all().stream().flatMap(provider -> provider.kinds().stream()))
+          .toList();
 
   private static final Map<Class<?>, Kind> BY_TYPE = new HashMap<>();
   private static final Map<String, Kind> BY_GROUP_AND_NAME = new HashMap<>();

@@ -21,6 +21,7 @@ import org.apache.avro.specific.SpecificRecord;
  * is its committed result.
  */
 public final class AsyncApi {
+  private static final String ANY_PROVIDER = "capi.provisioning.commands.v1";
   private static final String KAFKA_BINDING = "0.5.0";
   private static final String AVRO = "application/vnd.apache.avro+json;version=1.12.0";
   private static final long WEEK_MS = Duration.ofDays(7).toMillis();
@@ -102,6 +103,7 @@ public final class AsyncApi {
       channels.set(topic.name(), channel(topic));
       operations.set(operationName(topic), operation(topic));
     }
+    channels.set(ANY_PROVIDER, channelOfAnyProvider());
     ObjectNode components = document.putObject("components");
     ObjectNode messages = components.putObject("messages");
     Topics.recordClasses().forEach(type -> messages.set(type.getSimpleName(), message(type)));
@@ -133,6 +135,17 @@ public final class AsyncApi {
         topic.kind() == Topic.Kind.STATE ? "delete.retention.ms" : "retention.ms", WEEK_MS);
     kafka.put("bindingVersion", KAFKA_BINDING);
     channel.put("x-dead-letters", topic.deadLetters());
+    return channel;
+  }
+
+  /** Describes the topics of further providers, so that the document does not list them. */
+  private static ObjectNode channelOfAnyProvider() {
+    ObjectNode channel = channel(Topics.provisioning("{provider}"));
+    channel.withObject("/bindings/kafka").remove("topic");
+    channel
+        .putObject("parameters")
+        .putObject("provider")
+        .put("description", "The provider's name; every provider has such a topic.");
     return channel;
   }
 

@@ -44,7 +44,9 @@ class AsyncApiTest {
 
   @Test
   void containsEveryTopicWithItsMessagesAndPolicy() {
-    assertThat(document.path("channels")).hasSameSizeAs(Topics.ALL);
+    assertThat(document.path("channels")).hasSize(Topics.ALL.size() + 1);
+    assertThat(document.at("/channels/capi.provisioning.commands.v1/address").asText())
+        .isEqualTo("capi.provisioning.{provider}.commands.v1");
     for (Topic topic : Topics.ALL) {
       JsonNode channel = document.path("channels").path(topic.name());
       assertThat(channel.path("address").asText()).isEqualTo(topic.name());

@@ -5,12 +5,15 @@ import io.clusterapi.gateway.http.HostObjects;
 import io.clusterapi.gateway.http.OwnerConnections;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 
 /** Keeps the services in step with the host cluster; without one there is nothing to do. */
@@ -39,24 +42,23 @@ public class HostLink implements HostObjects {
                         parts.client(),
                         parts.forwarding(),
                         parts.owners(),
-                        identityNamespaces(config).get(Owner.AWS),
-                        identityNamespaces(config).get(Owner.VSPHERE),
+                        identityNamespaces(config),
                         namespaces::isTerminating));
   }
 
   /** Where the Secrets of a provider's identities are, as the provider itself reads it. */
   static Map<Owner, String> identityNamespaces(Config config) {
-    return Map.of(
-        Owner.AWS,
-        identities(config, "aws", "capa-system"),
-        Owner.VSPHERE,
-        identities(config, "vsphere", "capv-system"));
-  }
-
-  private static String identities(Config config, String provider, String otherwise) {
-    return config
-        .getOptionalValue("capi." + provider + ".identity-namespace", String.class)
-        .orElse(otherwise);
+    Map<Owner, String> namespaces = new TreeMap<>();
+    for (ProviderDescriptor provider : ProviderCatalog.all()) {
+      if (provider.kinds().stream().anyMatch(provider::usesIdentityNamespace)) {
+        namespaces.put(
+            provider.owner(),
+            config
+                .getOptionalValue("capi." + provider.name() + ".identity-namespace", String.class)
+                .orElse(provider.namespace()));
+      }
+    }
+    return namespaces;
   }
 
   void start() {

@@ -27,7 +27,7 @@ public class AwsService extends ProviderService<AWSCluster, AWSMachine, AWSMachi
 
   @Override
   public Owner owner() {
-    return Owner.AWS;
+    return Owner.provider("aws");
   }
 
   @Override

@@ -27,7 +27,7 @@ public class AzureService
 
   @Override
   public Owner owner() {
-    return Owner.AZURE;
+    return Owner.provider("azure");
   }
 
   @Override

@@ -26,7 +26,7 @@ public class MaasService extends ProviderService<MaasCluster, MaasMachine, MaasM
 
   @Override
   public Owner owner() {
-    return Owner.MAAS;
+    return Owner.provider("maas");
   }
 
   @Override

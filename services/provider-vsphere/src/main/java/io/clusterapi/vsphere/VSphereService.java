@@ -34,7 +34,7 @@ public class VSphereService
 
   @Override
   public Owner owner() {
-    return Owner.VSPHERE;
+    return Owner.provider("vsphere");
   }
 
   @Override

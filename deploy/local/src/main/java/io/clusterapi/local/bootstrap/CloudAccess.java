@@ -2,7 +2,10 @@ package io.clusterapi.local.bootstrap;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.LocalSettings;
-import io.clusterapi.local.SimulatedImages;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderCredentials;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderSimulation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,23 +15,6 @@ import java.util.stream.Stream;
 
 /** The credentials and settings with which both planes reach the clouds. */
 final class CloudAccess {
-  private static final Map<String, List<String>> KEYS =
-      Map.of(
-          "aws", List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"),
-          "vsphere", List.of("capi.vsphere.username", "capi.vsphere.password"),
-          "maas", List.of("capi.maas.endpoint", "capi.maas.api-key"));
-
-  // A simulated cluster never gets the user's real credentials.
-  private static final Map<String, Map<String, String>> SIMULATED =
-      Map.of(
-          "aws",
-              Map.of(
-                  "AWS_ACCESS_KEY_ID",
-                  "AKIASIMULATED0000000",
-                  "AWS_SECRET_ACCESS_KEY",
-                  "simulated"),
-          "maas", Map.of("capi.maas.api-key", SimulatedImages.MAAS_KEY));
-
   private final boolean simulated;
   private final Map<String, String> settings;
   private final Map<String, String> environment;
@@ -44,20 +30,23 @@ final class CloudAccess {
 
   /** The content of a provider's Secret; empty where identities or the machine's role serve. */
   Map<String, String> credentials(String provider) {
+    ProviderDescriptor descriptor = ProviderCatalog.named(provider).orElseThrow();
     if (simulated) {
-      return SIMULATED.getOrDefault(provider, Map.of());
+      // A simulated cluster never gets the user's real credentials.
+      return descriptor.simulation().map(ProviderSimulation::credentials).orElse(Map.of());
     }
-    if (provider.equals("aws") && value("AWS_SESSION_TOKEN").isPresent()) {
+    ProviderCredentials taken = descriptor.credentials().orElse(ProviderCredentials.optional());
+    if (taken.expiryVariable().flatMap(this::value).isPresent()) {
       return Map.of(); // They expire, and the cluster stays.
     }
-    List<String> keys = KEYS.getOrDefault(provider, List.of());
+    List<String> keys = taken.keys();
     Map<String, String> found = new TreeMap<>();
     keys.forEach(key -> value(key).ifPresent(value -> found.put(key, value)));
     for (String key : keys) {
-      if (!found.containsKey(key) && (!found.isEmpty() || provider.equals("maas"))) {
+      if (!found.containsKey(key) && (!found.isEmpty() || taken.required())) {
         throw new Failure(
             "The provider %s lacks %s.".formatted(provider, key),
-            "Set the environment variable %s.".formatted(shortVariable(key)));
+            "Set the environment variable %s.".formatted(ProviderCredentials.variable(key)));
       }
     }
     return found;
@@ -72,16 +61,17 @@ final class CloudAccess {
 
   /** The clouds' settings as options of init, without credentials and files of this machine. */
   List<String> initOptions() {
+    String ofClouds =
+        "capi\\.(" + String.join("|", ProviderCatalog.names()) + "|workload)\\..*(?<!-file)";
+    List<String> secret =
+        ProviderCatalog.all().stream()
+            .flatMap(provider -> provider.credentials().stream())
+            .flatMap(taken -> taken.keys().stream())
+            .toList();
     return new TreeMap<>(settings)
         .entrySet().stream()
-            .filter(
-                setting ->
-                    setting
-                        .getKey()
-                        .matches("capi\\.(aws|azure|vsphere|maas|workload)\\..*(?<!-file)"))
-            .filter(
-                setting ->
-                    KEYS.values().stream().noneMatch(keys -> keys.contains(setting.getKey())))
+            .filter(setting -> setting.getKey().matches(ofClouds))
+            .filter(setting -> !secret.contains(setting.getKey()))
             .map(setting -> "--set=" + setting.getKey() + "=" + setting.getValue())
             .toList();
   }
@@ -89,14 +79,9 @@ final class CloudAccess {
   private Optional<String> value(String key) {
     return Stream.of(
             environment.get(LocalSettings.variable(key)),
-            environment.get(shortVariable(key)),
+            environment.get(ProviderCredentials.variable(key)),
             settings.get(key))
         .filter(value -> value != null && !value.isEmpty())
         .findFirst();
-  }
-
-  /** The name that upstream and {@code clusterctl init} use, such as {@code MAAS_API_KEY}. */
-  private static String shortVariable(String key) {
-    return LocalSettings.variable(key).replaceFirst("^CAPI_", "");
   }
 }

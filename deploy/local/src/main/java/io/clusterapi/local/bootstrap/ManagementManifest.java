@@ -2,10 +2,9 @@ package io.clusterapi.local.bootstrap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.ProviderCatalog;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,17 +39,13 @@ public record ManagementManifest(
           "Cluster %s has no worker, and the services run on workers.".formatted(name),
           "Give it a MachineDeployment with at least 1 replica.");
     }
-    Set<String> infrastructures = new TreeSet<>(Component.infrastructures());
-    infrastructures.removeIf(
-        provider ->
-            bundle.objects().stream()
-                .noneMatch(
-                    object ->
-                        object
-                            .path("kind")
-                            .asText()
-                            .toLowerCase(Locale.ROOT)
-                            .startsWith(provider)));
+    Set<String> infrastructures = new TreeSet<>();
+    bundle
+        .objects()
+        .forEach(
+            object ->
+                ProviderCatalog.ofKind(object.path("kind").asText())
+                    .ifPresent(provider -> infrastructures.add(provider.name())));
     if (infrastructures.isEmpty()) {
       throw new Failure(
           "The manifest has no object of a provider.",

@@ -8,9 +8,9 @@ import io.clusterapi.local.SimulatedImages;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
 import java.nio.file.Files;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The simulator of the user's stack. It is the cloud, so it outlives the temporary plane. */
 final class SimulatedCloud {
@@ -28,7 +28,7 @@ final class SimulatedCloud {
           "The local stack runs with real clouds.",
           "Add --cloud real, or stop it first: ./capi down");
     }
-    Map<Component, Integer> ports = new EnumMap<>(asked.ports());
+    Map<Component, Integer> ports = new TreeMap<>(asked.ports());
     records.running().forEach((component, process) -> ports.put(component, process.port()));
     Options options = asked.withPorts(ports).withEndsWithThisJvm(false);
     if (Files.notExists(options.state().simulatedImages())) {

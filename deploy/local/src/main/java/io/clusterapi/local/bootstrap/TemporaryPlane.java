@@ -7,15 +7,16 @@ import io.clusterapi.local.Options;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.StateFolder;
+import io.clusterapi.model.ProviderCatalog;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -36,10 +37,12 @@ record TemporaryPlane(StateFolder state) {
       Consumer<String> progress) {
     state.rememberInfrastructures(infrastructures);
     Options options = options(user);
-    Set<Component> own = EnumSet.copyOf(options.components());
+    Set<Component> own = new TreeSet<>(options.components());
     own.remove(Component.SIMULATOR);
     Map<String, String> settings = new TreeMap<>(environment);
-    settings.keySet().removeIf(name -> !name.matches("(CAPI|AWS|AZURE)_.*"));
+    String prefixes =
+        "(CAPI|" + String.join("|", ProviderCatalog.names()).toUpperCase(Locale.ROOT) + ")_.*";
+    settings.keySet().removeIf(name -> !name.matches(prefixes));
     settings.putAll(user.serviceSettings());
     Path started =
         state
@@ -74,9 +77,9 @@ record TemporaryPlane(StateFolder state) {
 
   private Options options(Options user) {
     Map<Component, Integer> ports =
-        new EnumMap<>(Options.onFreePorts(user.project(), state.root()).ports());
+        new TreeMap<>(Options.onFreePorts(user.project(), state.root()).ports());
     ports.put(Component.SIMULATOR, user.ports().get(Component.SIMULATOR));
-    Set<Component> core = EnumSet.copyOf(user.components());
+    Set<Component> core = new TreeSet<>(user.components());
     core.removeIf(component -> component.infrastructure().isPresent());
     Options options =
         user.withState(state).withPorts(ports).withComponents(core).withEndsWithThisJvm(false);

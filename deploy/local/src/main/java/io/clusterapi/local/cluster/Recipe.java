@@ -4,6 +4,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.generate.BuiltInTemplates;
 import io.clusterapi.clusterctl.generate.ClusterManifest;
 import io.clusterapi.clusterctl.generate.ClusterRequest;
+import io.clusterapi.model.ProviderCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,34 +31,6 @@ public record Recipe(
   /** The default Kubernetes version. */
   public static final String KUBERNETES = "v1.35.3";
 
-  // They fit the simulated clouds, and are simple choices for real ones.
-  private static final Map<String, String> DEFAULTS =
-      Map.ofEntries(
-          Map.entry("AWS_REGION", "eu-central-1"),
-          Map.entry("AWS_SSH_KEY_NAME", "default"),
-          Map.entry("AWS_CONTROL_PLANE_MACHINE_TYPE", "m5.large"),
-          Map.entry("AWS_NODE_MACHINE_TYPE", "m5.large"),
-          Map.entry("AZURE_LOCATION", "westeurope"),
-          Map.entry("AZURE_SUBSCRIPTION_ID", "00000000-0000-0000-0000-000000000001"),
-          Map.entry("AZURE_TENANT_ID", "00000000-0000-0000-0000-000000000002"),
-          Map.entry("AZURE_CLIENT_ID", "00000000-0000-0000-0000-000000000003"),
-          Map.entry("AZURE_CONTROL_PLANE_MACHINE_TYPE", "Standard_D2s_v3"),
-          Map.entry("AZURE_NODE_MACHINE_TYPE", "Standard_D2s_v3"));
-
-  // They contain one address for the API server, so a second cluster needs its own
-  // CONTROL_PLANE_ENDPOINT_IP.
-  private static final Map<String, String> VSPHERE_DEFAULTS =
-      Map.of(
-          "VSPHERE_SERVER", "vcenter.example.internal",
-          "VSPHERE_USERNAME", "administrator@vsphere.local",
-          "VSPHERE_PASSWORD", "simulated-password",
-          "VSPHERE_DATACENTER", "dc-1",
-          "VSPHERE_DATASTORE", "datastore-1",
-          "VSPHERE_FOLDER", "workload-clusters",
-          "VSPHERE_NETWORK", "VM Network",
-          "VSPHERE_RESOURCE_POOL", "cluster-1/Resources",
-          "CONTROL_PLANE_ENDPOINT_IP", "127.77.0.10");
-
   /**
    * The cluster's manifests.
    *
@@ -68,17 +41,8 @@ public record Recipe(
   public Bundle bundle(List<Map<String, String>> chosen) {
     refuseWhatCannotBe();
     List<Map<String, String>> values = new ArrayList<>(chosen);
-    values.add(DEFAULTS);
-    values.add(
-        Map.of(
-            "MAAS_DNS_DOMAIN",
-            "maas.example.internal",
-            "CONTROL_PLANE_MACHINE_IMAGE",
-            "custom/ubuntu-2404-kube-" + kubernetesVersion,
-            "WORKER_MACHINE_IMAGE",
-            "custom/ubuntu-2404-kube-" + kubernetesVersion));
-    values.add(VSPHERE_DEFAULTS);
-    values.add(Map.of("VSPHERE_TEMPLATE", "ubuntu-2404-kube-" + kubernetesVersion));
+    ProviderCatalog.named(infrastructure.split(":", 2)[0])
+        .ifPresent(provider -> values.add(provider.templateDefaults(kubernetesVersion)));
     ClusterRequest request =
         new ClusterRequest(
             name,

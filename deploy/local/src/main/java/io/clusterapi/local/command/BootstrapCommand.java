@@ -2,13 +2,13 @@ package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.BootstrapOptions;
-import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.bootstrap.Bootstrap;
 import io.clusterapi.local.bootstrap.ManagementManifest;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
 import io.clusterapi.local.cluster.Values;
+import io.clusterapi.model.ProviderCatalog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,10 +30,10 @@ final class BootstrapCommand implements Runnable {
   @Override
   public void run() {
     for (String provider : options.infrastructures) {
-      if (!Component.infrastructures().contains(provider)) {
+      if (!ProviderCatalog.names().contains(provider)) {
         throw new Failure(
             "There is no provider %s.".formatted(provider),
-            "Choose from %s.".formatted(String.join(", ", Component.infrastructures())));
+            "Choose from %s.".formatted(String.join(", ", ProviderCatalog.names())));
       }
     }
     if (options.timeout < 1) {

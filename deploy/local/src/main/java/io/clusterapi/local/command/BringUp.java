@@ -12,12 +12,12 @@ import io.clusterapi.local.terminal.StopProgress;
 import io.clusterapi.local.terminal.Terminal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
@@ -43,7 +43,7 @@ final class BringUp {
     for (String infrastructure : options.state().infrastructures()) {
       all = all.withInfrastructure(infrastructure);
     }
-    Map<Component, Integer> ports = new EnumMap<>(all.ports());
+    Map<Component, Integer> ports = new TreeMap<>(all.ports());
     StackRecords records = new StackRecords(options.state());
     if (!records.running().isEmpty()) {
       for (Component component : records.recorded()) {
@@ -86,7 +86,7 @@ final class BringUp {
   }
 
   private void complete(Set<Component> running) {
-    Set<Component> missing = EnumSet.copyOf(options.components());
+    Set<Component> missing = new TreeSet<>(options.components());
     missing.removeAll(running);
     terminal.line(
         "The stack runs without %s. Starting what is missing."
@@ -99,7 +99,7 @@ final class BringUp {
 
   private StartProgress progress(Set<Component> components) {
     return new StartProgress(
-        terminal, components, ordinal -> options.ports().get(Component.values()[ordinal]));
+        terminal, components, ordinal -> options.ports().get(Component.values().get(ordinal)));
   }
 
   private void remember() {

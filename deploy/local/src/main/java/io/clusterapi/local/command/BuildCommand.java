@@ -48,7 +48,7 @@ final class BuildCommand implements Callable<Integer> {
    * it.
    */
   private static void work(LocalStack stack) {
-    boolean whole = stack.options().components().containsAll(List.of(Component.values()));
+    boolean whole = stack.options().components().containsAll(Component.simulatedStack());
     if (!whole) {
       throw new Failure("not every service is built", "");
     }

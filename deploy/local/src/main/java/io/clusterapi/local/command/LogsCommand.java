@@ -8,10 +8,9 @@ import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.log.LogEntry;
 import io.clusterapi.local.log.LogFilter;
 import java.nio.file.Files;
-import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -57,7 +56,7 @@ final class LogsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     StateFolder state = capi.state();
-    List<Component> chosen = service == null ? List.of(Component.values()) : List.of(named());
+    List<Component> chosen = service == null ? Component.values() : List.of(named());
     List<Component> present =
         chosen.stream().filter(each -> Files.exists(state.log(each))).toList();
     if (present.isEmpty()) {
@@ -66,7 +65,7 @@ final class LogsCommand implements Callable<Integer> {
           "Start the stack: ./capi up --detach");
     }
     boolean several = chosen.size() > 1;
-    Map<Component, LogFilter> filters = new EnumMap<>(Component.class);
+    Map<Component, LogFilter> filters = new TreeMap<>();
     present.forEach(each -> filters.put(each, new LogFilter(least(several), traces)));
     long shown = 0;
     for (Component component : present) {
@@ -111,7 +110,7 @@ final class LogsCommand implements Callable<Integer> {
                 new Failure(
                     "There is no service '%s'.".formatted(service),
                     "There are: "
-                        + Arrays.stream(Component.values())
+                        + Component.values().stream()
                             .map(Component::id)
                             .collect(Collectors.joining(", "))));
   }

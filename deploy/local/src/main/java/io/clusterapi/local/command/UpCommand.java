@@ -9,14 +9,16 @@ import io.clusterapi.local.Options;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.model.ProviderCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -52,7 +54,7 @@ final class UpCommand implements Callable<Integer> {
   private List<String> more = List.of();
 
   private final CountDownLatch allEnded = new CountDownLatch(1);
-  private final Set<Component> alive = EnumSet.noneOf(Component.class);
+  private final Set<Component> alive = new TreeSet<>();
 
   @Override
   public Integer call() throws Exception {
@@ -80,7 +82,7 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private List<String> infrastructures() {
-    List<String> known = Component.infrastructures();
+    List<String> known = ProviderCatalog.names();
     for (String each : more) {
       if (!each.equals("all") && !known.contains(each)) {
         throw new Failure(
@@ -88,7 +90,11 @@ final class UpCommand implements Callable<Integer> {
             "Choose from %s, or all.".formatted(String.join(", ", known)));
       }
     }
-    return more.contains("all") ? known : more;
+    return more.stream()
+        .flatMap(
+            each -> each.equals("all") ? Component.infrastructures().stream() : Stream.of(each))
+        .distinct()
+        .toList();
   }
 
   private void stay(Options options, LocalStack stack) throws InterruptedException {

@@ -4,10 +4,10 @@ import io.clusterapi.local.Component;
 import io.clusterapi.local.StackListener;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,7 @@ public final class StartProgress implements StackListener, AutoCloseable {
   private final Terminal terminal;
   private final LiveBlock block;
   private final IntUnaryOperator portOf;
-  private final Map<Component, State> states = new EnumMap<>(Component.class);
+  private final Map<Component, State> states = new TreeMap<>();
   private final ScheduledExecutorService ticks;
 
   /**

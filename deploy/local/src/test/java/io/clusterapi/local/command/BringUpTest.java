@@ -20,8 +20,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class BringUpTest {
     Files.createSymbolicLink(project.resolve(".local/cache"), CacheFolder.locate());
     options =
         Options.onFreePorts(project, project.resolve(".local"))
-            .withComponents(EnumSet.of(Component.KAFKA, Component.POSTGRES));
+            .withComponents(new TreeSet<>(List.of(Component.KAFKA, Component.POSTGRES)));
   }
 
   @AfterEach

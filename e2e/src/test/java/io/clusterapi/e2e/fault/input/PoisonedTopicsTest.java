@@ -294,7 +294,7 @@ class PoisonedTopicsTest {
   }
 
   private void assertServicesAreWell() throws IOException {
-    for (Component service : Component.services()) {
+    for (Component service : Component.simulatedStackServices()) {
       assertThat(stack.local().isAlive(service)).as(service.id()).isTrue();
       if (service == Component.GATEWAY) {
         assertThat(stack.api().ready()).isTrue();

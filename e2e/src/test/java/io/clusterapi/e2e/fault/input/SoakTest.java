@@ -89,7 +89,7 @@ class SoakTest {
         }
         rounds++;
         rows.add(StoredRows.of(stack.local(), TABLES));
-        for (Component service : Component.services()) {
+        for (Component service : Component.simulatedStackServices()) {
           uses.computeIfAbsent(service, unused -> new ArrayList<>())
               .add(use(service, (System.nanoTime() - began) / 1_000_000, rounds));
         }
@@ -124,7 +124,7 @@ class SoakTest {
   }
 
   private static Component leaking() {
-    return Component.services().stream()
+    return Component.simulatedStackServices().stream()
         .filter(service -> service.id().equals(LEAKING))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("capi.fault.leak: no service " + LEAKING));

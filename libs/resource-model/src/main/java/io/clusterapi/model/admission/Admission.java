@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.model.schema.Schemas;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,7 @@ import java.util.Optional;
 public final class Admission {
   private static final Rules NONE = new Rules() {};
 
-  private static final Map<String, Rules> RULES =
+  private static final Map<String, Rules> CORE_RULES =
       Map.ofEntries(
           Map.entry("Cluster", new ClusterRules()),
           Map.entry("ClusterClass", new ClusterClassRules()),
@@ -37,33 +39,19 @@ public final class Admission {
           Map.entry("KubeadmControlPlaneTemplate", new KubeadmControlPlaneTemplateRules()),
           Map.entry("ClusterResourceSet", new ClusterResourceSetRules()),
           Map.entry("ClusterResourceSetBinding", new ClusterResourceSetBindingRules()),
-          Map.entry("AWSCluster", new AWSClusterRules()),
-          Map.entry("AWSClusterTemplate", new AWSClusterTemplateRules()),
-          Map.entry("AWSMachine", new AWSMachineRules()),
-          Map.entry("AWSMachineTemplate", new AWSMachineTemplateRules()),
-          Map.entry("AWSClusterControllerIdentity", new AWSClusterControllerIdentityRules()),
-          Map.entry("AWSClusterRoleIdentity", new AWSClusterRoleIdentityRules()),
-          Map.entry("AWSClusterStaticIdentity", new AWSClusterStaticIdentityRules()),
-          Map.entry("AzureCluster", new AzureClusterRules()),
-          Map.entry("AzureClusterTemplate", new AzureClusterTemplateRules()),
-          Map.entry("AzureMachine", new AzureMachineRules()),
-          Map.entry("AzureMachineTemplate", new AzureMachineTemplateRules()),
-          Map.entry("AzureClusterIdentity", new AzureClusterIdentityRules()),
-          Map.entry("MaasCluster", new MaasClusterRules()),
-          Map.entry("MaasClusterTemplate", new MaasClusterTemplateRules()),
-          Map.entry("MaasMachine", new MaasMachineRules()),
-          Map.entry("MaasMachineTemplate", new MaasMachineTemplateRules()),
-          Map.entry("VSphereCluster", new VSphereClusterRules("spec")),
-          Map.entry("VSphereClusterTemplate", new VSphereClusterRules("spec.template.spec")),
-          Map.entry("VSphereMachine", new VSphereMachineRules()),
-          Map.entry("VSphereMachineTemplate", new VSphereMachineTemplateRules()),
-          Map.entry("VSphereVM", new VSphereVMRules()),
-          Map.entry("VSphereFailureDomain", new VSphereFailureDomainRules()),
-          Map.entry("VSphereClusterIdentity", new VSphereClusterIdentityRules()),
           Map.entry("Secret", new SecretRules()),
           Map.entry("ConfigMap", new ConfigMapRules()));
 
+  private static final Map<String, Rules> RULES = withProviders();
+
   private Admission() {}
+
+  private static Map<String, Rules> withProviders() {
+    Map<String, Rules> all = new HashMap<>(CORE_RULES);
+    ProviderCatalog.implementing(ProviderRules.class)
+        .forEach(provider -> all.putAll(provider.rules()));
+    return Map.copyOf(all);
+  }
 
   /**
    * Admits an object. Neither argument is changed.

@@ -3,6 +3,7 @@ package io.clusterapi.model.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,17 +13,17 @@ import java.util.TreeSet;
  * Paths of the fields in which two trees differ. A list of another length differs as a whole; an
  * absent object equals an empty one.
  */
-final class ChangedPaths {
+public final class ChangedPaths {
   private ChangedPaths() {}
 
-  static List<String> between(JsonNode before, JsonNode after, String path) {
+  public static List<String> between(JsonNode before, JsonNode after, String path) {
     List<String> changed = new ArrayList<>();
     collect(before, after, path, changed);
     return changed;
   }
 
   /** Whether a path is one of the fields or below one. */
-  static boolean isIn(List<String> fields, String path) {
+  public static boolean isIn(List<String> fields, String path) {
     return fields.stream()
         .anyMatch(
             field ->
@@ -62,5 +63,17 @@ final class ChangedPaths {
 
   private static JsonNode empty() {
     return JsonNodeFactory.instance.objectNode();
+  }
+
+  /** Refuses a change of an immutable field. */
+  public static void refuse(ObjectNode object, ObjectNode old, String path, Problems problems) {
+    JsonNode before = Trees.at(old, path);
+    JsonNode after = Trees.at(object, path);
+    if (!before.equals(after)) {
+      problems.invalid(
+          path,
+          after,
+          "field is immutable, stored is " + (before.isMissingNode() ? "nothing" : before));
+    }
   }
 }

@@ -28,14 +28,14 @@ public final class Cidrs {
     return length <= 128 && ipv6(address);
   }
 
-  static void check(JsonNode value, String path, Problems problems) {
+  public static void check(JsonNode value, String path, Problems problems) {
     if (value.isTextual() && !value.asText().isEmpty() && !valid(value.asText())) {
       problems.invalid(
           path, value, "must be a range in CIDR notation, such as 10.0.0.0/16 or fd00::/48");
     }
   }
 
-  static void checkAll(JsonNode values, String path, Problems problems) {
+  public static void checkAll(JsonNode values, String path, Problems problems) {
     for (int i = 0; i < values.size(); i++) {
       if (!valid(values.get(i).asText())) {
         problems.invalid(

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Kubernetes' rules for the metadata of every object, and upstream's rules for some names. */
-final class MetadataRules {
+public final class MetadataRules {
   /** Kinds whose name becomes a label value, which has at most 63 characters. */
   private static final Set<String> NAME_IS_LABEL_VALUE = Set.of("Cluster", "MachineDeployment");
 
@@ -113,7 +113,7 @@ final class MetadataRules {
   }
 
   /** Checks the labels and annotations that a template sets on its objects. */
-  static void template(JsonNode metadata, String path, Problems problems) {
+  public static void template(JsonNode metadata, String path, Problems problems) {
     labels(metadata.path("labels"), path + ".labels", problems);
     annotations(metadata.path("annotations"), path + ".annotations", problems);
   }

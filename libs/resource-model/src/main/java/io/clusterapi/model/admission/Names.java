@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Kubernetes' rules for names, labels and annotations. Each check returns the problem, if there is
  * one.
  */
-final class Names {
+public final class Names {
   private static final Pattern SUBDOMAIN =
       Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
   private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
@@ -20,7 +20,7 @@ final class Names {
 
   private Names() {}
 
-  static Optional<String> dnsSubdomain(String value) {
+  public static Optional<String> dnsSubdomain(String value) {
     if (value.length() > SUBDOMAIN_LENGTH) {
       return tooLong(SUBDOMAIN_LENGTH, value);
     }
@@ -31,7 +31,7 @@ final class Names {
                 + " letter or digit (for example \"my-cluster\")");
   }
 
-  static Optional<String> dnsLabel(String value) {
+  public static Optional<String> dnsLabel(String value) {
     if (value.length() > LABEL_LENGTH) {
       return tooLong(LABEL_LENGTH, value);
     }
@@ -42,7 +42,7 @@ final class Names {
                 + " digit (for example \"team-a\")");
   }
 
-  static Optional<String> labelValue(String value) {
+  public static Optional<String> labelValue(String value) {
     if (value.length() > LABEL_LENGTH) {
       return tooLong(LABEL_LENGTH, value);
     }
@@ -54,7 +54,7 @@ final class Names {
   }
 
   /** A key of a label or annotation: an optional DNS prefix, a slash, a name. */
-  static Optional<String> qualifiedName(String key) {
+  public static Optional<String> qualifiedName(String key) {
     int slash = key.indexOf('/');
     String name = key.substring(slash + 1);
     if (slash == 0 || name.contains("/")) {

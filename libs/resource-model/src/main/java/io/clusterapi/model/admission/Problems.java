@@ -8,31 +8,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Collects all problems of an object, so that the user gets them at once. */
-final class Problems {
+public final class Problems {
   private final List<FieldError> errors = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  void add(FieldError error) {
+  public void add(FieldError error) {
     errors.add(error);
   }
 
-  void required(String path, String detail) {
+  public void required(String path, String detail) {
     add(FieldError.required(path, detail));
   }
 
-  void invalid(String path, String value, String detail) {
+  public void invalid(String path, String value, String detail) {
     add(FieldError.invalid(path, value, detail));
   }
 
-  void invalid(String path, JsonNode value, String detail) {
+  public void invalid(String path, JsonNode value, String detail) {
     add(FieldError.invalid(path, value, detail));
   }
 
-  void forbidden(String path, String detail) {
+  public void forbidden(String path, String detail) {
     add(FieldError.forbidden(path, detail));
   }
 
-  void warn(String warning) {
+  public void warn(String warning) {
     warnings.add(warning);
   }
 
@@ -44,11 +44,11 @@ final class Problems {
     errors.replaceAll(FieldError::withoutValue);
   }
 
-  List<String> warnings() {
+  public List<String> warnings() {
     return List.copyOf(warnings);
   }
 
-  List<FieldError> errors() {
+  public List<FieldError> errors() {
     return List.copyOf(errors);
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
 /** Rules of a kind beyond its schema, as in upstream's webhooks. */
-interface Rules {
+public interface Rules {
 
   /**
    * Refuses upstream's features that this project lacks, before the schema would call their fields

@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Set;
 
 /** Kubernetes' rules for label selectors. */
-final class Selectors {
+public final class Selectors {
   private static final Set<String> WITH_VALUES = Set.of("In", "NotIn");
   private static final Set<String> WITHOUT_VALUES = Set.of("Exists", "DoesNotExist");
 
   private Selectors() {}
 
-  static boolean isEmpty(JsonNode selector) {
+  public static boolean isEmpty(JsonNode selector) {
     return selector.path("matchLabels").isEmpty() && selector.path("matchExpressions").isEmpty();
   }
 
   /**
    * @return whether the selector can be used for matching
    */
-  static boolean check(JsonNode selector, String path, Problems problems) {
+  public static boolean check(JsonNode selector, String path, Problems problems) {
     int before = problems.errors().size();
     MetadataRules.labels(selector.path("matchLabels"), path + ".matchLabels", problems);
     JsonNode expressions = selector.path("matchExpressions");

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Rules for templates. A template must keep describing the objects that were made from it. */
-final class TemplateRules {
+public final class TemplateRules {
   private TemplateRules() {}
 
-  static void immutable(
+  public static void immutable(
       ObjectNode object, Optional<ObjectNode> existing, String path, Problems problems) {
     existing.ifPresent(
         old -> {
@@ -23,7 +23,7 @@ final class TemplateRules {
         });
   }
 
-  static void metadata(ObjectNode object, Problems problems) {
+  public static void metadata(ObjectNode object, Problems problems) {
     MetadataRules.template(
         Trees.at(object, "spec.template.metadata"), "spec.template.metadata", problems);
   }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Reads and completes JSON trees by dotted paths. */
-final class Trees {
+public final class Trees {
   private Trees() {}
 
   /** The node at a path of field names separated by dots; missing when any of them is. */
-  static JsonNode at(JsonNode node, String path) {
+  public static JsonNode at(JsonNode node, String path) {
     JsonNode found = node;
     for (String name : path.split("\\.")) {
       found = found.path(name);
@@ -16,7 +16,7 @@ final class Trees {
     return found;
   }
 
-  static String text(JsonNode node, String path) {
+  public static String text(JsonNode node, String path) {
     return at(node, path).asText("");
   }
 
@@ -24,7 +24,7 @@ final class Trees {
    * Sets a value unless there is one. Creates objects on the path, and does nothing if another type
    * is in the way.
    */
-  static void setDefault(ObjectNode node, String path, Object value) {
+  public static void setDefault(ObjectNode node, String path, Object value) {
     ObjectNode parent = parent(node, path);
     if (parent != null && !parent.has(last(path))) {
       set(parent, last(path), value);
@@ -35,7 +35,7 @@ final class Trees {
    * Sets a value, replacing an existing one. Creates objects on the path, and does nothing if
    * another type is in the way.
    */
-  static void put(ObjectNode node, String path, Object value) {
+  public static void put(ObjectNode node, String path, Object value) {
     ObjectNode parent = parent(node, path);
     if (parent != null) {
       set(parent, last(path), value);
@@ -43,7 +43,7 @@ final class Trees {
   }
 
   /** The object at a path, created if absent; null when the path has another type. */
-  static ObjectNode objectAt(ObjectNode node, String path) {
+  public static ObjectNode objectAt(ObjectNode node, String path) {
     ObjectNode current = node;
     for (String name : path.split("\\.")) {
       JsonNode next = current.get(name);

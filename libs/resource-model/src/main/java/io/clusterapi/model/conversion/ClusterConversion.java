@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Cluster. */
-final class ClusterConversion {
+public final class ClusterConversion {
   static final List<VersionPair> PAIRS =
       List.of(
           VersionPair.of(
@@ -55,7 +55,7 @@ final class ClusterConversion {
   private ClusterConversion() {}
 
   /** v1beta1 always contains the endpoint: until it is known, with host "" and port 0. */
-  static void dropUnsetEndpoint(Scope scope) {
+  public static void dropUnsetEndpoint(Scope scope) {
     if (scope.get("controlPlaneEndpoint") instanceof ObjectNode endpoint
         && endpoint.path("host").asText("").isEmpty()
         && endpoint.path("port").asInt(0) == 0
@@ -64,7 +64,7 @@ final class ClusterConversion {
     }
   }
 
-  static JsonNode domainList(Scope scope, JsonNode value) {
+  public static JsonNode domainList(Scope scope, JsonNode value) {
     if (!value.isObject()) {
       throw scope.refuse(
           "failureDomains",
@@ -85,7 +85,7 @@ final class ClusterConversion {
     return list;
   }
 
-  static JsonNode domainMap(JsonNode value) {
+  public static JsonNode domainMap(JsonNode value) {
     if (!value.isArray()) {
       return value;
     }

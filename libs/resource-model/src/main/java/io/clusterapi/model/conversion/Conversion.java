@@ -1,6 +1,7 @@
 package io.clusterapi.model.conversion;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ProviderCatalog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,8 +27,8 @@ public final class Conversion {
     all.addAll(KubeadmConfigConversion.PAIRS);
     all.addAll(KubeadmControlPlaneConversion.PAIRS);
     all.addAll(ClusterResourceSetConversion.PAIRS);
-    all.addAll(AwsConversion.PAIRS);
-    all.addAll(VSphereConversion.PAIRS);
+    ProviderCatalog.implementing(ProviderConversions.class)
+        .forEach(provider -> all.addAll(provider.versionPairs()));
     all.forEach(pair -> PAIRS.put(key(pair.group(), pair.kind()), pair));
   }
 

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Durations: text such as {@code 1h30m} in v1beta1, whole seconds in v1beta2. */
-final class Durations {
+public final class Durations {
   private static final Pattern TEXT =
       Pattern.compile("[+-]?(?:(?:\\d+\\.?\\d*|\\.\\d+)(?:ns|us|µs|μs|ms|s|m|h))+|[+-]?0");
   private static final Pattern PART =
@@ -29,13 +29,13 @@ final class Durations {
   private Durations() {}
 
   /** {@code nodeDrainTimeout: 10s} to {@code deletion.nodeDrainTimeoutSeconds: 10}. */
-  static Step seconds(String from, String to) {
+  public static Step seconds(String from, String to) {
     return Steps.moveMapped(
         from, to, (scope, value) -> toSeconds(scope, from, value), Durations::toText);
   }
 
   /** Like upstream, drops fractions and limits the value to an int. */
-  static JsonNode toSeconds(Scope scope, String field, JsonNode value) {
+  public static JsonNode toSeconds(Scope scope, String field, JsonNode value) {
     String text = value.isTextual() ? value.asText() : "";
     if (text.length() > 64 || !TEXT.matcher(text).matches()) {
       throw scope.refuse(
@@ -56,7 +56,7 @@ final class Durations {
   }
 
   /** Writes a duration like Go: {@code 1h0m0s}, {@code 5m0s}, {@code 10s}. */
-  static JsonNode toText(JsonNode value) {
+  public static JsonNode toText(JsonNode value) {
     if (!value.isIntegralNumber()) {
       return value;
     }

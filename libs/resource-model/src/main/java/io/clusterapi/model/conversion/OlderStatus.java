@@ -7,6 +7,7 @@ import static io.clusterapi.model.conversion.OlderConditions.Reason.waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.conversion.OlderConditions.Reason;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +29,12 @@ final class OlderStatus {
           Map.entry("MachineHealthCheck", OlderStatus::healthCheck),
           Map.entry("KubeadmControlPlane", OlderStatus::controlPlane),
           Map.entry("KubeadmConfig", OlderStatus::kubeadmConfig),
-          Map.entry("ClusterResourceSet", OlderStatus::resourceSet),
-          Map.entry("VSphereCluster", OlderStatus::allOfThem),
-          Map.entry("VSphereMachine", OlderStatus::allOfThem),
-          Map.entry("VSphereVM", OlderStatus::allOfThem),
-          Map.entry("VSphereDeploymentZone", OlderStatus::allOfThem),
-          Map.entry("VSphereClusterIdentity", OlderStatus::allOfThem));
+          Map.entry("ClusterResourceSet", OlderStatus::resourceSet));
+
+  private static final List<String> OF_PROVIDERS =
+      ProviderCatalog.implementing(ProviderConversions.class).stream()
+          .flatMap(provider -> provider.kindsWithOlderConditions().stream())
+          .toList();
 
   /** Reasons while an infrastructure or bootstrap object is missing or unfinished. */
   private static Map<String, Reason> awaited(String word) {
@@ -67,7 +68,9 @@ final class OlderStatus {
 
   /** Writes them into the stored object, and keeps conditions that others wrote there. */
   static void fill(ObjectNode stored) {
-    BiConsumer<OlderConditions, ObjectNode> kind = KINDS.get(stored.path("kind").asText());
+    String name = stored.path("kind").asText();
+    BiConsumer<OlderConditions, ObjectNode> kind =
+        OF_PROVIDERS.contains(name) ? OlderStatus::allOfThem : KINDS.get(name);
     if (kind == null || !(stored.get("status") instanceof ObjectNode status)) {
       return;
     }

@@ -2,6 +2,9 @@ package io.clusterapi.model.conversion;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.ProviderCatalog;
 
 /**
  * References to other objects. v1beta1 has apiVersion, kind, namespace and name. v1beta2 has group,
@@ -55,11 +58,15 @@ final class References {
     }
   }
 
-  /**
-   * The version of the referenced kind for readers of v1beta1. Of the providers, only AWS has a
-   * newer one.
-   */
+  /** The version of the referenced kind for readers of v1beta1. */
   private static String version(String group, String kind) {
-    return group.startsWith("infrastructure.") && kind.startsWith("AWS") ? "v1beta2" : "v1beta1";
+    Kind known = Kinds.find(group, kind).orElse(null);
+    if (known == null) {
+      return "v1beta1";
+    }
+    if (ProviderCatalog.of(known.owner()).orElse(null) instanceof ProviderConversions provider) {
+      return provider.referencedVersion();
+    }
+    return known.serves("v1beta1") ? "v1beta1" : known.storageVersion();
   }
 }

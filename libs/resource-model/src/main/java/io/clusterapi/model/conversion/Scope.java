@@ -9,23 +9,23 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param path its path in the whole object, empty or ending with a dot; for error messages
  * @param namespace of the whole object; empty when it has none
  */
-record Scope(ObjectNode node, String path, String namespace) {
+public record Scope(ObjectNode node, String path, String namespace) {
 
-  JsonNode get(String field) {
+  public JsonNode get(String field) {
     return Trees.get(node, field);
   }
 
-  void set(String field, JsonNode value) {
+  public void set(String field, JsonNode value) {
     if (!Trees.set(node, field, value)) {
       throw refuse(field.substring(0, field.lastIndexOf('.')), "must be an object");
     }
   }
 
-  Scope at(String field, ObjectNode child) {
+  public Scope at(String field, ObjectNode child) {
     return new Scope(child, path + field + ".", namespace);
   }
 
-  ConversionRefused refuse(String field, String problem) {
+  public ConversionRefused refuse(String field, String problem) {
     return new ConversionRefused(path + field, problem);
   }
 
@@ -33,7 +33,7 @@ record Scope(ObjectNode node, String path, String namespace) {
    * Refuses a field that only the stored version has. Otherwise it would be accepted without
    * conversion.
    */
-  void refuseIfPresent(String field, String instead) {
+  public void refuseIfPresent(String field, String instead) {
     if (get(field) != null) {
       throw refuse(field, "unknown field in v1beta1; it exists in v1beta2" + instead);
     }

@@ -11,7 +11,7 @@ import java.util.List;
  * in {@code deprecated.v1beta1}; those of v1beta2 appear in {@code v1beta2} of a v1beta1 object.
  * {@link OlderStatus} derives the old ones for their readers.
  */
-final class StatusSteps {
+public final class StatusSteps {
   private static final String OLD = "deprecated.v1beta1.";
   private static final String NEW = "v1beta2.";
 
@@ -21,7 +21,7 @@ final class StatusSteps {
    * @param old fields that v1beta2 lacks or uses with another meaning
    * @param current fields that v1beta1 lacks or uses with another meaning
    */
-  static Step versioned(List<String> old, List<String> current) {
+  public static Step versioned(List<String> old, List<String> current) {
     List<Step> steps = new ArrayList<>();
     for (String field : old) {
       // "status.readyReplicas" is in both lists, so the old value must move before the new one

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** One difference between two versions. Steps ignore absent values. */
-interface Step {
+public interface Step {
 
   /** From the older version to the stored one. */
   void up(Scope scope);

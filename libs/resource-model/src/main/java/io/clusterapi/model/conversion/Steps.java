@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * The steps from which conversions are built. Paths are dotted and relative to the object that the
  * step converts.
  */
-final class Steps {
+public final class Steps {
   private Steps() {}
 
   private static Step step(Consumer<Scope> up, Consumer<Scope> down) {
@@ -28,7 +28,7 @@ final class Steps {
   }
 
   /** Moves a value. */
-  static Step move(String from, String to) {
+  public static Step move(String from, String to) {
     return moveMapped(from, to, (scope, value) -> value, UnaryOperator.identity());
   }
 
@@ -37,7 +37,7 @@ final class Steps {
    *
    * @param up gets the scope to refuse a value
    */
-  static Step moveMapped(
+  public static Step moveMapped(
       String from,
       String to,
       BiFunction<Scope, JsonNode, JsonNode> up,
@@ -61,7 +61,7 @@ final class Steps {
   }
 
   /** Changes the form of a value. */
-  static Step map(
+  public static Step map(
       String path, BiFunction<Scope, JsonNode, JsonNode> up, UnaryOperator<JsonNode> down) {
     return step(
         scope -> {
@@ -79,7 +79,7 @@ final class Steps {
   }
 
   /** Drops fields that the stored version lacks. */
-  static Step discarded(String... paths) {
+  public static Step discarded(String... paths) {
     return step(
         scope -> {
           for (String path : paths) {
@@ -90,7 +90,7 @@ final class Steps {
   }
 
   /** Drops fields that the older version lacks. */
-  static Step onlyInStorage(String... paths) {
+  public static Step onlyInStorage(String... paths) {
     return step(
         scope -> {
           for (String path : paths) {
@@ -109,7 +109,7 @@ final class Steps {
    * the stored one. Exported v1beta1 objects and charts with empty values contain many of them.
    * Inner paths come first.
    */
-  static Step dropIfEmpty(String... paths) {
+  public static Step dropIfEmpty(String... paths) {
     return step(
         scope -> {
           for (String path : paths) {
@@ -132,7 +132,7 @@ final class Steps {
    * Drops {@code ""} and {@code 0}, which stand for an unset field in the older version, for
    * example when a template's variable is empty. The stored version refuses them.
    */
-  static Step dropIfUnset(String... paths) {
+  public static Step dropIfUnset(String... paths) {
     return step(
         scope -> {
           for (String path : paths) {
@@ -148,7 +148,7 @@ final class Steps {
   }
 
   /** Shows another value in place of one that the older version lacks. */
-  static Step shownAs(String path, String stored, String shown) {
+  public static Step shownAs(String path, String stored, String shown) {
     return step(
         scope -> {},
         scope -> {
@@ -160,7 +160,7 @@ final class Steps {
   }
 
   /** Applies the steps to the object at the path. */
-  static Step within(String path, Step... steps) {
+  public static Step within(String path, Step... steps) {
     Step inner = Step.all(steps);
     return step(scope -> inside(scope, path, inner::up), scope -> inside(scope, path, inner::down));
   }
@@ -172,7 +172,7 @@ final class Steps {
   }
 
   /** Applies the steps to each object of the list at the path. */
-  static Step each(String path, Step... steps) {
+  public static Step each(String path, Step... steps) {
     Step inner = Step.all(steps);
     return step(
         scope -> insideEach(scope, path, inner::up), scope -> insideEach(scope, path, inner::down));
@@ -188,11 +188,11 @@ final class Steps {
   }
 
   /** A conversion that the other steps cannot express. */
-  static Step special(Consumer<Scope> up, Consumer<Scope> down) {
+  public static Step special(Consumer<Scope> up, Consumer<Scope> down) {
     return step(up, down);
   }
 
-  static String described(JsonNode value) {
+  public static String described(JsonNode value) {
     return switch (value.getNodeType()) {
       case STRING -> "\"" + value.asText() + "\"";
       case ARRAY -> "a list";

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Reads and changes JSON trees by dotted paths. As in Kubernetes, null counts as absent. */
-final class Trees {
+public final class Trees {
   // 1 and 1L are different nodes with the same value.
   private static final Comparator<JsonNode> BY_VALUE =
       (a, b) ->
@@ -16,12 +16,12 @@ final class Trees {
 
   private Trees() {}
 
-  static List<String> segments(String path) {
+  public static List<String> segments(String path) {
     return List.of(path.split("\\."));
   }
 
   /** The value at the path; null when it is absent or null. */
-  static JsonNode get(ObjectNode node, String path) {
+  public static JsonNode get(ObjectNode node, String path) {
     JsonNode current = node;
     for (String segment : segments(path)) {
       current = current == null ? null : current.get(segment);
@@ -33,7 +33,7 @@ final class Trees {
    * Removes and returns the value, and also removes objects that become empty. Null when it is
    * absent.
    */
-  static JsonNode take(ObjectNode node, String path) {
+  public static JsonNode take(ObjectNode node, String path) {
     return take(node, segments(path));
   }
 
@@ -56,7 +56,7 @@ final class Trees {
   /**
    * Sets the value and creates missing objects on the path; false if another type is in the way.
    */
-  static boolean set(ObjectNode node, String path, JsonNode value) {
+  public static boolean set(ObjectNode node, String path, JsonNode value) {
     List<String> segments = segments(path);
     ObjectNode current = node;
     for (String segment : segments.subList(0, segments.size() - 1)) {
@@ -73,13 +73,13 @@ final class Trees {
     return true;
   }
 
-  static boolean same(JsonNode a, JsonNode b) {
+  public static boolean same(JsonNode a, JsonNode b) {
     JsonNode left = present(a);
     JsonNode right = present(b);
     return left == null || right == null ? left == right : left.equals(BY_VALUE, right);
   }
 
-  static JsonNode present(JsonNode node) {
+  public static JsonNode present(JsonNode node) {
     return node == null || node.isNull() || node.isMissingNode() ? null : node;
   }
 }

@@ -8,21 +8,21 @@ import java.util.Optional;
  *
  * @param group API group of both versions
  */
-record VersionPair(String group, String kind, String older, String stored, Step steps) {
+public record VersionPair(String group, String kind, String older, String stored, Step steps) {
 
-  static VersionPair of(String group, String kind, Step... steps) {
+  public static VersionPair of(String group, String kind, Step... steps) {
     return new VersionPair(group, kind, "v1beta1", "v1beta2", Step.all(steps));
   }
 
-  String olderApiVersion() {
+  public String olderApiVersion() {
     return group + "/" + older;
   }
 
-  String storedApiVersion() {
+  public String storedApiVersion() {
     return group + "/" + stored;
   }
 
-  ObjectNode toStored(ObjectNode object) {
+  public ObjectNode toStored(ObjectNode object) {
     ObjectNode source = object.deepCopy();
     Optional<Residue> residue = Residue.take(source, whole -> up(down(whole)));
     ObjectNode result = up(source);
@@ -33,7 +33,7 @@ record VersionPair(String group, String kind, String older, String stored, Step 
     return result;
   }
 
-  ObjectNode toOlder(ObjectNode object) {
+  public ObjectNode toOlder(ObjectNode object) {
     ObjectNode source = object.deepCopy();
     Optional<Residue> residue = Residue.take(source, whole -> down(up(whole)));
     ObjectNode result = down(source);
@@ -49,7 +49,7 @@ record VersionPair(String group, String kind, String older, String stored, Step 
     return object;
   }
 
-  ObjectNode down(ObjectNode source) {
+  public ObjectNode down(ObjectNode source) {
     ObjectNode object = source.deepCopy();
     object.put("apiVersion", olderApiVersion());
     steps.down(scope(object));

@@ -57,7 +57,7 @@ public final class Schemas {
         throw new IllegalStateException(
             "the jar of the resource model lacks "
                 + name
-                + "; write the CRDs with: mvn -q -pl libs/resource-model compile exec:java@crds");
+                + "; write the CRDs with: mvn -q -pl libs/provider-catalog -am compile -Dcrds");
       }
       return Shared.YAML.readTree(in);
     } catch (IOException e) {

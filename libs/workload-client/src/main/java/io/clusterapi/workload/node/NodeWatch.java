@@ -7,10 +7,10 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -151,8 +151,7 @@ public final class NodeWatch implements AutoCloseable {
     Component.ofPod(pod.getMetadata().getName(), nodeName)
         .ifPresent(
             component -> {
-              var ofNode =
-                  components.computeIfAbsent(nodeName, n -> new EnumMap<>(Component.class));
+              var ofNode = components.computeIfAbsent(nodeName, n -> new TreeMap<>());
               if (health == null) {
                 ofNode.remove(component);
               } else {
@@ -181,7 +180,7 @@ public final class NodeWatch implements AutoCloseable {
       return Map.of();
     }
     Map<Component, ComponentHealth> known = components.getOrDefault(node.name(), Map.of());
-    Map<Component, ComponentHealth> health = new EnumMap<>(Component.class);
+    Map<Component, ComponentHealth> health = new TreeMap<>();
     for (Component component : Component.values()) {
       health.put(
           component,

@@ -21,9 +21,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Puts together the Events of all services: each knows what was done to its own kinds. */
@@ -126,7 +126,7 @@ public final class EventLists {
     Future.join(answers)
         .onComplete(
             done -> {
-              Map<Owner, HttpClientResponse> parts = new EnumMap<>(Owner.class);
+              Map<Owner, HttpClientResponse> parts = new TreeMap<>();
               List<String> away = new ArrayList<>();
               for (int i = 0; i < asked.size(); i++) {
                 if (answers.get(i).succeeded()) {

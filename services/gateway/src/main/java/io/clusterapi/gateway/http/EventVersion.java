@@ -2,8 +2,8 @@ package io.clusterapi.gateway.http;
 
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Owner;
-import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The resource version of Events of all services: each counts revisions of its own, so it is one
@@ -12,9 +12,9 @@ import java.util.Map;
  */
 final class EventVersion {
   private static final int DIGITS = 12;
-  private static final int OWNERS = Owner.values().length;
+  private static final int OWNERS = Owner.values().size();
 
-  private final Map<Owner, Long> revisions = new EnumMap<>(Owner.class);
+  private final Map<Owner, Long> revisions = new TreeMap<>();
 
   /** The beginning: everything that is known. */
   EventVersion() {}

@@ -29,11 +29,11 @@ import io.vertx.httpproxy.ProxyInterceptor;
 import io.vertx.httpproxy.ProxyResponse;
 import java.net.URI;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jboss.logging.Logger;
 
 /** Passes requests on to the owner of a kind, streaming both ways. */
@@ -65,7 +65,7 @@ public final class Forwarding {
   private final HttpClient watches;
   private final Vertx vertx;
   private final Duration watchersPatience;
-  private final Map<Owner, HttpProxy> proxies = new EnumMap<>(Owner.class);
+  private final Map<Owner, HttpProxy> proxies = new TreeMap<>();
 
   public Forwarding(Vertx vertx, InternalTls tls, Owners owners, InternalToken token) {
     this(vertx, tls, owners, token, WatcherPace.PATIENCE);

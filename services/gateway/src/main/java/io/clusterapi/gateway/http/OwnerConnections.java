@@ -5,9 +5,9 @@ import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.model.Owner;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -27,7 +27,7 @@ public class OwnerConnections {
       InternalTls tls,
       Config config,
       @ConfigProperty(name = "capi.internal.token-file") Optional<String> tokenFile) {
-    Map<Owner, String> urls = new EnumMap<>(Owner.class);
+    Map<Owner, String> urls = new TreeMap<>();
     for (Owner owner : Owner.values()) {
       config
           .getOptionalValue(Owners.key(owner), String.class)

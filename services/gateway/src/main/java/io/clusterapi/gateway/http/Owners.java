@@ -4,16 +4,16 @@ import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Owner;
 import java.net.URI;
-import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Where each service answers ({@code capi.services.OWNER.url}). */
 public final class Owners {
   private static final Set<String> SCHEMES = Set.of("http", "https");
 
-  private final Map<Owner, URI> urls = new EnumMap<>(Owner.class);
+  private final Map<Owner, URI> urls = new TreeMap<>();
 
   /**
    * @param configured base URLs; owners without one are not part of this installation

@@ -94,7 +94,7 @@ final class Installation {
     if (kind.equals(InstallationKinds.PROVIDER)) {
       metadata.putObject("labels").put(INVENTORY, "inventory");
     } else {
-      metadata.withObject("/labels").put(CLUSTERCTL, "").put(PROVIDER, Providers.of(kind).label);
+      metadata.withObject("/labels").put(CLUSTERCTL, "").put(PROVIDER, Providers.of(kind).label());
     }
     complete(metadata);
     ((ObjectNode) definition.get("spec")).putObject("conversion").put("strategy", "None");
@@ -156,16 +156,16 @@ final class Installation {
     ObjectNode object = Mapper.json().createObjectNode();
     object.put("apiVersion", "clusterctl.cluster.x-k8s.io/v1alpha3").put("kind", "Provider");
     ObjectNode metadata = object.putObject("metadata");
-    metadata.put("name", provider.label).put("namespace", provider.namespace);
+    metadata.put("name", provider.label()).put("namespace", provider.namespace());
     metadata
         .putObject("labels")
         .put(CLUSTERCTL, "")
         .put(INVENTORY, "inventory")
-        .put(PROVIDER, provider.label);
+        .put(PROVIDER, provider.label());
     complete(metadata);
     return object
-        .put("providerName", provider.provider)
-        .put("type", provider.type)
+        .put("providerName", provider.provider())
+        .put("type", provider.type())
         .put("version", "v" + version);
   }
 

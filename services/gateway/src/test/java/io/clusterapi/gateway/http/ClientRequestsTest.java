@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Requests as they were seen from unmodified clients of Kubernetes, answered as those need it. */
 class ClientRequestsTest {
   private static final List<Owner> OWNERS =
-      List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.AWS);
+      List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.provider("aws"));
 
   @TempDir private Path folder;
   private GatewayServer gateway;

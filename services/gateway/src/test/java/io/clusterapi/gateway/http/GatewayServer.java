@@ -36,10 +36,10 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A gateway with TLS on a free loopback port, and services over in-memory stores behind it. */
@@ -48,7 +48,7 @@ final class GatewayServer implements AutoCloseable {
 
   private final Vertx vertx;
   private final HttpServer server;
-  private final Map<Owner, ApiServer> services = new EnumMap<>(Owner.class);
+  private final Map<Owner, ApiServer> services = new TreeMap<>();
   private final Path folder;
   final List<String> audited = new CopyOnWriteArrayList<>();
   final OwnerClient client;
@@ -105,7 +105,7 @@ final class GatewayServer implements AutoCloseable {
           namespaces: [default]
           role: edit
         """);
-    Map<Owner, String> urls = new EnumMap<>(Owner.class);
+    Map<Owner, String> urls = new TreeMap<>();
     for (Owner owner : owners) {
       ApiServer service = new ApiServer(Kinds.ownedBy(owner));
       services.put(owner, service);
@@ -135,8 +135,11 @@ final class GatewayServer implements AutoCloseable {
                     client,
                     forwarding,
                     known,
-                    "capa-system",
-                    "capv-system",
+                    Map.of(
+                        Owner.provider("aws"),
+                        "capa-system",
+                        Owner.provider("vsphere"),
+                        "capv-system"),
                     namespaces::isTerminating));
     sources.ifPresent(HostSources::start);
     hostClient.ifPresent(namespaces::followHost);
@@ -266,7 +269,8 @@ final class GatewayServer implements AutoCloseable {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     try (GatewayServer gateway =
         new GatewayServer(
-            folder, List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.AWS))) {
+            folder,
+            List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.provider("aws")))) {
       gateway.services.forEach(
           (owner, service) -> System.out.println(Owners.key(owner) + "=" + service.url()));
       gateway.namespaces.start();

@@ -42,7 +42,8 @@ class KubectlTest {
     Kubectl.assumeInstalled();
     gateway =
         new GatewayServer(
-            folder, List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.AWS));
+            folder,
+            List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.provider("aws")));
     kubectl = new Kubectl(folder, gateway.kubeconfig());
     Files.writeString(folder.resolve("md.yaml"), MANIFEST.formatted(2));
     Files.writeString(folder.resolve("md5.yaml"), MANIFEST.formatted(5));

@@ -102,9 +102,7 @@ final class MachineConditions {
           type,
           false,
           Referenced.DOES_NOT_EXIST,
-          "no provider serves "
-              + kind
-              + "; wanted AWSMachine, VSphereMachine, AzureMachine or MaasMachine");
+          "no provider serves " + kind + "; use one of " + Providers.servedKinds());
     }
     boolean provisioned =
         machine.getStatus().initialization != null

@@ -1,23 +1,34 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Which provider serves which kind of infrastructure machine. */
 final class Providers {
-  private static final Map<String, Topic> BY_KIND =
-      Map.of(
-          "AWSMachine", Topics.PROVISIONING_AWS,
-          "VSphereMachine", Topics.PROVISIONING_VSPHERE,
-          "AzureMachine", Topics.PROVISIONING_AZURE,
-          "MaasMachine", Topics.PROVISIONING_MAAS);
+  private static final Map<String, Topic> BY_KIND = new TreeMap<>();
+
+  static {
+    for (ProviderDescriptor provider : ProviderCatalog.all()) {
+      provider
+          .machineKinds()
+          .forEach(kind -> BY_KIND.put(kind, Topics.provisioning(provider.name())));
+    }
+  }
 
   private Providers() {}
 
   /** Topic of the provider's commands; empty for kinds nobody serves. */
   static Optional<Topic> commands(String kind) {
     return Optional.ofNullable(BY_KIND.get(kind));
+  }
+
+  /** The kinds that providers serve, for messages. */
+  static String servedKinds() {
+    return String.join(", ", BY_KIND.keySet());
   }
 }

@@ -2,10 +2,9 @@ package io.clusterapi.model.schema.generation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Column;
-import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -85,30 +84,11 @@ public final class CustomResourceDefinitions {
     return kind.resourceName() + ".yaml";
   }
 
-  /**
-   * Upstream's controllers find the version of a referenced object by contract labels: {@code
-   * contract: version_version}. AWS kinds keep the v1beta1 contract ({@code status.ready}) in both
-   * versions; a kind whose only version is v1beta1 serves both contracts with it. clusterctl moves
-   * identities, which no cluster owns, by their own label.
-   */
   private static Map<String, String> labels(Kind kind) {
-    Map<String, String> labels = new TreeMap<>();
-    if (kind.owner() == Owner.AWS) {
-      labels.put(Groups.CLUSTER + "/" + Groups.V1BETA1, Groups.V1BETA1 + "_" + Groups.V1BETA2);
-      if (!kind.namespaced()) {
-        labels.put("clusterctl.cluster.x-k8s.io/move-hierarchy", "");
-      }
-    } else if (kind.storageVersion().equals(Groups.V1BETA1)) {
-      labels.put(Groups.CLUSTER + "/" + Groups.V1BETA1, Groups.V1BETA1);
-      labels.put(Groups.CLUSTER + "/" + Groups.V1BETA2, Groups.V1BETA1);
-      if (kind.kind().equals("AzureClusterIdentity")) {
-        labels.put("clusterctl.cluster.x-k8s.io/move-hierarchy", "");
-      }
-    } else {
-      labels.put(Groups.CLUSTER + "/" + Groups.V1BETA1, Groups.V1BETA1);
-      labels.put(Groups.CLUSTER + "/" + Groups.V1BETA2, Groups.V1BETA2);
-    }
-    return labels;
+    return new TreeMap<>(
+        ProviderCatalog.of(kind.owner())
+            .map(provider -> provider.definitionLabels(kind))
+            .orElseGet(kind::contractLabels));
   }
 
   private static JSONSchemaProps schema(Kind kind) {

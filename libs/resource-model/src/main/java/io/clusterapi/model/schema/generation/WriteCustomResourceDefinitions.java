@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes the CRDs of all kinds into a directory: {@code mvn -q -pl libs/resource-model compile
- * exec:java@crds}.
+ * Writes the CRDs of all kinds into a directory: {@code mvn -q -pl libs/provider-catalog -am
+ * compile -Dcrds}.
  */
 public final class WriteCustomResourceDefinitions {
   private WriteCustomResourceDefinitions() {}

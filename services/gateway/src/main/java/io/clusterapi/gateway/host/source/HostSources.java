@@ -15,6 +15,7 @@ import io.clusterapi.gateway.http.OwnerClient;
 import io.clusterapi.gateway.http.OwnerCollections;
 import io.clusterapi.gateway.http.Owners;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Owner;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -80,13 +81,12 @@ public final class HostSources implements HostObjects {
       OwnerClient client,
       Forwarding forwarding,
       Owners owners,
-      String awsNamespace,
-      String vsphereNamespace,
+      Map<Owner, String> identityNamespaces,
       Predicate<String> leaving) {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
     this.host = host;
-    this.naming = new NamedSources(awsNamespace, vsphereNamespace);
+    this.naming = new NamedSources(identityNamespaces);
     this.copying = new Copying(host, client);
     this.leaving = leaving;
     if (!owners.present(Source.SECRET)) {

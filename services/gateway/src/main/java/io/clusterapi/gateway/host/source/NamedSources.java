@@ -4,38 +4,47 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.UsedObject;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Which Secrets and ConfigMaps an object names.
  *
- * @param awsNamespace where the Secrets of AWSClusterStaticIdentities are
- * @param vsphereNamespace where those of VSphereClusterIdentities are
+ * @param identityNamespaces where the Secrets of each provider's cluster-scoped identities are
  */
-record NamedSources(String awsNamespace, String vsphereNamespace) {
+record NamedSources(Map<Owner, String> identityNamespaces) {
 
   /** Kinds whose objects name any. */
   static final List<Kind> KINDS =
-      List.of(
-          kind(Groups.CLUSTER, "Cluster"),
-          kind(Groups.CLUSTER, "Machine"),
-          kind(Groups.CLUSTER, "MachineSet"),
-          kind(Groups.CLUSTER, "MachineDeployment"),
-          kind(Groups.CONTROL_PLANE, "KubeadmControlPlane"),
-          kind(Groups.BOOTSTRAP, "KubeadmConfig"),
-          kind(Groups.BOOTSTRAP, "KubeadmConfigTemplate"),
-          kind(Groups.ADDONS, "ClusterResourceSet"),
-          kind(Groups.INFRASTRUCTURE, "AWSClusterStaticIdentity"),
-          kind(Groups.INFRASTRUCTURE, "AzureClusterIdentity"),
-          kind(Groups.INFRASTRUCTURE, "VSphereCluster"),
-          kind(Groups.INFRASTRUCTURE, "VSphereClusterIdentity"));
+      Stream.concat(
+              Stream.of(
+                  kind(Groups.CLUSTER, "Cluster"),
+                  kind(Groups.CLUSTER, "Machine"),
+                  kind(Groups.CLUSTER, "MachineSet"),
+                  kind(Groups.CLUSTER, "MachineDeployment"),
+                  kind(Groups.CONTROL_PLANE, "KubeadmControlPlane"),
+                  kind(Groups.BOOTSTRAP, "KubeadmConfig"),
+                  kind(Groups.BOOTSTRAP, "KubeadmConfigTemplate"),
+                  kind(Groups.ADDONS, "ClusterResourceSet")),
+              Kinds.all().stream().filter(kind -> providerReader(kind).isPresent()))
+          .toList();
 
   /** What users may supply for a cluster, by name alone. */
   private static final List<String> OF_CLUSTERS =
       List.of("ca", "etcd", "proxy", "sa", "apiserver-etcd-client", "kubeconfig");
+
+  private static Optional<UsedObject.Reader> providerReader(Kind kind) {
+    return ProviderCatalog.of(kind.owner())
+        .map(provider -> provider.usedSecrets().get(kind.kind()));
+  }
 
   private static Kind kind(String group, String name) {
     return Kinds.find(group, name)
@@ -60,6 +69,13 @@ record NamedSources(String awsNamespace, String vsphereNamespace) {
     JsonNode spec = object.path("spec");
     Set<Source> sources = new HashSet<>();
     Consumer<JsonNode> secret = name -> add(sources, Source.SECRET, namespace, name);
+    Optional<UsedObject.Reader> reader = providerReader(kind);
+    if (reader.isPresent()) {
+      reader.get().read(spec, namespace, identityNamespaces.getOrDefault(kind.owner(), "")).stream()
+          .filter(used -> !used.name().isEmpty() && !used.namespace().isEmpty())
+          .forEach(used -> sources.add(Source.secret(used.namespace(), used.name())));
+      return sources;
+    }
     switch (kind.kind()) {
       case "Cluster" -> sources.addAll(ofCluster(namespace, object.at("/metadata/name").asText()));
       case "Machine" -> bootstrap(spec, secret);
@@ -68,20 +84,6 @@ record NamedSources(String awsNamespace, String vsphereNamespace) {
         for (JsonNode resource : spec.path("resources")) {
           boolean map = resource.path("kind").asText().equals("ConfigMap");
           add(sources, map ? Source.CONFIG_MAP : Source.SECRET, namespace, resource.path("name"));
-        }
-      }
-      case "AWSClusterStaticIdentity" ->
-          add(sources, Source.SECRET, awsNamespace, spec.path("secretRef"));
-      case "VSphereClusterIdentity" ->
-          add(sources, Source.SECRET, vsphereNamespace, spec.path("secretName"));
-      case "AzureClusterIdentity" -> {
-        JsonNode reference = spec.path("clientSecret");
-        String other = reference.path("namespace").asText();
-        add(sources, Source.SECRET, other.isEmpty() ? namespace : other, reference.path("name"));
-      }
-      case "VSphereCluster" -> {
-        if (spec.at("/identityRef/kind").asText().equals("Secret")) {
-          secret.accept(spec.at("/identityRef/name"));
         }
       }
       default -> {

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.clusterapi.model.Owner;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NamedSourcesTest {
-  private final NamedSources naming = new NamedSources("capa-system", "capv-system");
+  private final NamedSources naming =
+      new NamedSources(
+          Map.of(Owner.provider("aws"), "capa-system", Owner.provider("vsphere"), "capv-system"));
 
   @ParameterizedTest
   @CsvSource(

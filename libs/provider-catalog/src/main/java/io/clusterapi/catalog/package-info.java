@@ -1,0 +1,2 @@
+/** Joins the providers' descriptors with the catalogue of topics, which knows no kinds. */
+package io.clusterapi.catalog;

@@ -1,0 +1,97 @@
+package io.clusterapi.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells the other services, clusterctl and the launcher about an infrastructure provider. Each
+ * provider implements it once, in {@code services/provider-NAME/api}, and names the class in {@code
+ * META-INF/services}. The same class adds admission rules by implementing {@code ProviderRules},
+ * and older versions by implementing {@code ProviderConversions}.
+ *
+ * <p>Every program loads every descriptor at its start, so a descriptor builds nothing before it is
+ * asked.
+ */
+public interface ProviderDescriptor {
+  /**
+   * A lower-case word such as {@code aws}. It names the service {@code provider-NAME}, the topic
+   * {@code capi.provisioning.NAME.commands.v1} and the settings {@code capi.NAME.*}.
+   */
+  String name();
+
+  /** The service's port in the local stack. Providers are listed in the order of their ports. */
+  int port();
+
+  /**
+   * The namespace of upstream's provider, such as {@code capa-system}. By default it holds the
+   * Secrets of cluster-scoped identities.
+   */
+  String namespace();
+
+  /** All kinds that the provider owns. */
+  List<Kind> kinds();
+
+  default Owner owner() {
+    return Owner.provider(name());
+  }
+
+  /** The kinds that a Machine's {@code infrastructureRef} may name. */
+  default List<String> machineKinds() {
+    return kinds().stream().map(Kind::kind).filter(kind -> kind.endsWith("Machine")).toList();
+  }
+
+  /** The labels of a kind's CRD, by which upstream's programs find its contract. */
+  default Map<String, String> definitionLabels(Kind kind) {
+    return kind.contractLabels();
+  }
+
+  /**
+   * The flavors of the built-in templates, which are the resources {@code
+   * templates/NAME/cluster-template[-FLAVOR].yaml}. The default flavor is the empty text.
+   */
+  default List<String> flavors() {
+    return List.of("", "topology");
+  }
+
+  /** The values that the quick start gives to the variables of the built-in templates. */
+  default Map<String, String> templateDefaults(String kubernetesVersion) {
+    return Map.of();
+  }
+
+  /** The fields of a machine's spec that name a fixed image, as JSON pointers. */
+  default List<String> imageFields() {
+    return List.of();
+  }
+
+  /** The credentials of the whole installation; empty when the provider takes none. */
+  default Optional<ProviderCredentials> credentials() {
+    return Optional.empty();
+  }
+
+  /**
+   * The Secrets that objects name, by kind. The gateway copies them from a host cluster, and a move
+   * takes them along.
+   */
+  default Map<String, UsedObject.Reader> usedSecrets() {
+    return Map.of();
+  }
+
+  /** The other objects outside its namespace that an object uses, by kind. A move copies them. */
+  default Map<String, UsedObject.Reader> usedObjects() {
+    return Map.of();
+  }
+
+  /** Whether this kind is a cluster-scoped identity with a Secret in the identity namespace. */
+  default boolean usesIdentityNamespace(Kind kind) {
+    return !kind.namespaced() && usedSecrets().containsKey(kind.kind());
+  }
+
+  /**
+   * How the provider reaches its simulated cloud. A provider without a simulation works on the real
+   * thing in every stack, so it runs only when the user names it.
+   */
+  default Optional<ProviderSimulation> simulation() {
+    return Optional.empty();
+  }
+}

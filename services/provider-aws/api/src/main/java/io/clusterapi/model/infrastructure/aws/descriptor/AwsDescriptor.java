@@ -1,0 +1,165 @@
+package io.clusterapi.model.infrastructure.aws.descriptor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.ProviderCredentials;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderSimulation;
+import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.ProviderRules;
+import io.clusterapi.model.admission.Rules;
+import io.clusterapi.model.conversion.ProviderConversions;
+import io.clusterapi.model.conversion.VersionPair;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes the provider for Amazon Web Services. */
+public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, ProviderConversions {
+  public static final String NAME = "aws";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public int port() {
+    return 18084;
+  }
+
+  @Override
+  public String namespace() {
+    return "capa-system";
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return AwsKinds.ALL;
+  }
+
+  @Override
+  public Map<String, Rules> rules() {
+    return Map.of(
+        "AWSCluster",
+        new AWSClusterRules(),
+        "AWSClusterTemplate",
+        new AWSClusterTemplateRules(),
+        "AWSMachine",
+        new AWSMachineRules(),
+        "AWSMachineTemplate",
+        new AWSMachineTemplateRules(),
+        "AWSClusterControllerIdentity",
+        new AWSClusterControllerIdentityRules(),
+        "AWSClusterRoleIdentity",
+        new AWSClusterRoleIdentityRules(),
+        "AWSClusterStaticIdentity",
+        new AWSClusterStaticIdentityRules());
+  }
+
+  @Override
+  public List<VersionPair> versionPairs() {
+    return AwsConversion.PAIRS;
+  }
+
+  @Override
+  public String referencedVersion() {
+    return Groups.V1BETA2;
+  }
+
+  /** Both versions keep the v1beta1 contract, with {@code status.ready}. */
+  @Override
+  public Map<String, String> definitionLabels(Kind kind) {
+    Map<String, String> labels = new HashMap<>();
+    labels.put(Groups.CLUSTER + "/" + Groups.V1BETA1, Groups.V1BETA1 + "_" + Groups.V1BETA2);
+    if (!kind.namespaced()) {
+      labels.put(Groups.MOVE_HIERARCHY_LABEL, "");
+    }
+    return labels;
+  }
+
+  @Override
+  public Map<String, String> templateDefaults(String kubernetesVersion) {
+    return Map.of(
+        "AWS_REGION", "eu-central-1",
+        "AWS_SSH_KEY_NAME", "default",
+        "AWS_CONTROL_PLANE_MACHINE_TYPE", "m5.large",
+        "AWS_NODE_MACHINE_TYPE", "m5.large");
+  }
+
+  @Override
+  public List<String> imageFields() {
+    return List.of("/ami/id", "/imageLookupFormat");
+  }
+
+  @Override
+  public Optional<ProviderCredentials> credentials() {
+    return Optional.of(
+        ProviderCredentials.optional("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
+            .expiringWith("AWS_SESSION_TOKEN"));
+  }
+
+  @Override
+  public Map<String, UsedObject.Reader> usedSecrets() {
+    return Map.of(
+        "AWSClusterStaticIdentity",
+        (spec, namespace, identities) ->
+            List.of(UsedObject.secret(identities, spec.path("secretRef"))));
+  }
+
+  @Override
+  public Map<String, UsedObject.Reader> usedObjects() {
+    return Map.of(
+        "AWSCluster", identityIn("identityRef"),
+        "AWSClusterTemplate", identityIn("identityRef"),
+        "AWSClusterRoleIdentity", identityIn("sourceIdentityRef"));
+  }
+
+  private static UsedObject.Reader identityIn(String field) {
+    return (spec, namespace, identities) -> {
+      JsonNode reference = spec.path(field);
+      return List.of(
+          reference.has("name")
+              ? UsedObject.clusterScoped(reference.path("kind").asText(), reference.path("name"))
+              : new UsedObject("AWSClusterControllerIdentity", "", "default"));
+    };
+  }
+
+  @Override
+  public Optional<ProviderSimulation> simulation() {
+    return Optional.of(new Simulation());
+  }
+
+  private static final class Simulation implements ProviderSimulation {
+    @Override
+    public Map<String, String> settings(String simulator, Path tokenFile) {
+      return Map.of("capi.aws.endpoint", simulator);
+    }
+
+    @Override
+    public Map<String, String> credentials() {
+      return Map.of(
+          "AWS_ACCESS_KEY_ID", "AKIASIMULATED0000000", "AWS_SECRET_ACCESS_KEY", "simulated");
+    }
+
+    @Override
+    public Map<String, String> environment() {
+      Map<String, String> environment = new HashMap<>(credentials());
+      environment.put("AWS_EC2_METADATA_DISABLED", "true");
+      environment.put("AWS_CONFIG_FILE", "/dev/null");
+      environment.put("AWS_SHARED_CREDENTIALS_FILE", "/dev/null");
+      List.of(
+              "AWS_PROFILE",
+              "AWS_SESSION_TOKEN",
+              "AWS_ROLE_ARN",
+              "AWS_WEB_IDENTITY_TOKEN_FILE",
+              "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+              "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")
+          .forEach(real -> environment.put(real, ""));
+      return environment;
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.clusterapi.model.infrastructure.aws.descriptor;
+
+import static io.clusterapi.model.KindEntry.AGE;
+import static io.clusterapi.model.KindEntry.column;
+import static io.clusterapi.model.KindEntry.entry;
+
+import io.clusterapi.model.Column;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentity;
+import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
+import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentity;
+import io.clusterapi.model.infrastructure.aws.AWSClusterTemplate;
+import io.clusterapi.model.infrastructure.aws.AWSMachine;
+import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
+import java.util.List;
+
+/** The kinds that provider-aws owns. */
+final class AwsKinds {
+  private static final Owner OWNER = Owner.provider(AwsDescriptor.NAME);
+
+  static final List<Kind> ALL =
+      List.of(
+          entry(AWSCluster.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsclusters")
+              .shortNames("awsc")
+              .status()
+              .columns(
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  column("Ready", "string", ".status.ready"),
+                  column("VPC", "string", ".spec.network.vpc.id"),
+                  new Column("Endpoint", "string", ".spec.controlPlaneEndpoint", 1),
+                  column("Bastion IP", "string", ".status.bastion.publicIp"),
+                  column("Bastion IPv6", "string", ".status.bastion.ipv6Address"))
+              .build(),
+          entry(AWSClusterTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsclustertemplates")
+              .shortNames("awsct")
+              .columns(AGE)
+              .build(),
+          entry(AWSMachine.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsmachines")
+              .shortNames("awsm")
+              .status()
+              .columns(
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  column("State", "string", ".status.instanceState"),
+                  column("Ready", "string", ".status.ready"),
+                  column("InstanceID", "string", ".spec.providerID"),
+                  column(
+                      "Machine",
+                      "string",
+                      ".metadata.ownerReferences[?(@.kind==\"Machine\")].name"))
+              .build(),
+          entry(AWSMachineTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsmachinetemplates")
+              .shortNames("awsmt")
+              .status()
+              .columns(AGE)
+              .build(),
+          entry(AWSClusterControllerIdentity.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsclustercontrolleridentities")
+              .shortNames("awsci")
+              .clusterScoped()
+              .columns(AGE)
+              .build(),
+          entry(AWSClusterRoleIdentity.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsclusterroleidentities")
+              .shortNames("awsri")
+              .clusterScoped()
+              .columns(AGE)
+              .build(),
+          entry(AWSClusterStaticIdentity.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsclusterstaticidentities")
+              .shortNames("awssi")
+              .clusterScoped()
+              .columns(AGE)
+              .build());
+
+  private AwsKinds() {}
+}

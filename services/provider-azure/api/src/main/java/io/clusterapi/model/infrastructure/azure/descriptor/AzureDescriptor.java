@@ -1,0 +1,108 @@
+package io.clusterapi.model.infrastructure.azure.descriptor;
+
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderSimulation;
+import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.ProviderRules;
+import io.clusterapi.model.admission.Rules;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Describes the provider for Microsoft Azure. It takes no credentials: each cluster names an
+ * identity.
+ */
+public final class AzureDescriptor implements ProviderDescriptor, ProviderRules {
+  public static final String NAME = "azure";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public int port() {
+    return 18086;
+  }
+
+  @Override
+  public String namespace() {
+    return "capz-system";
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return AzureKinds.ALL;
+  }
+
+  @Override
+  public Map<String, Rules> rules() {
+    return Map.of(
+        "AzureCluster",
+        new AzureClusterRules(),
+        "AzureClusterTemplate",
+        new AzureClusterTemplateRules(),
+        "AzureMachine",
+        new AzureMachineRules(),
+        "AzureMachineTemplate",
+        new AzureMachineTemplateRules(),
+        "AzureClusterIdentity",
+        new AzureClusterIdentityRules());
+  }
+
+  @Override
+  public Map<String, String> definitionLabels(Kind kind) {
+    Map<String, String> labels = new HashMap<>(kind.contractLabels());
+    if (kind.kind().equals("AzureClusterIdentity")) {
+      labels.put(Groups.MOVE_HIERARCHY_LABEL, "");
+    }
+    return labels;
+  }
+
+  @Override
+  public Map<String, String> templateDefaults(String kubernetesVersion) {
+    return Map.of(
+        "AZURE_LOCATION", "westeurope",
+        "AZURE_SUBSCRIPTION_ID", "00000000-0000-0000-0000-000000000001",
+        "AZURE_TENANT_ID", "00000000-0000-0000-0000-000000000002",
+        "AZURE_CLIENT_ID", "00000000-0000-0000-0000-000000000003",
+        "AZURE_CONTROL_PLANE_MACHINE_TYPE", "Standard_D2s_v3",
+        "AZURE_NODE_MACHINE_TYPE", "Standard_D2s_v3");
+  }
+
+  @Override
+  public List<String> imageFields() {
+    return List.of(
+        "/image/id",
+        "/image/computeGallery/version",
+        "/image/sharedGallery/version",
+        "/image/marketplace/version");
+  }
+
+  @Override
+  public Map<String, UsedObject.Reader> usedSecrets() {
+    return Map.of(
+        "AzureClusterIdentity",
+        (spec, namespace, identities) -> {
+          String other = spec.at("/clientSecret/namespace").asText();
+          return List.of(
+              UsedObject.secret(
+                  other.isEmpty() ? namespace : other, spec.at("/clientSecret/name")));
+        });
+  }
+
+  @Override
+  public Optional<ProviderSimulation> simulation() {
+    return Optional.of(
+        (simulator, tokenFile) ->
+            Map.of(
+                "capi.azure.endpoint", simulator,
+                "capi.azure.authority-host", simulator,
+                "capi.azure.metadata-endpoint", simulator,
+                "capi.azure.federated-token-file", tokenFile.toString()));
+  }
+}

@@ -1,0 +1,80 @@
+package io.clusterapi.model.infrastructure.azure.descriptor;
+
+import static io.clusterapi.model.KindEntry.AGE;
+import static io.clusterapi.model.KindEntry.column;
+import static io.clusterapi.model.KindEntry.condition;
+import static io.clusterapi.model.KindEntry.entry;
+
+import io.clusterapi.model.Column;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.infrastructure.azure.AzureCluster;
+import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
+import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
+import io.clusterapi.model.infrastructure.azure.AzureMachine;
+import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
+import java.util.List;
+
+/** The kinds that provider-azure owns. */
+final class AzureKinds {
+  private static final Owner OWNER = Owner.provider(AzureDescriptor.NAME);
+
+  static final List<Kind> ALL =
+      List.of(
+          entry(AzureCluster.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azureclusters")
+              .onlyV1Beta1()
+              .status()
+              .columns(
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  condition("Ready", "Ready"),
+                  column("Reason", "string", ".status.conditions[?(@.type==\"Ready\")].reason"),
+                  new Column(
+                      "Message", "string", ".status.conditions[?(@.type==\"Ready\")].message", 1),
+                  column("Resource Group", "string", ".spec.resourceGroup"),
+                  new Column("SubscriptionID", "string", ".spec.subscriptionID", 1),
+                  column("Location", "string", ".spec.location"),
+                  new Column("Endpoint", "string", ".spec.controlPlaneEndpoint.host", 1),
+                  AGE)
+              .build(),
+          entry(AzureClusterTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azureclustertemplates")
+              .onlyV1Beta1()
+              .columns(AGE)
+              .build(),
+          entry(AzureMachine.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azuremachines")
+              .onlyV1Beta1()
+              .status()
+              .columns(
+                  condition("Ready", "Ready"),
+                  column("Reason", "string", ".status.conditions[?(@.type==\"Ready\")].reason"),
+                  new Column(
+                      "Message", "string", ".status.conditions[?(@.type==\"Ready\")].message", 1),
+                  column("State", "string", ".status.vmState"),
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  new Column(
+                      "Machine",
+                      "string",
+                      ".metadata.ownerReferences[?(@.kind==\"Machine\")].name",
+                      1),
+                  new Column("VM ID", "string", ".spec.providerID", 1),
+                  new Column("VM Size", "string", ".spec.vmSize", 1),
+                  AGE)
+              .build(),
+          entry(AzureMachineTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azuremachinetemplates")
+              .onlyV1Beta1()
+              .status()
+              .columns(AGE)
+              .build(),
+          entry(AzureClusterIdentity.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azureclusteridentities")
+              .onlyV1Beta1()
+              .status()
+              .columns(column("Type", "string", ".spec.type"), AGE)
+              .build());
+
+  private AzureKinds() {}
+}

@@ -1,0 +1,51 @@
+package io.clusterapi.model.infrastructure.azure.descriptor;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.admission.ChangedPaths;
+import io.clusterapi.model.admission.Problems;
+import io.clusterapi.model.admission.Rules;
+import java.util.List;
+import java.util.Optional;
+
+/** Upstream's webhook for AzureMachine. */
+final class AzureMachineRules implements Rules {
+  /** The fixed fields of a virtual machine. As upstream, vmSize may change. */
+  private static final List<String> IMMUTABLE =
+      List.of(
+          "image",
+          "identity",
+          "userAssignedIdentities",
+          "systemAssignedIdentityRole",
+          "osDisk",
+          "dataDisks",
+          "sshPublicKey",
+          "allocatePublicIP",
+          "enableIPForwarding",
+          "acceleratedNetworking",
+          "spotVMOptions",
+          "securityProfile",
+          "diagnostics",
+          "networkInterfaces",
+          "subnetName",
+          "dnsServers",
+          "capacityReservationGroupID",
+          "disableExtensionOperations",
+          "disableVMBootstrapExtension",
+          "vmExtensions");
+
+  @Override
+  public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
+    AzureMachineSpecRules.applyDefaults(object, "spec");
+  }
+
+  @Override
+  public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    AzureMachineSpecRules.check(object.path("spec"), "spec", problems);
+    existing.ifPresent(
+        old -> {
+          for (String field : IMMUTABLE) {
+            ChangedPaths.refuse(object, old, "spec." + field, problems);
+          }
+        });
+  }
+}

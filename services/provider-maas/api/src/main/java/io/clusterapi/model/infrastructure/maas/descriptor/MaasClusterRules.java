@@ -1,0 +1,45 @@
+package io.clusterapi.model.infrastructure.maas.descriptor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.admission.ChangedPaths;
+import io.clusterapi.model.admission.Problems;
+import io.clusterapi.model.admission.Rules;
+import io.clusterapi.model.admission.Trees;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Upstream's webhook for MaasCluster, and checks that MAAS itself would make too late. */
+final class MaasClusterRules implements Rules {
+  private static final Pattern DOMAIN =
+      Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*");
+
+  @Override
+  public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    check(object.path("spec"), "spec", problems);
+    existing.ifPresent(
+        old -> {
+          ChangedPaths.refuse(object, old, "spec.dnsDomain", problems);
+          if (!Trees.text(old, "spec.controlPlaneEndpoint.host").isEmpty()) {
+            ChangedPaths.refuse(object, old, "spec.controlPlaneEndpoint", problems);
+          }
+        });
+  }
+
+  static void check(JsonNode spec, String path, Problems problems) {
+    String domain = spec.path("dnsDomain").asText("");
+    if (!domain.isEmpty() && !DOMAIN.matcher(domain).matches()) {
+      problems.invalid(
+          path + ".dnsDomain",
+          domain,
+          "must be a domain name in lower case, such as maas.example.org");
+    }
+    JsonNode domains = spec.path("failureDomains");
+    for (int i = 0; i < domains.size(); i++) {
+      String zone = domains.get(i).asText();
+      if (zone.isEmpty()) {
+        problems.invalid(path + ".failureDomains[" + i + "]", zone, "must be the name of a zone");
+      }
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.clusterapi.model.infrastructure.maas.descriptor;
+
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.ProviderCredentials;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderSimulation;
+import io.clusterapi.model.admission.ProviderRules;
+import io.clusterapi.model.admission.Rules;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes the provider for Canonical's MAAS. */
+public final class MaasDescriptor implements ProviderDescriptor, ProviderRules {
+  public static final String NAME = "maas";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public int port() {
+    return 18087;
+  }
+
+  @Override
+  public String namespace() {
+    return "capmaas-system";
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return MaasKinds.ALL;
+  }
+
+  @Override
+  public Map<String, Rules> rules() {
+    return Map.of(
+        "MaasCluster",
+        new MaasClusterRules(),
+        "MaasClusterTemplate",
+        new MaasClusterTemplateRules(),
+        "MaasMachine",
+        new MaasMachineRules(),
+        "MaasMachineTemplate",
+        new MaasMachineTemplateRules());
+  }
+
+  @Override
+  public Map<String, String> templateDefaults(String kubernetesVersion) {
+    String image = "custom/ubuntu-2404-kube-" + kubernetesVersion;
+    return Map.of(
+        "MAAS_DNS_DOMAIN", "maas.example.internal",
+        "CONTROL_PLANE_MACHINE_IMAGE", image,
+        "WORKER_MACHINE_IMAGE", image);
+  }
+
+  @Override
+  public List<String> imageFields() {
+    return List.of("/image");
+  }
+
+  @Override
+  public Optional<ProviderCredentials> credentials() {
+    return Optional.of(ProviderCredentials.required("capi.maas.endpoint", "capi.maas.api-key"));
+  }
+
+  @Override
+  public Optional<ProviderSimulation> simulation() {
+    return Optional.of(new Simulation());
+  }
+
+  private static final class Simulation implements ProviderSimulation {
+    private static final String KEY = "simulated-consumer:simulated-token:simulated-secret";
+
+    @Override
+    public Map<String, String> settings(String simulator, Path tokenFile) {
+      return Map.of("capi.maas.endpoint", simulator + "/MAAS", "capi.maas.api-key", KEY);
+    }
+
+    @Override
+    public Map<String, String> credentials() {
+      return Map.of("capi.maas.api-key", KEY);
+    }
+
+    @Override
+    public boolean needsNameServer() {
+      return true;
+    }
+  }
+}

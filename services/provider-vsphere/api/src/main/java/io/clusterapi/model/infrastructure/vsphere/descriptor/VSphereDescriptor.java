@@ -1,0 +1,140 @@
+package io.clusterapi.model.infrastructure.vsphere.descriptor;
+
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.ProviderCredentials;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderSimulation;
+import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.ProviderRules;
+import io.clusterapi.model.admission.Rules;
+import io.clusterapi.model.conversion.ProviderConversions;
+import io.clusterapi.model.conversion.VersionPair;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes the provider for VMware vSphere. */
+public final class VSphereDescriptor
+    implements ProviderDescriptor, ProviderRules, ProviderConversions {
+  public static final String NAME = "vsphere";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public int port() {
+    return 18085;
+  }
+
+  @Override
+  public String namespace() {
+    return "capv-system";
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return VSphereKinds.ALL;
+  }
+
+  @Override
+  public Map<String, Rules> rules() {
+    return Map.of(
+        "VSphereCluster",
+        new VSphereClusterRules("spec"),
+        "VSphereClusterTemplate",
+        new VSphereClusterRules("spec.template.spec"),
+        "VSphereMachine",
+        new VSphereMachineRules(),
+        "VSphereMachineTemplate",
+        new VSphereMachineTemplateRules(),
+        "VSphereVM",
+        new VSphereVMRules(),
+        "VSphereFailureDomain",
+        new VSphereFailureDomainRules(),
+        "VSphereClusterIdentity",
+        new VSphereClusterIdentityRules());
+  }
+
+  @Override
+  public List<VersionPair> versionPairs() {
+    return VSphereConversion.PAIRS;
+  }
+
+  @Override
+  public List<String> kindsWithOlderConditions() {
+    return List.of(
+        "VSphereCluster",
+        "VSphereMachine",
+        "VSphereVM",
+        "VSphereDeploymentZone",
+        "VSphereClusterIdentity");
+  }
+
+  /** They contain one address for the API server, so a second cluster needs another. */
+  @Override
+  public Map<String, String> templateDefaults(String kubernetesVersion) {
+    return Map.of(
+        "VSPHERE_SERVER", "vcenter.example.internal",
+        "VSPHERE_USERNAME", "administrator@vsphere.local",
+        "VSPHERE_PASSWORD", "simulated-password",
+        "VSPHERE_DATACENTER", "dc-1",
+        "VSPHERE_DATASTORE", "datastore-1",
+        "VSPHERE_FOLDER", "workload-clusters",
+        "VSPHERE_NETWORK", "VM Network",
+        "VSPHERE_RESOURCE_POOL", "cluster-1/Resources",
+        "VSPHERE_TEMPLATE", "ubuntu-2404-kube-" + kubernetesVersion,
+        "CONTROL_PLANE_ENDPOINT_IP", "127.77.0.10");
+  }
+
+  @Override
+  public List<String> imageFields() {
+    return List.of("/template");
+  }
+
+  @Override
+  public Optional<ProviderCredentials> credentials() {
+    return Optional.of(
+        ProviderCredentials.optional("capi.vsphere.username", "capi.vsphere.password"));
+  }
+
+  @Override
+  public Map<String, UsedObject.Reader> usedSecrets() {
+    return Map.of(
+        "VSphereCluster",
+        (spec, namespace, identities) ->
+            spec.at("/identityRef/kind").asText().equals("Secret")
+                ? List.of(UsedObject.secret(namespace, spec.at("/identityRef/name")))
+                : List.of(),
+        "VSphereClusterIdentity",
+        (spec, namespace, identities) ->
+            List.of(UsedObject.secret(identities, spec.path("secretName"))));
+  }
+
+  @Override
+  public Map<String, UsedObject.Reader> usedObjects() {
+    // A cluster chooses its zones by labels, and may choose others later.
+    UsedObject.Reader ofCluster =
+        (spec, namespace, identities) ->
+            List.of(
+                UsedObject.every("VSphereDeploymentZone"),
+                UsedObject.clusterScoped(
+                    spec.at("/identityRef/kind").asText(), spec.at("/identityRef/name")));
+    UsedObject.Reader ofZone =
+        (spec, namespace, identities) ->
+            List.of(UsedObject.clusterScoped("VSphereFailureDomain", spec.path("failureDomain")));
+    return Map.of(
+        "VSphereCluster",
+        ofCluster,
+        "VSphereClusterTemplate",
+        ofCluster,
+        "VSphereDeploymentZone",
+        ofZone);
+  }
+
+  @Override
+  public Optional<ProviderSimulation> simulation() {
+    return Optional.of((simulator, tokenFile) -> Map.of("capi.vsphere.endpoint", simulator));
+  }
+}
