@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
@@ -17,6 +18,8 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,15 +34,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Each of upstream's flavors becomes ready, or is refused with its field or kind. A flavor is a
- * file {@code flavors/PROVIDER/NAME.yaml} among upstream's manifests, with its class if it has one.
- * The test prints one line for each.
+ * Each of upstream's flavors has the outcome that {@code upstream-flavors.txt} states. A flavor is
+ * a file {@code flavors/PROVIDER/NAME.yaml} among upstream's manifests, with its class if it has
+ * one. The test prints one line for each.
  */
 @Tag("ci")
 @OnTheStack
 class UpstreamFlavorsTest {
   private static final Pattern REFUSAL =
       Pattern.compile("(spec|Configuration)\\.\\w+.*(not supported|only .* supported)");
+
+  /** How a flavor ends: {@code ready}, {@code api} or {@code condition}, and the refusal. */
+  private record Outcome(String end, String refusal) {}
 
   private final Stack stack;
 
@@ -48,7 +54,7 @@ class UpstreamFlavorsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> eachIsReadyOrRefused() throws IOException {
+  Stream<DynamicTest> eachHasItsExpectedOutcome() throws IOException {
     Optional<Path> flavors =
         Settings.upstreamManifests().map(all -> all.resolve("flavors")).filter(Files::isDirectory);
     Assumptions.assumeTrue(flavors.isPresent(), "needs upstream's flavors");
@@ -77,16 +83,33 @@ class UpstreamFlavorsTest {
       }
     }
     try {
-      refusals.forEach(text -> assertThat(text).containsPattern("spec\\.\\w+|kind[: ]"));
-      String outcome = refusals.isEmpty() ? outcome(cluster, objects) : "refused: " + refusals;
-      System.out.printf("flavor %s %s%n", name(file), outcome.replace('\n', ' '));
+      Outcome outcome =
+          refusals.isEmpty() ? awaitOutcome(cluster, objects) : new Outcome("api", refusals.get(0));
+      System.out.printf(
+          "flavor %s %s %s%n", name(file), outcome.end(), outcome.refusal().replace('\n', ' '));
+      Outcome expected = expectedOutcome(name(file));
+      assertThat(outcome.end()).as(outcome.refusal()).isEqualTo(expected.end());
+      assertThat(outcome.refusal()).contains(expected.refusal());
     } finally {
       cluster.deleteAndAwaitGone(new Bundle(stored));
     }
     assertThat(stack.ledger().live(cluster.name())).isEmpty();
   }
 
-  private String outcome(TestCluster cluster, List<ObjectNode> objects) throws Exception {
+  private static Outcome expectedOutcome(String flavor) throws IOException {
+    try (InputStream table =
+        UpstreamFlavorsTest.class.getResourceAsStream("/upstream-flavors.txt")) {
+      return new String(table.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .map(line -> (line + " ").split(" +", 3))
+          .filter(words -> words[0].equals(flavor))
+          .map(words -> new Outcome(words[1], words[2].strip()))
+          .findFirst()
+          .orElseThrow(() -> new AssertionError("upstream-flavors.txt has no line for " + flavor));
+    }
+  }
+
+  private Outcome awaitOutcome(TestCluster cluster, List<ObjectNode> objects) throws Exception {
     cluster.await(
         "a control plane or a refusal",
         () -> cluster.isInitialized() || refusal(cluster).isPresent());
@@ -98,14 +121,16 @@ class UpstreamFlavorsTest {
             Math.max(
                 1,
                 objects.stream()
-                    .filter(one -> one.path("kind").asText().equals("MachineDeployment"))
+                    .filter(object -> object.path("kind").asText().equals("MachineDeployment"))
                     .count());
     cluster.await(
         "it ready or a refusal",
         () ->
             ClusterProgress.of(cluster.cluster().orElseThrow()).isReady(1, workers)
                 || refusal(cluster).isPresent());
-    return refusal(cluster).map(text -> "refused by a condition: " + text).orElse("ready");
+    return refusal(cluster)
+        .map(text -> new Outcome("condition", text))
+        .orElse(new Outcome("ready", ""));
   }
 
   private Optional<String> refusal(TestCluster cluster) {
@@ -121,13 +146,14 @@ class UpstreamFlavorsTest {
   private List<ObjectNode> generate(Path file, TestCluster cluster) {
     Path values = Settings.upstreamManifests().orElseThrow().resolve(provider(file) + ".env");
     // The simulator has a load balancer at 127.76, for the flavor that expects one of the user's.
-    String block = cluster.name().contains("external-loadbalancer") ? "127.76.23." : "127.77.23.";
+    String address = EndpointAddresses.next();
+    if (cluster.name().contains("external-loadbalancer")) {
+      address = address.replace("127.77.", "127.76.");
+    }
     var printed =
         new ClassCluster(stack, cluster)
             .clusterctl(
-                Map.of(
-                    "CONTROL_PLANE_ENDPOINT_IP",
-                    block + (1 + Settings.random(cluster.name()).nextInt(250))),
+                Map.of(EndpointAddresses.VARIABLE, address),
                 "",
                 "generate",
                 "cluster",
