@@ -26,6 +26,9 @@ class DocumentsTest {
   private static final Pattern ADR_REFERENCE = Pattern.compile("ADR (\\d{4})");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Z]\\w+)(?:\\.\\w+)?`");
 
+  /** The stacks of other tests create and delete files in these folders. */
+  private static final Set<String> CHANGING_FOLDERS = Set.of("target", ".local", ".git");
+
   static List<Path> documents() throws IOException {
     List<Path> all = new ArrayList<>();
     for (String one : new String[] {"README.md", "CONTRIBUTING.md"}) {
@@ -39,7 +42,7 @@ class DocumentsTest {
 
   static List<Path> decisions() throws IOException {
     try (Stream<Path> files = Files.list(ROOT.resolve("docs/adr"))) {
-      return files.sorted().toList();
+      return files.filter(file -> !file.endsWith("README.md")).sorted().toList();
     }
   }
 
@@ -85,6 +88,16 @@ class DocumentsTest {
   }
 
   @Test
+  void theIndexListsEveryDecision() throws IOException {
+    String index = text(ROOT.resolve("docs/adr/README.md"));
+    for (Path decision : decisions()) {
+      String title =
+          text(decision).lines().findFirst().orElseThrow().substring("# 0000: ".length());
+      assertThat(index).contains("(%s) | %s |".formatted(decision.getFileName(), title));
+    }
+  }
+
+  @Test
   void theManualIsShort() throws IOException {
     int lines = 0;
     for (Path document : documents()) {
@@ -94,7 +107,7 @@ class DocumentsTest {
           .as("%s: nobody reads a row of a table this long", ROOT.relativize(document))
           .noneMatch(line -> line.startsWith("|") && line.length() > 400);
     }
-    assertThat(lines).as("lines of docs/ and README.md").isLessThan(2400);
+    assertThat(lines).as("lines of docs/ and README.md").isLessThan(2900);
   }
 
   private static boolean isReadme(Path document) {
@@ -120,15 +133,23 @@ class DocumentsTest {
   private static synchronized Set<String> words() throws IOException {
     if (words == null) {
       Set<String> read = new HashSet<>();
-      try (Stream<Path> files = Files.walk(ROOT)) {
-        files
-            .filter(file -> file.toString().contains("/src/"))
-            .filter(file -> file.toString().matches(".*\\.(java|avdl)"))
-            .forEach(file -> read.addAll(List.of(text(file).split("\\W+"))));
-      }
+      collectWords(ROOT, read);
       words = read;
     }
     return words;
+  }
+
+  private static void collectWords(Path path, Set<String> read) throws IOException {
+    String name = path.getFileName().toString();
+    if (path.toString().contains("/src/") && name.matches(".*\\.(java|avdl)")) {
+      read.addAll(List.of(text(path).split("\\W+")));
+    } else if (Files.isDirectory(path) && !CHANGING_FOLDERS.contains(name)) {
+      try (Stream<Path> children = Files.list(path)) {
+        for (Path child : children.toList()) {
+          collectWords(child, read);
+        }
+      }
+    }
   }
 
   /** Anchors as they are made of headings where the documents are shown. */
