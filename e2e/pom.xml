@@ -8,6 +8,8 @@
     <!-- All suites in one JVM, each against whole stacks: a busy machine takes several times as long as a quiet one. -->
     <surefire.timeout>5400</surefire.timeout>
     <surefire.method.timeout>20 m</surefire.method.timeout>
+    <e2e.forks>1</e2e.forks>
+    <e2e.archives.skip>true</e2e.archives.skip>
   </properties>
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-local</artifactId><version>${project.version}</version><scope>test</scope></dependency>
@@ -52,16 +54,32 @@
   </dependencies>
   <build><plugins>
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-      <configuration><systemPropertyVariables>
+      <configuration><forkCount>${e2e.forks}</forkCount><systemPropertyVariables>
+        <capi.e2e.fork>${surefire.forkNumber}</capi.e2e.fork>
         <!-- No Quarkus in this JVM. -->
         <java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager>
       </systemPropertyVariables></configuration></plugin>
+    <!-- Fault tests start services all the time, and a class-data archive halves each start (ADR 0013). -->
+    <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+      <executions><execution><id>class-data-archives</id><phase>process-test-classes</phase><goals><goal>exec</goal></goals><configuration>
+        <skip>${e2e.archives.skip}</skip>
+        <executable>${java.home}/bin/java</executable>
+        <arguments><argument>-XX:TieredStopAtLevel=1</argument><argument>-Dcapi.root=${maven.multiModuleProjectDirectory}</argument>
+          <argument>-Dcapi.folder=${maven.multiModuleProjectDirectory}/.local</argument>
+          <argument>-jar</argument><argument>${maven.multiModuleProjectDirectory}/deploy/local/target/capi-local.jar</argument><argument>build</argument></arguments>
+      </configuration></execution></executions></plugin>
   </plugins></build>
   <profiles>
+    <profile>
+      <!-- Most tests wait much of their time. Two JVMs, each with its own stack, take the classes in turn. -->
+      <id>ci</id>
+      <properties><e2e.forks>2</e2e.forks><e2e.archives.skip>false</e2e.archives.skip></properties>
+    </profile>
     <profile>
       <!-- Rows of the long lane take up to an hour each (300 kills, half an hour of soaking). -->
       <id>long</id>
       <properties>
+        <e2e.archives.skip>false</e2e.archives.skip>
         <surefire.timeout>28800</surefire.timeout>
         <surefire.method.timeout>90 m</surefire.method.timeout>
       </properties>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
@@ -156,8 +157,8 @@ class ClassFlavorsTest {
             "custom/" + image,
             "WORKER_MACHINE_IMAGE",
             "custom/" + image,
-            "CONTROL_PLANE_ENDPOINT_IP",
-            "127.77.22." + (1 + Settings.random(one.cluster().name()).nextInt(250)),
+            EndpointAddresses.VARIABLE,
+            EndpointAddresses.next(),
             "AZURE_CLIENT_ID",
             "00000000-0000-0000-0000-000000000003",
             "CLUSTER_CLASS_NAME",

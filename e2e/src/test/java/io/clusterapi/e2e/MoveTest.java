@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
@@ -103,11 +104,7 @@ class MoveTest {
       names.add("mv-" + cloud + "-" + i);
       bundles.add(
           new Recipe(cloud, NAMESPACE, names.get(i), Recipe.KUBERNETES, 1, 1)
-              .bundle(
-                  List.of(
-                      Map.of(
-                          "CONTROL_PLANE_ENDPOINT_IP",
-                          "127.78.%d.%d".formatted(ProcessHandle.current().pid() % 250, 10 + i)))));
+              .bundle(List.of(Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next()))));
       bundles.get(i).apply(source.api(), line -> {});
     }
     succeeds(move());

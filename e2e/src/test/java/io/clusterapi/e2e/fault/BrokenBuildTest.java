@@ -2,15 +2,18 @@ package io.clusterapi.e2e.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,16 +25,23 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("long")
 @Tag("turn-3")
-@OnTheStack
 class BrokenBuildTest {
   private static final String ONLY = "capi.fault.protection";
 
-  private final Stack stack;
-  private final Agent agent;
+  private static Stack stack;
 
-  BrokenBuildTest(Stack stack) {
-    this.stack = stack;
-    this.agent = new Agent(stack.local());
+  private final Agent agent = new Agent(stack.local());
+
+  // A broken build leaves things behind, which must not meet other tests.
+  @BeforeAll
+  static void start() {
+    Path state = Path.of("target", "broken-" + ProcessHandle.current().pid());
+    stack = Stack.start(state, Component.infrastructures(), Map.of());
+  }
+
+  @AfterAll
+  static void stop() {
+    stack.close();
   }
 
   @AfterEach

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Watch;
+import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
@@ -132,10 +133,7 @@ public final class Recording implements AutoCloseable {
       int workers,
       Map<String, String> values) {
     Map<String, String> all = new LinkedHashMap<>(values);
-    // On vSphere the address of an API server is the user's choice.
-    all.putIfAbsent(
-        "CONTROL_PLANE_ENDPOINT_IP",
-        "127.77.%d.%d".formatted(Math.floorMod(seed, 200) + 1, clusters.size() + 20));
+    all.putIfAbsent(EndpointAddresses.VARIABLE, EndpointAddresses.next());
     FaultCluster cluster =
         new FaultCluster(
             this,

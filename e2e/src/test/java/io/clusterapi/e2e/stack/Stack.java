@@ -1,5 +1,8 @@
 package io.clusterapi.e2e.stack;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
@@ -7,6 +10,7 @@ import io.clusterapi.local.Options;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +22,7 @@ import java.util.Random;
 /** The running system all tests of the suite share, and the ways to look at it. */
 public final class Stack implements AutoCloseable {
   private static final int LINES_SHOWN = 40;
+  private static final Path START_LOCK = Path.of("target", "stack-start.lock");
 
   private final LocalStack local;
   private final ApiClient api;
@@ -40,8 +45,19 @@ public final class Stack implements AutoCloseable {
         Map.of());
   }
 
-  /** Starts a stack for a test that needs another simulator than the shared one. */
+  /** Starts a stack for a test that cannot use the shared stack. The caller closes it. */
   public static Stack start(
+      Path state, List<String> infrastructures, Map<String, String> simulatorSettings) {
+    // A chosen port stays free until its program listens. The suite's other JVM must not choose it.
+    try (FileChannel file = FileChannel.open(START_LOCK, CREATE, WRITE)) {
+      file.lock();
+      return startAlone(state, infrastructures, simulatorSettings);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot lock " + START_LOCK, e);
+    }
+  }
+
+  private static Stack startAlone(
       Path state, List<String> infrastructures, Map<String, String> simulatorSettings) {
     Map<String, String> simulator = new HashMap<>(simulatorSettings);
     simulator.put("capi.simulator.load-balancer.addresses", addresses());

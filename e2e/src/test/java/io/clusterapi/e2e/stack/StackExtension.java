@@ -3,6 +3,8 @@ package io.clusterapi.e2e.stack;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.Store;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
@@ -17,9 +19,7 @@ final class StackExtension implements ParameterResolver, AfterTestExecutionCallb
 
   @Override
   public Stack resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    return context
-        .getRoot()
-        .getStore(SUITE)
+    return store(context)
         .computeIfAbsent(
             Stack.class,
             unused -> {
@@ -29,12 +29,17 @@ final class StackExtension implements ParameterResolver, AfterTestExecutionCallb
             Stack.class);
   }
 
+  // With several JVMs, each class is a run of its own; only the session spans them.
+  private static Store store(ExtensionContext context) {
+    return context.getStore(StoreScope.LAUNCHER_SESSION, SUITE);
+  }
+
   @Override
   public void afterTestExecution(ExtensionContext context) {
     if (context.getExecutionException().isEmpty()) {
       return;
     }
-    Stack stack = context.getRoot().getStore(SUITE).get(Stack.class, Stack.class);
+    Stack stack = store(context).get(Stack.class, Stack.class);
     if (stack != null) {
       System.out.printf(
           "%s failed: %s%nRun again with -Dcapi.e2e.seed=%d%n",

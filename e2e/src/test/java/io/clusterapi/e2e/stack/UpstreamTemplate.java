@@ -31,7 +31,7 @@ public final class UpstreamTemplate {
                 new PrintWriter(err, true),
                 InputStream.nullInputStream(),
                 false,
-                Map.of(),
+                Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next()),
                 manifests,
                 Clock.systemUTC()),
             "generate",
