@@ -66,6 +66,9 @@ public final class Observer implements WatchRequestListener {
     /** When a part in use was first not found; 0 if the last observation found it. */
     long absentSince;
 
+    /** Whether a change was announced after the last observation began. */
+    boolean announced;
+
     Watched(ClusterKey clusterKey, Address address, PartWatchRequest watchRequest) {
       this.clusterKey = clusterKey;
       this.address = address;
@@ -180,6 +183,20 @@ public final class Observer implements WatchRequestListener {
     }
   }
 
+  /** Observes an owner's parts at once, because the cloud has announced a change of them. */
+  public synchronized void observeNow(String ownerUid) {
+    byOwner
+        .getOrDefault(ownerUid, Map.of())
+        .forEach(
+            (key, group) -> {
+              GroupState state = groups.get(group);
+              Watched watched = state.find(new Address(ownerUid, key));
+              watched.announced = true;
+              state.put(watched, pace.millis());
+              arm(group, state);
+            });
+  }
+
   // Accounts come and go with their clusters. A timer that is still set finds its group missing, or
   // a new one with a timer of its own.
   private void forgetIfIdle(Group group, GroupState state) {
@@ -220,6 +237,9 @@ public final class Observer implements WatchRequestListener {
   // different times cost five calls a minute, not five hundred.
   private long nextLook(Group group, Watched watched) {
     long now = pace.millis();
+    if (watched.announced) {
+      return now;
+    }
     PartPhase phase = watched.watchRequest.phase();
     if (phase == PartPhase.PENDING || phase == PartPhase.TERMINATING) {
       return now + schedule.pending(watched.looks).toMillis();
@@ -263,6 +283,7 @@ public final class Observer implements WatchRequestListener {
         return;
       }
       state.calling = true;
+      batch.forEach(part -> state.find(new Address(part.ownerUid(), part.key())).announced = false);
     }
     PartDriver driver = drivers.get(group.kind());
     Uni.createFrom()

@@ -67,6 +67,24 @@ class ObserverTest {
   }
 
   @Test
+  void anAnnouncedChangeIsObservedBeforeTheInterval() {
+    Duration day = Duration.ofDays(1);
+    Observer rare =
+        new Observer(
+            List.of(new Describing()),
+            (snapshot, key, observation) -> observations.put(key, (Sighting) observation),
+            scheduler,
+            Clock.systemUTC(),
+            new ObservationSchedule(day, day, day, day));
+    cloud.put("id-0", Presence.BROKEN);
+    watch(rare, 0, PartPhase.READY);
+    rare.observeNow("somebody-else");
+    rare.observeNow("owner-0");
+    await().until(() -> observations.containsKey("owner-0/part"));
+    assertThat(batches).containsExactly(1);
+  }
+
+  @Test
   void anAccountWithoutPartsIsRemoved() {
     for (int i = 0; i < 3; i++) {
       cloud.put("id-" + i, Presence.PENDING);
