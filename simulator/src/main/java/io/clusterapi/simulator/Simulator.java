@@ -7,6 +7,8 @@ import io.clusterapi.simulator.cloud.Ledger;
 import io.clusterapi.simulator.cloud.Scheduler;
 import io.clusterapi.simulator.cloud.SimulatedCloud;
 import io.clusterapi.simulator.cloud.World;
+import io.clusterapi.simulator.docker.EngineApi;
+import io.clusterapi.simulator.http.CloudApi;
 import io.clusterapi.simulator.http.SimulatorServer;
 import io.clusterapi.simulator.maas.MaasCloud;
 import io.clusterapi.simulator.machine.CombinedEndpoints;
@@ -32,6 +34,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -112,11 +115,9 @@ public final class Simulator implements AutoCloseable {
     kubeadm =
         kubernetes.create(vertx, data.resolve("workload"), endpoints, machines, ledger, clock);
     machines.connect(kubeadm);
-    server =
-        listen(
-            settings,
-            new SimulatorServer(
-                clouds.stream().map(SimulatedCloud::api).toList(), ledger, faults, machines));
+    List<CloudApi> apis = new ArrayList<>(List.of(new EngineApi(world, faults, scheduler)));
+    clouds.forEach(cloud -> apis.add(cloud.api()));
+    server = listen(settings, new SimulatorServer(apis, ledger, faults, machines));
   }
 
   /**
