@@ -124,7 +124,8 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       plan.because(
-          Note.of(LifecycleReason.FinalizerAdded, "Its cloud resources must be deleted first"));
+          Note.of(
+              LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
     PartPlan parts = graph.plan(desired(object, cluster, graph.parts(), snapshot));
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());

@@ -11,6 +11,7 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.InheritedMetadata;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.planning.Note;
+import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartGraph;
@@ -78,6 +79,14 @@ public abstract class InfraMachineController<
   }
 
   protected abstract DesiredParts desired(M object, HostContext<C> context, Parts parts);
+
+  /**
+   * When to read the boot log of an overdue host; empty if the cloud has none. A provider with a
+   * watch has a {@code BootLogDriver}, and reports {@link BootWatch#failure}.
+   */
+  protected Optional<BootWatch> bootWatch() {
+    return Optional.empty();
+  }
 
   protected abstract void report(
       M object, HostContext<C> context, PartPlan plan, ClusterSnapshot snapshot);
@@ -179,7 +188,8 @@ public abstract class InfraMachineController<
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       plan.because(
-          Note.of(LifecycleReason.FinalizerAdded, "Its cloud resources must be deleted first"));
+          Note.of(
+              LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
     HostContext<C> context =
         new HostContext<>(
@@ -188,7 +198,13 @@ public abstract class InfraMachineController<
             request,
             snapshot.cluster());
     PartGraph graph = graph(object, account(object, cluster, snapshot), remembered, snapshot);
-    PartPlan parts = graph.plan(desired(object, context, graph.parts()));
+    BootWatch.Plan boot =
+        bootWatch()
+            .map(watch -> watch.plan(graph.parts(), request.joined(), snapshot.now()))
+            .orElse(BootWatch.Plan.NOTHING);
+    boot.wakeAt().ifPresent(plan::wakeAt);
+    DesiredParts desired = desired(object, context, graph.parts());
+    PartPlan parts = graph.plan(boot.reading().map(desired::with).orElse(desired));
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     boolean before = InfraContract.isMachineProvisioned(object);

@@ -2,6 +2,7 @@ package io.clusterapi.provider.part;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The parts that an owner needs.
@@ -25,5 +26,10 @@ public record DesiredParts(List<PartSpec> parts, boolean complete) {
 
   public Optional<PartSpec> part(String key) {
     return parts.stream().filter(part -> part.key().equals(key)).findFirst();
+  }
+
+  /** The same with one more part. */
+  public DesiredParts with(PartSpec part) {
+    return new DesiredParts(Stream.concat(parts.stream(), Stream.of(part)).toList(), complete);
   }
 }

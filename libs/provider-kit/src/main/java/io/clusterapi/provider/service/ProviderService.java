@@ -20,6 +20,8 @@ import io.clusterapi.provider.lifecycle.ProvisionMachineHandler;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,6 +64,19 @@ public abstract class ProviderService<
     return List.of();
   }
 
+  /**
+   * Further kinds that other services plan with, such as a machine pool or a managed control plane.
+   * The provider also hears of the Clusters and Machines that refer to these kinds.
+   */
+  protected List<Published<?>> furtherPublished() {
+    return List.of();
+  }
+
+  /** Handlers of the commands for further kinds, by the topic that carries the commands. */
+  protected Map<Topic, List<CommandHandler<?>>> furtherCommands() {
+    return Map.of();
+  }
+
   @Override
   public final String name() {
     return "provider-" + cloud();
@@ -69,7 +84,7 @@ public abstract class ProviderService<
 
   @Override
   public final List<Controller<?>> controllers() {
-    List<Controller<?>> all = new java.util.ArrayList<>();
+    List<Controller<?>> all = new ArrayList<>();
     all.add(clusterController());
     all.add(machineController());
     all.addAll(furtherControllers());
@@ -78,9 +93,13 @@ public abstract class ProviderService<
 
   @Override
   public final List<Published<?>> published() {
-    return List.of(
-        InfraPublishing.cluster(clusterController().type(), cloud()),
-        InfraPublishing.machine(machineController().type(), cloud(), this::details));
+    List<Published<?>> all =
+        new ArrayList<>(
+            List.of(
+                InfraPublishing.cluster(clusterController().type(), cloud()),
+                InfraPublishing.machine(machineController().type(), cloud(), this::details)));
+    all.addAll(furtherPublished());
+    return List.copyOf(all);
   }
 
   @Override
@@ -109,7 +128,9 @@ public abstract class ProviderService<
   @Override
   public final boolean usesInfrastructure(String infrastructureKind) {
     return infrastructureKind.equals(Kinds.of(clusterController().type()).kind())
-        || infrastructureKind.equals(Kinds.of(cloning().machineType()).kind());
+        || infrastructureKind.equals(Kinds.of(cloning().machineType()).kind())
+        || furtherPublished().stream()
+            .anyMatch(row -> infrastructureKind.equals(Kinds.of(row.type()).kind()));
   }
 
   @Override
@@ -119,13 +140,19 @@ public abstract class ProviderService<
 
   @Override
   public final List<CommandHandler<?>> commandHandlers() {
-    return List.of(
-        new ProvisionMachineHandler<>(cloning()),
-        new DeprovisionMachineHandler<>(cloning().machineType()));
+    List<CommandHandler<?>> all =
+        new ArrayList<>(
+            List.of(
+                new ProvisionMachineHandler<>(cloning()),
+                new DeprovisionMachineHandler<>(cloning().machineType())));
+    furtherCommands().values().forEach(all::addAll);
+    return List.copyOf(all);
   }
 
   @Override
   public final Set<Topic> commandTopics() {
-    return Set.of(Topics.provisioning(cloud()));
+    Set<Topic> all = new HashSet<>(furtherCommands().keySet());
+    all.add(Topics.provisioning(cloud()));
+    return Set.copyOf(all);
   }
 }
