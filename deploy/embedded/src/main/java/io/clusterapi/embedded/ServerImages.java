@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * The servers as containers of the images {@code apache/kafka} and {@code postgres} run them:
- * settings come from variables and arguments alone. For simulated clusters, which run containers as
- * processes.
+ * settings come from variables and arguments alone. Simulated clusters run these commands as
+ * processes, and the stand-ins of those images run them in containers.
  */
 public final class ServerImages {
   /** How PostgreSQL is asked to stop, as its image says. */
@@ -28,9 +28,12 @@ public final class ServerImages {
    * broker's settings.
    */
   public static List<String> kafka(Path cache) {
-    Path program = KafkaProgram.unpacked(cache);
-    List<String> command =
-        new ArrayList<>(List.of("/bin/sh", "-c", JAVA, "kafka", JavaCommand.program()));
+    return kafka(JavaCommand.program(), KafkaProgram.classPath(unpackKafka(cache)));
+  }
+
+  /** The same, where Java and the jars of {@link #unpackKafka} are in other places. */
+  public static List<String> kafka(String java, String classPath) {
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", JAVA, "kafka", java));
     command.addAll(JavaCommand.LOCALE);
     command.addAll(
         List.of(
@@ -38,8 +41,10 @@ public final class ServerImages {
             "-XX:TieredStopAtLevel=1",
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
             "-Dorg.slf4j.simpleLogger.log.org.apache.kafka.common.config=error",
+            // Testcontainers waits for a line of this class.
+            "-Dorg.slf4j.simpleLogger.log.kafka.server.BrokerLifecycleManager=info",
             "-cp",
-            KafkaProgram.classPath(program),
+            classPath,
             KafkaProgram.MAIN));
     return command;
   }
@@ -50,16 +55,35 @@ public final class ServerImages {
    * not run.
    */
   public static List<String> postgres(Path cache) {
+    return postgres(unpackPostgres(cache).toString(), Unprivileged.choose().prefix());
+  }
+
+  /**
+   * The same, where the files of {@link #unpackPostgres} are in another folder.
+   *
+   * @param asOrdinaryUser a command that runs its arguments as an ordinary user; empty for one
+   */
+  public static List<String> postgres(String folder, List<String> asOrdinaryUser) {
     try (InputStream script = ServerImages.class.getResourceAsStream("postgres-image.sh")) {
       return List.of(
           "/bin/sh",
           "-c",
           new String(script.readAllBytes(), StandardCharsets.UTF_8),
           "postgres",
-          PostgresProgram.unpacked(cache).resolve("bin").toString(),
-          String.join(" ", Unprivileged.choose().prefix()));
+          folder + "/bin",
+          String.join(" ", asOrdinaryUser));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the folder with the broker's jars. */
+  public static Path unpackKafka(Path cache) {
+    return KafkaProgram.unpacked(cache);
+  }
+
+  /** Returns the folder with PostgreSQL's {@code bin}, {@code lib} and {@code share}. */
+  public static Path unpackPostgres(Path cache) {
+    return PostgresProgram.unpacked(cache);
   }
 }

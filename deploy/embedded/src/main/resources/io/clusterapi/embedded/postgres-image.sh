@@ -37,4 +37,4 @@ for word; do
   esac
   set -- "$@" "$word"
 done
-exec $ordinary "$programs/postgres" -D "$data" -c unix_socket_directories= "$@"
+exec $ordinary "$programs/postgres" -D "$data" -c unix_socket_directories= -c "listen_addresses=${POSTGRES_LISTEN_ADDRESSES:-localhost}" "$@"

@@ -21,7 +21,7 @@ final class ImagesCommand implements Callable<Integer> {
       paramLabel = "IMAGE",
       defaultValue = "eclipse-temurin:25-jre",
       description =
-          "What the programs are put on: an image with Java 17 or newer (default: ${DEFAULT-VALUE}), or files written by docker save, one for each processor.",
+          "What the programs are put on: an image with Java 17 or newer (default: ${DEFAULT-VALUE}), files written by docker save, one for each processor, or this-machine for the Java and the libraries of this machine.",
       arity = "1..*")
   private List<String> bases;
 
@@ -30,7 +30,7 @@ final class ImagesCommand implements Callable<Integer> {
       paramLabel = "amd64|arm64",
       split = ",",
       description = "Processors, for a base of a registry. Default: that of this machine.")
-  private List<String> platforms = List.of(ownProcessor());
+  private List<String> platforms = List.of(ImageBuild.ownArchitecture());
 
   @Option(
       names = "--push",
@@ -38,10 +38,30 @@ final class ImagesCommand implements Callable<Integer> {
       description = "Pushes the images instead of writing files for docker load.")
   private String registry;
 
+  @Option(
+      names = "--only",
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "Services, clusterctl, or stand-ins for the images of the servers: kafka, postgres. Default: all services and clusterctl.")
+  private List<String> names;
+
+  @Option(
+      names = "--no-class-data",
+      description = "Runs no program first. The images are made sooner, and start slower.")
+  private boolean noClassData;
+
   // In a checkout, the starting script has built programs and bill of materials before.
   @Override
   public Integer call() {
-    if (!ProgramFiles.isPackage(capi.project())) {
+    ImageBuild.Request request =
+        new ImageBuild.Request(
+            names == null ? ImageBuild.programs() : names,
+            bases,
+            platforms,
+            registry,
+            !noClassData);
+    if (request.classData() && !ProgramFiles.isPackage(capi.project())) {
       PackageCommand.pack(capi);
     }
     new ImageBuild(
@@ -49,11 +69,7 @@ final class ImagesCommand implements Callable<Integer> {
             capi.project().resolve("target/images"),
             Clusterctl.version(),
             capi.terminal()::line)
-        .run(bases, platforms, registry);
+        .run(request);
     return 0;
-  }
-
-  private static String ownProcessor() {
-    return System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
   }
 }

@@ -17,41 +17,95 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the images of all programs, for each processor.
+ * Makes the images of the programs, for each processor.
  *
- * @param project a checkout with its package in {@code target}, or an unpacked package
+ * @param project a built checkout, or an unpacked package; for class-data archives, a checkout
+ *     needs its package in {@code target}
  * @param folder for the images and what they are made of
  * @param version of the programs
  * @param said gets a line for each thing done
  */
 public record ImageBuild(Path project, Path folder, String version, Consumer<String> said) {
+  /** The base that is made of this machine's Java and libraries. */
+  public static final String THIS_MACHINE = "this-machine";
+
+  /** The servers whose images have stand-ins. */
+  public static final List<String> STAND_INS = List.of("kafka", "postgres");
+
+  /** The stand-ins have the names of the official images below this repository. */
+  public static final String STAND_IN_REPOSITORY = "localhost/capi";
 
   /**
-   * @param bases a name in a registry, or saved images, one for each processor
+   * The images to make.
+   *
+   * @param names of {@link #programs()} and {@link #STAND_INS}
+   * @param bases a name in a registry, saved images, one for each processor, or {@link
+   *     #THIS_MACHINE}
    * @param architectures wanted of a base in a registry
    * @param registry where to push; null to write files
+   * @param classData whether to run the programs once, so that they start faster in the images
    */
-  public void run(List<String> bases, List<String> architectures, String registry) {
+  public record Request(
+      List<String> names,
+      List<String> bases,
+      List<String> architectures,
+      String registry,
+      boolean classData) {
+    public Request {
+      for (String name : names) {
+        if (STAND_INS.contains(name)) {
+          if (!bases.equals(List.of(THIS_MACHINE)) || registry != null) {
+            throw new Failure(
+                "The stand-in for %s is made of this machine's files, and is not pushed."
+                    .formatted(name),
+                "Give --base " + THIS_MACHINE + ", and no --push.");
+          }
+        } else if (!programs().contains(name)) {
+          throw new Failure(
+              "--only names \"%s\", which has no image.".formatted(name),
+              "Choose from %s, %s."
+                  .formatted(String.join(", ", programs()), String.join(", ", STAND_INS)));
+        }
+      }
+    }
+
+    /** Files for this machine, quickly and without a registry. */
+    public static Request ofThisMachine(List<String> names) {
+      return new Request(names, List.of(THIS_MACHINE), List.of(), null, false);
+    }
+
+    private List<String> chosenPrograms() {
+      return programs().stream().filter(names::contains).toList();
+    }
+  }
+
+  /** The services and clusterctl. */
+  public static List<String> programs() {
+    return Stream.concat(Component.services().stream().map(Component::id), Stream.of("clusterctl"))
+        .toList();
+  }
+
+  /** The processor of this machine, such as {@code amd64}. */
+  public static String ownArchitecture() {
+    return MachineFiles.architecture();
+  }
+
+  public void run(Request request) {
     try {
       Files.createDirectories(folder);
       Registry jib = new Registry(folder.resolve("cache"));
-      List<BaseImage> found = new ArrayList<>();
-      for (String base : bases) {
-        if (Files.isRegularFile(Path.of(base))) {
-          found.add(BaseImage.read(Path.of(base)));
-        } else {
-          for (String architecture : architectures) {
-            said.accept("Pulling %s for %s.".formatted(base, architecture));
-            found.add(BaseImage.pull(base, architecture, folder, jib));
-          }
-        }
-      }
+      List<BaseImage> found = findBases(request, jib);
       for (BaseImage base : found) {
         String tag = found.size() == 1 ? version : version + "-" + base.architecture();
-        make(base, jib, registry, tag);
+        make(request, base, jib, tag);
       }
-      if (registry != null) {
-        sayWhatToDoNext(registry, found);
+      for (String server : STAND_INS) {
+        if (request.names().contains(server)) {
+          said.accept(new StandIns(project, folder, found.get(0), jib).write(server));
+        }
+      }
+      if (request.registry() != null) {
+        sayWhatToDoNext(request.registry(), request.chosenPrograms(), found);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write into " + folder, e);
@@ -61,9 +115,25 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
     }
   }
 
-  private void sayWhatToDoNext(String registry, List<BaseImage> bases) {
-    List<String> names = new ArrayList<>(Component.services().stream().map(Component::id).toList());
-    names.add("clusterctl");
+  private List<BaseImage> findBases(Request request, Registry jib)
+      throws IOException, InterruptedException {
+    List<BaseImage> found = new ArrayList<>();
+    for (String base : request.bases()) {
+      if (base.equals(THIS_MACHINE)) {
+        found.add(MachineBase.write(folder, jib));
+      } else if (Files.isRegularFile(Path.of(base))) {
+        found.add(BaseImage.read(Path.of(base)));
+      } else {
+        for (String architecture : request.architectures()) {
+          said.accept("Pulling %s for %s.".formatted(base, architecture));
+          found.add(BaseImage.pull(base, architecture, folder, jib));
+        }
+      }
+    }
+    return found;
+  }
+
+  private void sayWhatToDoNext(String registry, List<String> names, List<BaseImage> bases) {
     if (bases.size() > 1) {
       said.accept("Join the images of each program, so that every node finds its own:");
       for (String name : names) {
@@ -84,10 +154,27 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
     }
   }
 
-  private void make(BaseImage base, Registry jib, String registry, String tag)
+  private void make(Request request, BaseImage base, Registry jib, String tag)
       throws IOException, InterruptedException {
     Path work = folder.resolve("work-" + base.architecture());
     delete(work);
+    ClassData classes = request.classData() ? writeClassData(base, work) : null;
+    Images images = new Images(classes == null ? project : classes.programs(), version, base, jib);
+    Images.Target target =
+        request.registry() == null ? images.files(folder) : images.pushed(request.registry(), tag);
+    for (String name : request.chosenPrograms()) {
+      if (name.equals("clusterctl")) {
+        images.clusterctl(target);
+      } else {
+        images.service(name, classes == null ? Optional.empty() : classes.archive(name), target);
+      }
+      said.accept("capi-%s for %s".formatted(name, base.architecture()));
+    }
+    delete(work);
+  }
+
+  private ClassData writeClassData(BaseImage base, Path work)
+      throws IOException, InterruptedException {
     Path programs = unpackPrograms(work);
     ClassData classes = new ClassData(base.unpackJava(work.resolve("base")), programs);
     Optional<String> obstacle = classes.obstacle();
@@ -103,15 +190,7 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
         throw new Failure("The programs do not run on the Java of the base.", "See " + log + ".");
       }
     }
-    Images images = new Images(programs, version, base, jib);
-    Images.Target target = registry == null ? images.files(folder) : images.pushed(registry, tag);
-    for (Component service : Component.services()) {
-      images.service(service.id(), classes.archive(service.id()), target);
-      said.accept("capi-%s for %s".formatted(service.id(), base.architecture()));
-    }
-    images.clusterctl(target);
-    said.accept("capi-clusterctl for %s".formatted(base.architecture()));
-    delete(work);
+    return classes;
   }
 
   /** Unpacks the package and dates its jars as they are dated in the images. */

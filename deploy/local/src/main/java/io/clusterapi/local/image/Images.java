@@ -12,7 +12,9 @@ import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import com.google.cloud.tools.jib.api.buildplan.FilePermissions;
 import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.Component;
 import io.clusterapi.local.JvmOptions;
+import io.clusterapi.local.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +26,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * One image for each program of an unpacked package: an ordinary user, nothing that has to be
- * written but {@code /tmp}.
+ * One image for each program: an ordinary user, nothing that has to be written but {@code /tmp}.
  *
- * @param programs the package
+ * @param programs a built checkout, or an unpacked package
  * @param version the images' tag
  * @param base what they are put on
  * @param registry runs Jib
@@ -80,27 +81,26 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
     List<String> command = new ArrayList<>(JvmOptions.SERVICE);
     // The rest is for classes, buffers and threads.
     command.add("-XX:MaxRAMPercentage=50");
-    write(
-        name,
-        programs.resolve("programs").resolve(name),
-        "quarkus-run.jar",
-        command,
-        archive,
-        target);
+    Path jar = ProgramFiles.jar(programs, Component.named(name).orElseThrow());
+    write(name, jar, jar.getParent(), command, archive, target);
   }
 
   /** The image of the command line, which also prepares installations. */
   void clusterctl(Target target) throws IOException {
-    String jar = "capi-clusterctl-%s.jar".formatted(version);
+    Path jar =
+        ProgramFiles.clusterctl(programs).resolveSibling("capi-clusterctl-" + version + ".jar");
     List<String> command =
         List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData");
-    write("clusterctl", programs.resolve("clusterctl"), jar, command, Optional.empty(), target);
+    write("clusterctl", jar, jar.resolveSibling("lib"), command, Optional.empty(), target);
   }
 
+  /**
+   * @param libraries the folder with the program's other files
+   */
   private void write(
       String name,
-      Path program,
-      String jar,
+      Path jar,
+      Path libraries,
       List<String> options,
       Optional<Path> archive,
       Target target)
@@ -115,8 +115,8 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
                 || file.getFileName().toString().startsWith("capi-");
     JibContainerBuilder image =
         Jib.from(TarImage.at(base.file()))
-            .addFileEntriesLayer(layer("libraries", program, ours.negate()))
-            .addFileEntriesLayer(layer("program", program, ours));
+            .addFileEntriesLayer(layer("libraries", jar, libraries, ours.negate()))
+            .addFileEntriesLayer(layer("program", jar, libraries, ours));
     if (archive.isPresent()) {
       String file = FOLDER + "/classes.jsa";
       image.addFileEntriesLayer(
@@ -127,7 +127,7 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
       command.add("-XX:SharedArchiveFile=" + file);
       command.add("-Xlog:cds=off");
     }
-    command.addAll(List.of("-jar", FOLDER + "/" + jar));
+    command.addAll(List.of("-jar", FOLDER + "/" + jar.getFileName()));
     image
         .setEntrypoint(command)
         .setProgramArguments(List.of())
@@ -145,15 +145,16 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
     }
   }
 
-  private static FileEntriesLayer layer(String name, Path program, Predicate<Path> chosen)
-      throws IOException {
+  private static FileEntriesLayer layer(
+      String name, Path jar, Path libraries, Predicate<Path> chosen) throws IOException {
     FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);
-    try (Stream<Path> files = Files.walk(program)) {
+    try (Stream<Path> others = Files.walk(libraries)) {
+      Stream<Path> files = Stream.concat(Stream.of(jar), others).distinct();
       for (Path file : files.filter(Files::isRegularFile).filter(chosen).sorted().toList()) {
         if (!file.toString().endsWith(".jsa")) {
           layer.addEntry(
               file,
-              AbsoluteUnixPath.get(FOLDER + "/" + program.relativize(file)),
+              AbsoluteUnixPath.get(FOLDER + "/" + jar.getParent().relativize(file)),
               FilePermissions.fromOctalString("644"),
               DATE);
         }

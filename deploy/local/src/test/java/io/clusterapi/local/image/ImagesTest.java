@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Images on a base that the test makes; no registry and no container engine take part. */
@@ -106,6 +108,39 @@ class ImagesTest {
     assertThatThrownBy(() -> BaseImage.read(file))
         .isInstanceOf(Failure.class)
         .hasMessageContaining("cannot be read");
+  }
+
+  @Test
+  void aCheckoutGivesClusterctlWithoutTheOtherFilesOfItsBuild() throws IOException {
+    programs = folder.resolve("checkout");
+    write("clusterctl/target/capi-clusterctl-1.2.3.jar");
+    write("clusterctl/target/lib/picocli.jar");
+    write("clusterctl/target/classes/Main.class");
+
+    images("amd64").clusterctl(images("amd64").files(folder));
+
+    assertThat(SavedImage.read(folder.resolve("capi-clusterctl-1.2.3-amd64.tar")).files())
+        .containsKeys("/app/capi-clusterctl-1.2.3.jar", "/app/lib/picocli.jar")
+        .doesNotContainKey("/app/classes/Main.class");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aCommandOfThisMachineComesWithItsLoaderAndLibraries() throws Exception {
+    assertThat(new MachineFiles().addCommands("sh").toLayer("shell").build().getEntries())
+        .extracting(entry -> entry.getExtractionPath().toString())
+        .contains("/bin/sh")
+        .anyMatch(path -> path.contains("/ld-"))
+        .noneMatch(path -> path.contains("vdso"));
+  }
+
+  @Test
+  void refusesAnUnknownNameAndAStandInOnAnotherBase() {
+    assertThatThrownBy(() -> ImageBuild.Request.ofThisMachine(List.of("zebra")))
+        .hasMessageContaining("--only names \"zebra\"");
+    assertThatThrownBy(
+            () -> new ImageBuild.Request(List.of("kafka"), List.of("base"), List.of(), null, false))
+        .hasMessageContaining("The stand-in for kafka");
   }
 
   private Images images(String architecture) throws IOException {
