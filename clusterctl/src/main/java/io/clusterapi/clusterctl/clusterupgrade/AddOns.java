@@ -3,16 +3,23 @@ package io.clusterapi.clusterctl.clusterupgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.clusterctl.progress.StatusConditions;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Checks kube-proxy and CoreDNS, which the control plane updates after its last Machine. */
 final class AddOns {
   private static final String PROXY = "kube-proxy";
   private static final String DNS = "coredns";
+
+  /** Every Pod waits for these reasons for a moment. */
+  private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
 
   private AddOns() {}
 
@@ -30,24 +37,26 @@ final class AddOns {
   /** What is missing in the workload cluster. A cluster need not have either add-on. */
   static Optional<String> pending(ApiClient workload, JsonNode controlPlane, String version) {
     return read(workload, controlPlane, "DaemonSet", PROXY)
-        .flatMap(proxy -> pendingProxy(proxy, version))
+        .flatMap(proxy -> pendingProxy(workload, proxy, version))
         .or(
             () ->
                 read(workload, controlPlane, "Deployment", DNS)
                     .flatMap(
                         dns ->
                             pendingPods(
+                                workload,
                                 dns,
                                 dns.at("/spec/replicas").asInt(1),
                                 "updatedReplicas",
                                 "availableReplicas")));
   }
 
-  private static Optional<String> pendingProxy(JsonNode proxy, String version) {
+  private static Optional<String> pendingProxy(ApiClient workload, JsonNode proxy, String version) {
     String tag = ":" + version.replace('+', '_');
     return proxy.at("/spec/template/spec/containers").findValuesAsText("image").stream()
             .anyMatch(image -> image.endsWith(tag) || image.contains("@"))
         ? pendingPods(
+            workload,
             proxy,
             proxy.at("/status/desiredNumberScheduled").asInt(),
             "updatedNumberScheduled",
@@ -56,7 +65,7 @@ final class AddOns {
   }
 
   private static Optional<String> pendingPods(
-      JsonNode addOn, int wanted, String updated, String available) {
+      ApiClient workload, JsonNode addOn, int wanted, String updated, String available) {
     JsonNode status = addOn.path("status");
     boolean seen =
         status.path("observedGeneration").asLong() >= addOn.at("/metadata/generation").asLong();
@@ -64,7 +73,50 @@ final class AddOns {
     return ready >= wanted
         ? Optional.empty()
         : Optional.of(
-            "%s has %d of %d new Pods".formatted(MachineGroup.nameOf(addOn), ready, wanted));
+            "%s has %d of %d new Pods".formatted(MachineGroup.nameOf(addOn), ready, wanted)
+                + stuckPod(pods(workload, addOn)).map(problem -> "; " + problem).orElse(""));
+  }
+
+  private static List<ObjectNode> pods(ApiClient workload, JsonNode addOn) {
+    String selector =
+        addOn.at("/spec/selector/matchLabels").properties().stream()
+            .map(label -> label.getKey() + "=" + label.getValue().asText())
+            .collect(Collectors.joining(","));
+    try {
+      return selector.isEmpty()
+          ? List.of()
+          : workload.list("v1", "Pod", "kube-system", selector).items();
+    } catch (Failure unreadable) {
+      // The Pods only explain the wait, so the upgrade goes on without them.
+      return List.of();
+    }
+  }
+
+  /** Names the first Pod that cannot start, with its reason. */
+  static Optional<String> stuckPod(List<? extends JsonNode> pods) {
+    return pods.stream()
+        .flatMap(pod -> obstacles(pod).map(obstacle -> describe(pod, obstacle)))
+        .findFirst();
+  }
+
+  /** The waiting containers and the failed scheduling of a Pod. Both have reason and message. */
+  private static Stream<JsonNode> obstacles(JsonNode pod) {
+    return Stream.concat(
+        pod.path("status").findValues("waiting").stream()
+            .filter(waiting -> !STARTING.contains(waiting.path("reason").asText())),
+        StreamSupport.stream(pod.at("/status/conditions").spliterator(), false)
+            .filter(condition -> condition.path("reason").asText().equals("Unschedulable")));
+  }
+
+  private static String describe(JsonNode pod, JsonNode obstacle) {
+    String node = pod.at("/spec/nodeName").asText();
+    String message = obstacle.path("message").asText();
+    return "Pod "
+        + pod.at("/metadata/name").asText()
+        + (node.isEmpty() ? "" : " on Node " + node)
+        + ": "
+        + obstacle.path("reason").asText()
+        + (message.isEmpty() ? "" : ": " + message);
   }
 
   private static Optional<ObjectNode> read(
