@@ -108,7 +108,11 @@ public final class Apply {
     return outcomes;
   }
 
-  private Outcome applyOne(ObjectNode object, Mode mode) {
+  private Outcome applyOne(ObjectNode exported, Mode mode) {
+    ObjectNode object = exported.deepCopy();
+    if (object.get("metadata") instanceof ObjectNode metadata) {
+      metadata.remove(SERVER_SET);
+    }
     String described = describe(object);
     try {
       Resource<GenericKubernetesResource> resource = resource(object);
@@ -152,7 +156,7 @@ public final class Apply {
                       () -> resource.patch(PatchContext.of(PatchType.JSON), patch)));
     }
     GenericKubernetesResource after =
-        connection.call("apply " + described, () -> sent(object, resource));
+        connection.call("apply " + described, () -> send(object, resource, existing != null));
     if (existing == null) {
       return Action.CREATED;
     }
@@ -164,10 +168,8 @@ public final class Apply {
         : Action.PATCHED;
   }
 
-  private static GenericKubernetesResource sent(
-      ObjectNode object, Resource<GenericKubernetesResource> resource) {
-    ObjectNode fields = object.deepCopy();
-    ((ObjectNode) fields.get("metadata")).remove(SERVER_SET);
+  private static GenericKubernetesResource send(
+      ObjectNode fields, Resource<GenericKubernetesResource> resource, boolean exists) {
     try {
       return resource.patch(
           new PatchContext.Builder()
@@ -177,11 +179,14 @@ public final class Apply {
               .build(),
           fields.toString());
     } catch (KubernetesClientException e) {
-      // A list with two entries of one key, which the API server otherwise takes, has no owners.
-      if (e.getMessage() == null || !e.getMessage().contains("typed patch object")) {
+      // Server-side apply refuses a list with one key twice, in the manifest or in the stored
+      // object. Other writes accept it.
+      if (e.getMessage() == null || !e.getMessage().contains("failed to create typed")) {
         throw e;
       }
-      return resource.patch(PatchContext.of(PatchType.JSON_MERGE), fields.toString());
+      return exists
+          ? resource.patch(PatchContext.of(PatchType.JSON_MERGE), fields.toString())
+          : resource.create();
     }
   }
 

@@ -133,6 +133,44 @@ class ApplyTest {
     assertThat(api.server().getLastRequest().getBody().readUtf8()).isEqualTo(CONFIG.toString());
   }
 
+  /** Server-side apply refuses a list with a key twice, such as two variables of one name. */
+  @Test
+  void anObjectThatServerSideApplyRefusesIsCreatedAndThenPatched() {
+    api.server()
+        .expect()
+        .patch()
+        .withPath(
+            "/api/v1/namespaces/a/configmaps/m?fieldManager=capi-clusterresourceset&force=true")
+        .andReturn(
+            500,
+            "{\"kind\":\"Status\",\"code\":500,\"message\":\"failed to create typed patch object\"}")
+        .always();
+    ObjectNode changed = CONFIG.deepCopy();
+    ((ObjectNode) changed.path("data")).put("k", "two");
+
+    assertThat(connection.apply().apply(List.of(CONFIG, changed), Mode.APPLY))
+        .extracting(Outcome::action)
+        .containsExactly(Action.CREATED, Action.PATCHED);
+    assertThat(value()).isEqualTo("two");
+  }
+
+  @Test
+  void anExportedObjectIsCreatedWithoutTheFieldsOfItsOldServer() throws InterruptedException {
+    ObjectNode exported = CONFIG.deepCopy();
+    ((ObjectNode) exported.path("metadata")).put("resourceVersion", "3").put("uid", "u");
+    api.server()
+        .expect()
+        .post()
+        .withPath("/api/v1/namespaces/a/configmaps")
+        .andReturn(201, CONFIG.toString())
+        .once();
+
+    connection.apply().apply(List.of(exported), Mode.CREATE_IF_ABSENT);
+
+    assertThat(api.server().getLastRequest().getBody().readUtf8())
+        .doesNotContain("resourceVersion", "uid");
+  }
+
   @Test
   void anObjectWithoutNamespaceGoesToDefault() {
     connection

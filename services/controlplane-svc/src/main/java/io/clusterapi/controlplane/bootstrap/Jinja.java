@@ -29,7 +29,7 @@ final class Jinja {
 
   private static final Pattern REFERENCE = Pattern.compile(DATA + "|" + ALIAS);
   private static final Pattern EXPRESSION =
-      Pattern.compile("\\{\\{((?:(?!\\}\\}|\\{\\{).)*)\\}\\}");
+      Pattern.compile("\\{\\{(?!\\{)((?:(?!\\}\\}|\\{\\{).)*)\\}\\}");
   // Only what Jinja would run: other text between such brackets is printed like any other text.
   private static final Pattern STATEMENT =
       Pattern.compile(
@@ -52,18 +52,24 @@ final class Jinja {
     int at = 0;
     while (opening.find(at)) {
       result.append(text, at, opening.start());
-      boolean ours =
-          expression.region(opening.start(), text.length()).lookingAt()
-              && REFERENCE.matcher(expression.group(1)).find();
-      if (ours) {
+      if (refersToInstanceData(expression, opening.start(), text)) {
         result.append(singleQuoted(expression.group()));
         at = expression.end();
+      } else if (refersToInstanceData(expression, opening.start() + 1, text)) {
+        // Of three braces, the last two open the expression.
+        result.append("{{ '{' }}");
+        at = opening.start() + 1;
       } else {
         result.append("{{ '").append(opening.group()).append("' }}");
         at = opening.end();
       }
     }
     return result.append(text, at, text.length()).toString();
+  }
+
+  private static boolean refersToInstanceData(Matcher expression, int start, String text) {
+    return expression.region(start, text.length()).lookingAt()
+        && REFERENCE.matcher(expression.group(1)).find();
   }
 
   /**

@@ -42,6 +42,13 @@ class JinjaTest {
     assertThat(Rendered.jinja(Jinja.protect(text))).isEqualTo(text);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"{", "{{", "{{{", "{{{{", "{%{", "${"})
+  void bracesBeforeAnExpressionArePrinted(String braces) {
+    assertThat(Rendered.jinja(Jinja.protect(braces + "{{ v1.instance_id }}}")))
+        .isEqualTo(braces + "i-1}");
+  }
+
   @Test
   void bothMayStandInOneText() {
     assertThat(Rendered.jinja(Jinja.protect("{{ .a }} {{ v1.instance_id }} {{ .b }}")))
