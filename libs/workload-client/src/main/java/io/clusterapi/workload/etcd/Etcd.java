@@ -51,13 +51,29 @@ public final class Etcd {
   }
 
   /**
-   * Members, leader and alarms.
+   * Reads members, leader and alarms. A member without quorum may be cut off or just removed, so
+   * its view counts only if no other member has a quorum.
    *
    * @param nodeNames control-plane Nodes, tried in this order: put those last known healthy first
    * @throws WorkloadException UNREACHABLE, with a reason for each Node, when none answers
    */
   public EtcdView view(List<String> nodeNames) {
-    return withAny(nodeNames, Etcd::view);
+    List<EtcdView> withoutQuorum = new ArrayList<>();
+    try {
+      return withAny(
+          nodeNames,
+          session -> {
+            EtcdView view = view(session);
+            if (!view.quorate()) {
+              withoutQuorum.add(view);
+              throw new WorkloadException(
+                  Problem.OTHER, "etcd member " + session.nodeName() + " has no quorum");
+            }
+            return view;
+          });
+    } catch (WorkloadException failure) {
+      return withoutQuorum.stream().findFirst().orElseThrow(() -> failure);
+    }
   }
 
   /**
@@ -134,7 +150,9 @@ public final class Etcd {
   }
 
   private static EtcdView view(EtcdSession session) {
-    boolean quorate = linearizableRead(session);
+    // etcd fails the reads that are under way when the leader changes, so one failure proves
+    // nothing.
+    boolean quorate = linearizableRead(session, true);
     MemberListResponse list = memberList(session);
     List<EtcdView.Alarm> alarms =
         session
@@ -160,12 +178,14 @@ public final class Etcd {
   // A member answers the list from what it has applied, so one that lags would give an old list;
   // asking it for the whole cluster's view is not in this version of the protocol's Java classes. A
   // linearizable read first makes it catch up with every change committed before.
-  private static boolean linearizableRead(EtcdSession session) {
+  private static boolean linearizableRead(EtcdSession session, boolean mayRetry) {
     try {
       session.keys("read from etcd", stub -> stub.range(ANY_KEY));
       return true;
-    } catch (WorkloadException withoutQuorum) {
-      return false;
+    } catch (WorkloadException failure) {
+      return mayRetry
+          && failure.getMessage().contains("leader changed")
+          && linearizableRead(session, false);
     }
   }
 

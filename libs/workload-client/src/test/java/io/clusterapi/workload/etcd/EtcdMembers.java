@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMParser;
@@ -55,6 +56,8 @@ final class EtcdMembers implements AutoCloseable {
   private final Map<Long, List<Member>> behind = new LinkedHashMap<>();
   private final Set<Long> learners = ConcurrentHashMap.newKeySet();
   private final AtomicLong leader = new AtomicLong();
+  private final Set<Long> isolated = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean electing = new AtomicBoolean();
   private volatile boolean quorum = true;
 
   EtcdMembers(TestAuthority authority, String... nodeNames) {
@@ -84,6 +87,15 @@ final class EtcdMembers implements AutoCloseable {
 
   long leader() {
     return leader.get();
+  }
+
+  void isolate(String nodeName) {
+    isolated.add(id(nodeName));
+  }
+
+  /** etcd fails the reads that are under way when the leader changes. */
+  void changeLeaderDuringNextRead() {
+    electing.set(true);
   }
 
   void loseQuorum() {
@@ -226,7 +238,12 @@ final class EtcdMembers implements AutoCloseable {
       if (!request.getSerializable() && refuses(id, answer)) {
         return;
       }
-      if (!quorum && !request.getSerializable()) {
+      if (electing.getAndSet(false)) {
+        answer.onError(
+            Status.UNAVAILABLE.withDescription("etcdserver: leader changed").asRuntimeException());
+        return;
+      }
+      if ((!quorum || isolated.contains(id)) && !request.getSerializable()) {
         answer.onError(
             Status.UNAVAILABLE
                 .withDescription("etcdserver: request timed out")

@@ -88,6 +88,23 @@ class EtcdTest {
   }
 
   @Test
+  void anIsolatedMemberDoesNotSpeakForTheOthers() {
+    cluster.isolate("cp1");
+
+    EtcdView view = etcd(authority).view(List.of("cp1", "cp2"));
+
+    assertThat(view.quorate()).isTrue();
+    assertThat(view.answeredBy()).isEqualTo("cp2");
+  }
+
+  @Test
+  void aChangeOfLeaderIsNoLossOfQuorum() {
+    cluster.changeLeaderDuringNextRead();
+
+    assertThat(etcd(authority).view(List.of("cp1")).quorate()).isTrue();
+  }
+
+  @Test
   void leadershipIsMovedByTheLeaderItself() {
     long target = cluster.id("cp3");
 

@@ -28,6 +28,12 @@ final class ControlPlaneConditions {
   /** etcd of a control plane that was just initialized may take this long to tell its members. */
   private static final Duration ETCD_GRACE = Duration.ofMinutes(2);
 
+  /**
+   * Pods are not ready for some seconds after a restart of the kubelet, which ends every kubeadm
+   * init, and after a change of etcd's members.
+   */
+  private static final Duration RESTART_GRACE = Duration.ofMinutes(1);
+
   private static final String ADD_ONS = "AddOnsUpToDate";
   private static final String ADOPTED = "MachinesAdopted";
 
@@ -312,13 +318,35 @@ final class ControlPlaneConditions {
       problems.add("Control plane certificates are not available");
     }
     health.quorumProblem().filter(problem -> stacked).ifPresent(problems::add);
-    if (health.healthyControlPlanes() == 0) {
+    if (!isServed(health)) {
       problems.add(
           "There are no Machines with healthy control plane components, at least 1 required");
     }
     return problems.isEmpty()
         ? Conditions.of("Available", true, ControlPlaneReason.Available.name(), "")
         : unavailable(bullets(problems));
+  }
+
+  /** Whether a Machine serves, or did so until its Pods began to restart a moment ago. */
+  private boolean isServed(ControlPlaneHealth health) {
+    boolean serving = health.hasServingMachine();
+    Long remembered = scope.memory().unservedSince();
+    long now = scope.now().toEpochMilli();
+    // A time in the future means that the clock was set back.
+    long since = remembered == null ? now : Math.min(remembered, now);
+    Instant deadline = Instant.ofEpochMilli(since).plus(RESTART_GRACE);
+    boolean inGrace =
+        !serving
+            && Conditions.isTrue(status.conditions, "Available")
+            && health.mayBeRestarting()
+            && scope.now().isBefore(deadline);
+    if (inGrace) {
+      scope.wakeAt(deadline);
+    }
+    if (inGrace || remembered != null) {
+      scope.remember(scope.memory().withUnservedSince(inGrace ? Long.valueOf(since) : null));
+    }
+    return serving || inGrace;
   }
 
   private static Condition unavailable(String message) {

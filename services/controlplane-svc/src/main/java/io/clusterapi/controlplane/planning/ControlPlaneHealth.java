@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Health of the control plane's components and of etcd, summed up over its Machines. */
@@ -52,8 +51,12 @@ final class ControlPlaneHealth {
       if (!etcd.quorate()) {
         problems.add("etcd has no quorum");
       }
+      // kubeadm adds the member of a joining Machine before its Node exists.
+      boolean joining =
+          machines.stream()
+              .anyMatch(machine -> machine.nodeName().isEmpty() && !machine.deleting());
       for (Member member : etcd.members()) {
-        if (!isOfMachine(member.name())) {
+        if (!joining && !isOfMachine(member.name())) {
           problems.add(
               "etcd member "
                   + (member.name().isEmpty() ? member.id() : member.name())
@@ -73,7 +76,11 @@ final class ControlPlaneHealth {
     return etcd != null;
   }
 
-  /** Why etcd does not serve, as far as is known; nothing known is no objection. */
+  /**
+   * Why etcd does not serve; empty if nothing is known against it. A linearizable read proves the
+   * quorum, and Pods prove nothing: a member votes before its Node and its Pod exist. So Pods count
+   * only while etcd cannot be observed.
+   */
   Optional<String> quorumProblem() {
     if (etcd == null) {
       return Optional.empty();
@@ -81,9 +88,12 @@ final class ControlPlaneHealth {
     if (!etcd.quorate()) {
       return Optional.of("etcd has no quorum");
     }
-    Set<String> healthy = scope.healthyEtcdNodes();
+    boolean unobservable = EtcdWatch.problem(scope).isPresent();
     List<Member> voters = etcd.members().stream().filter(member -> !member.learner()).toList();
-    long fine = voters.stream().filter(member -> healthy.contains(member.name())).count();
+    long fine =
+        voters.stream()
+            .filter(member -> member.alarms().isEmpty() && !(unobservable && isDown(member)))
+            .count();
     int needed = EtcdQuorum.votes(voters.size());
     return fine >= needed
         ? Optional.empty()
@@ -92,8 +102,24 @@ final class ControlPlaneHealth {
                 .formatted(fine, etcd.members().size(), needed));
   }
 
-  long healthyControlPlanes() {
-    return machines.stream().filter(scope::serves).count();
+  private boolean isDown(Member member) {
+    return machines.stream()
+        .filter(machine -> machine.nodeName().equals(member.name()))
+        .anyMatch(machine -> machine.unreachable() || machine.etcdPodFailed());
+  }
+
+  /** Whether some Machine has all its Pods ready. A deleted Machine serves until its host ends. */
+  boolean hasServingMachine() {
+    return LostConnection.since(scope).isEmpty()
+        && machines.stream()
+            .anyMatch(machine -> MachineHealth.podsReady(machine, scope.stackedEtcd()));
+  }
+
+  /** Whether the API server answers and a kubelet reports, so that its Pods may be restarting. */
+  boolean mayBeRestarting() {
+    return scope.connected()
+        && machines.stream()
+            .anyMatch(machine -> machine.node().isPresent() && !machine.unreachable());
   }
 
   /**

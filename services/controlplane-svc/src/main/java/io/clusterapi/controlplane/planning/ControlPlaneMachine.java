@@ -180,7 +180,26 @@ record ControlPlaneMachine(
                 .findFirst());
   }
 
-  /** Whether a component is known to be fine. */
+  boolean hasTaint(String key, String effect) {
+    return node.map(NodeObserved::getTaints).orElse(List.of()).stream()
+        .anyMatch(taint -> taint.startsWith(key + "=") && taint.endsWith(":" + effect));
+  }
+
+  /** Whether its kubelet has stopped reporting, so that the state of its Pods is stale. */
+  boolean unreachable() {
+    return hasTaint("node.kubernetes.io/unreachable", "NoExecute")
+        || (node.filter(seen -> seen.getReady() == ConditionStatus.UNKNOWN).isPresent()
+            && component(ETCD)
+                .filter(pod -> pod.getStatus() == ConditionStatus.UNKNOWN)
+                .isPresent());
+  }
+
+  /** Whether its etcd container has ended. A Pod that is missing or not ready may be starting. */
+  boolean etcdPodFailed() {
+    return component(ETCD).filter(pod -> pod.getReason().equals("Failed")).isPresent();
+  }
+
+  /** Whether the component's Pod is known to be ready. */
   boolean healthy(String component) {
     return component(component)
         .map(health -> health.getStatus() == ConditionStatus.TRUE)

@@ -26,6 +26,8 @@ import java.util.TreeSet;
  * @param coreDnsSynced hash of what CoreDNS was last brought to; null while nobody knows
  * @param certificatesConfirmed ends of certificates that are due and were read again since, by the
  *     name of the Machine
+ * @param unservedSince epoch milliseconds since when no Machine of an available control plane has
+ *     had all its Pods ready; else null
  * @param asked when machine-svc was asked for something last; null until a plan has looked for it
  */
 @RecordBuilder
@@ -41,6 +43,7 @@ public record ControlPlaneMemory(
     String kubeProxySynced,
     String coreDnsSynced,
     Map<String, String> certificatesConfirmed,
+    Long unservedSince,
     Unanswered asked)
     implements ControlPlaneMemoryBuilder.With {
 
@@ -56,7 +59,7 @@ public record ControlPlaneMemory(
 
   static final ControlPlaneMemory NOTHING =
       new ControlPlaneMemory(
-          0, null, 0, List.of(), List.of(), null, Map.of(), null, null, null, Map.of(), null);
+          0, null, 0, List.of(), List.of(), null, Map.of(), null, null, null, Map.of(), null, null);
 
   ControlPlaneMemory withMachine(boolean init, String name) {
     return with(

@@ -29,6 +29,11 @@ public record EtcdObservation(
     public Member(String id, String name, boolean learner, List<String> alarms) {
       this(id, name, learner, alarms, null);
     }
+
+    /** Whether it was asked and gave no answer. */
+    boolean isSilent() {
+      return Boolean.FALSE.equals(answers);
+    }
   }
 
   /** As it is after a member was removed. */

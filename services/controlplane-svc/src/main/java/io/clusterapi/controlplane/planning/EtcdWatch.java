@@ -13,6 +13,7 @@ import io.clusterapi.planning.Note;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +116,7 @@ public final class EtcdWatch {
       ObjectNode request = scope.request();
       request.set("nodes", Mapper.json().valueToTree(nodes));
       // Asking each takes a connection to each, so it is done only where something depends on it.
-      request.put("each", !purpose.isEmpty());
+      request.put("each", !purpose.isEmpty() || hasDoubtfulMember(machines, last));
       Operation look =
           current
               ? scope.operation(OBSERVE, key, Long.toString(last.observedAt()))
@@ -125,6 +126,18 @@ public final class EtcdWatch {
           request.toString(),
           Note.of(ControlPlaneReason.ObservingEtcd, "listing the members of etcd"));
     }
+  }
+
+  /** Whether an etcd Pod is not ready, or the member of a Machine gave no answer last time. */
+  private static boolean hasDoubtfulMember(
+      List<ControlPlaneMachine> machines, EtcdObservation last) {
+    return machines.stream()
+        .filter(machine -> !machine.nodeName().isEmpty() && !machine.deleting())
+        .anyMatch(
+            machine ->
+                !machine.healthy(ControlPlaneMachine.ETCD)
+                    || (last != null
+                        && last.member(machine.nodeName()).filter(Member::isSilent).isPresent()));
   }
 
   /**
@@ -150,16 +163,16 @@ public final class EtcdWatch {
     return scope.operations(OBSERVE).stream().flatMap(look -> look.problem().stream()).findFirst();
   }
 
-  /** Nodes to ask, those with a healthy member first. */
+  /** The Nodes to ask: healthy members first, and among them those that stay. */
   static List<String> nodes(List<ControlPlaneMachine> machines) {
-    List<String> nodes = new ArrayList<>();
-    for (boolean healthy : new boolean[] {true, false}) {
-      machines.stream()
-          .filter(machine -> !machine.nodeName().isEmpty())
-          .filter(machine -> machine.healthy(ControlPlaneMachine.ETCD) == healthy)
-          .forEach(machine -> nodes.add(machine.nodeName()));
-    }
-    return nodes;
+    return machines.stream()
+        .filter(machine -> !machine.nodeName().isEmpty())
+        .sorted(
+            Comparator.comparing(
+                    (ControlPlaneMachine machine) -> !machine.healthy(ControlPlaneMachine.ETCD))
+                .thenComparing(ControlPlaneMachine::deleting))
+        .map(ControlPlaneMachine::nodeName)
+        .toList();
   }
 
   /**
@@ -175,10 +188,7 @@ public final class EtcdWatch {
         .map(ControlPlaneMachine::nodeName)
         .filter(
             name ->
-                etcd == null
-                    || etcd.member(name)
-                        .map(member -> !Boolean.FALSE.equals(member.answers()))
-                        .orElse(true))
+                etcd == null || etcd.member(name).map(member -> !member.isSilent()).orElse(true))
         .forEach(names::add);
     return names;
   }
@@ -201,7 +211,7 @@ public final class EtcdWatch {
     return last.quorate()
         && machines.stream().noneMatch(StrayMembers::mayLeaveOne)
         && last.members().stream().noneMatch(Member::learner)
-        && last.members().stream().noneMatch(member -> Boolean.FALSE.equals(member.answers()))
+        && last.members().stream().noneMatch(Member::isSilent)
         && members.equals(new HashSet<>(nodes(machines)));
   }
 

@@ -4,7 +4,6 @@ import io.clusterapi.controlplane.planning.EtcdObservation.Member;
 import io.clusterapi.events.ComponentHealth;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.MachineDesired;
-import io.clusterapi.events.NodeObserved;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.conditions.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -33,7 +32,6 @@ final class MachineHealth {
           ETCD_POD, ControlPlaneMachine.ETCD);
 
   private static final String ROLE = "node-role.kubernetes.io/control-plane";
-  private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 
   private final ControlPlaneScope scope;
   private final ControlPlaneMachine machine;
@@ -48,6 +46,12 @@ final class MachineHealth {
     return stackedEtcd
         ? List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER, ETCD_POD)
         : List.of(API_SERVER, CONTROLLER_MANAGER, SCHEDULER);
+  }
+
+  /** Whether the Node reports all Pods of the control plane as ready. */
+  static boolean podsReady(ControlPlaneMachine machine, boolean stackedEtcd) {
+    return !machine.unreachable()
+        && pods(stackedEtcd).stream().map(COMPONENTS::get).allMatch(machine::healthy);
   }
 
   /** All types, in the order of upstream's readiness gates. */
@@ -92,13 +96,10 @@ final class MachineHealth {
     if (machine.nodeName().isEmpty()) {
       return Optional.of(uninspected(type, waitingForNode()));
     }
-    if (type.equals(ETCD_MEMBER)) {
-      return Optional.empty();
-    }
-    if (machine.node().isEmpty()) {
+    if (machine.node().isEmpty() && !type.equals(ETCD_MEMBER)) {
       return Optional.of(uninspected(type, "Node " + machine.nodeName() + " does not exist"));
     }
-    return hasTaint(UNREACHABLE, "NoExecute")
+    return machine.unreachable()
         ? Optional.of(uninspected(type, "Node " + machine.nodeName() + " is unreachable"))
         : Optional.empty();
   }
@@ -134,19 +135,30 @@ final class MachineHealth {
           ETCD_MEMBER, EtcdWatch.problem(scope).orElse("Waiting for the list of etcd members"));
     }
     Optional<Member> member = etcd.member(machine.nodeName());
-    String problem =
-        member.isEmpty()
-            ? "etcd has no member of Node " + machine.nodeName()
-            : member.get().learner()
-                ? "The etcd member is a learner and waits for its promotion"
-                : member.get().alarms().isEmpty()
-                    ? ""
-                    : "The etcd member reports alarm " + String.join(", ", member.get().alarms());
-    return Conditions.of(
-        ETCD_MEMBER,
-        problem.isEmpty(),
-        (problem.isEmpty() ? ControlPlaneReason.Healthy : ControlPlaneReason.NotHealthy).name(),
-        problem);
+    if (member.isEmpty()) {
+      return unhealthyMember("etcd has no member of Node " + machine.nodeName());
+    }
+    if (member.get().learner()) {
+      return unhealthyMember("The etcd member is a learner and waits for its promotion");
+    }
+    if (!member.get().alarms().isEmpty()) {
+      return unhealthyMember(
+          "The etcd member reports alarm " + String.join(", ", member.get().alarms()));
+    }
+    if (machine.etcdPodFailed()) {
+      return unhealthyMember("The Pod of the etcd member has failed");
+    }
+    if (member.get().isSilent()) {
+      // A member is reached through its Pod, and it runs for a while before that Pod is listed.
+      return machine.healthy(ControlPlaneMachine.ETCD)
+          ? unhealthyMember("The etcd member does not answer")
+          : uninspected(ETCD_MEMBER, "The etcd member does not answer, and its Pod is not ready");
+    }
+    return Conditions.of(ETCD_MEMBER, true, ControlPlaneReason.Healthy.name(), "");
+  }
+
+  private static Condition unhealthyMember(String message) {
+    return Conditions.of(ETCD_MEMBER, false, ControlPlaneReason.NotHealthy.name(), message);
   }
 
   private Condition labelsAndTaints() {
@@ -154,7 +166,7 @@ final class MachineHealth {
     if (!machine.node().orElseThrow().getMeta().getLabels().containsKey(ROLE)) {
       missing.add("label " + ROLE);
     }
-    if (wantsTaint() && !hasTaint(ROLE, "NoSchedule")) {
+    if (wantsTaint() && !machine.hasTaint(ROLE, "NoSchedule")) {
       missing.add("taint " + ROLE + ":NoSchedule");
     }
     return missing.isEmpty()
@@ -184,11 +196,6 @@ final class MachineHealth {
         || taints.stream()
             .anyMatch(
                 taint -> ROLE.equals(taint.getKey()) && "NoSchedule".equals(taint.getEffect()));
-  }
-
-  private boolean hasTaint(String key, String effect) {
-    return machine.node().map(NodeObserved::getTaints).orElse(List.of()).stream()
-        .anyMatch(taint -> taint.startsWith(key + "=") && taint.endsWith(":" + effect));
   }
 
   private static Condition uninspected(String type, String message) {

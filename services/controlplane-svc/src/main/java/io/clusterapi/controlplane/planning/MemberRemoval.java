@@ -110,10 +110,22 @@ public final class MemberRemoval {
     switch (removal.take(Requests.AFTER_FAILURE)) {
       case NOT_BEGUN -> begin(removal, machine, scope);
       case UNDER_WAY -> watch(removal, machine, scope);
-      case SUCCEEDED -> release(machine, "its etcd member is removed", scope);
+      case SUCCEEDED -> {
+        forgetMember(machine, scope);
+        release(machine, "its etcd member is removed", scope);
+      }
       case FAILED -> {
         // Begun anew after a pause.
       }
+    }
+  }
+
+  /** The next observation takes seconds. Until then the removed member must not count. */
+  private static void forgetMember(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    EtcdObservation etcd = scope.memory().etcd();
+    if (etcd != null) {
+      etcd.member(machine.nodeName())
+          .ifPresent(member -> scope.remember(scope.memory().withEtcd(etcd.without(member.id()))));
     }
   }
 
