@@ -16,6 +16,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.PemKeyCertOptions;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,28 @@ class OneConnectionTest {
         assertThat(watch.nodes()).hasSize(1);
         assertThat(outages).hasValue(0);
       }
+    }
+  }
+
+  @Test
+  void textOutsideAsciiArrivesWholeAlsoWhenAChunkEndsInsideACharacter() throws Exception {
+    HttpServer server = serve(true);
+    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+        WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
+        NodeWatch watch = follow(connection)) {
+      String head =
+          "{\"type\":\"ADDED\",\"object\":{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":"
+              + "{\"name\":\"n1\",\"uid\":\"u\",\"resourceVersion\":\"2\",\"annotations\":{\"site\":\"Zürich ";
+      Buffer event = Buffer.buffer(head + "😀\"}}}}\n");
+      int cut = head.getBytes(StandardCharsets.UTF_8).length + 2;
+
+      watches.get("nodes").write(event.getBuffer(0, cut));
+      watches.get("nodes").write(event.getBuffer(cut, event.length()));
+      hearOf("n2");
+
+      assertThat(watch.nodes())
+          .extracting(node -> node.annotations().get("site"))
+          .contains("Zürich 😀");
     }
   }
 

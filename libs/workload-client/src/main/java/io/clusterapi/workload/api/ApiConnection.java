@@ -40,7 +40,10 @@ public final class ApiConnection implements AutoCloseable {
             .withConfig(config)
             .withHttpClientFactory(
                 new MultiplexedHttp(endpoint, server.getProtocol().equals("https")))
-            .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("outages", outages))
+            .withHttpClientBuilderConsumer(
+                http ->
+                    http.addOrReplaceInterceptor("outages", outages)
+                        .addOrReplaceInterceptor("ascii", new AsciiWatchEvents()))
             .withTaskExecutor(executor)
             .withKubernetesSerialization(SERIALIZATION)
             .build();

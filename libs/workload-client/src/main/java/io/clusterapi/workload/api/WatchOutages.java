@@ -50,7 +50,7 @@ final class WatchOutages implements Interceptor {
     }
   }
 
-  private static boolean isWatch(HttpRequest request) {
+  static boolean isWatch(HttpRequest request) {
     String query = request.uri().getQuery();
     return query != null && query.contains("watch=true");
   }

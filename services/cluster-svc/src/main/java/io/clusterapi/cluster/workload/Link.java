@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import org.jboss.logging.Logger;
@@ -60,6 +61,7 @@ final class Link {
   private WorkloadConnection connection;
   private NodeWatch watch;
   private Probes probes;
+  private Pings pings;
   private LinkObservation told;
   private Duration retry = FIRST_RETRY;
   private boolean everConnected;
@@ -222,6 +224,7 @@ final class Link {
       retry = FIRST_RETRY;
       lastSuccess = clock.instant();
       probes = probes(mine);
+      pings = new Pings(mine::ping, pace.ping(), this::startTimer, probes::askNow);
       mine.whenWatchResumes(() -> workers.execute(() -> guarded(() -> listAndWatch(mine))));
       listAndWatch(mine);
       probes.start();
@@ -281,10 +284,7 @@ final class Link {
         mine::probe,
         pace,
         clusterKey.toString(),
-        (delay, act) -> {
-          long timer = vertx.setTimer(delay.toMillis(), fired -> act.run());
-          return () -> vertx.cancelTimer(timer);
-        },
+        this::startTimer,
         System::nanoTime,
         new Probes.Owner() {
           @Override
@@ -307,6 +307,11 @@ final class Link {
             return !givenUp(mine, failure, inARow);
           }
         });
+  }
+
+  private Runnable startTimer(Duration delay, Runnable action) {
+    long timer = vertx.setTimer(delay.toMillis(), fired -> action.run());
+    return () -> vertx.cancelTimer(timer);
   }
 
   private synchronized boolean givenUp(WorkloadConnection mine, Throwable failure, int inARow) {
@@ -377,6 +382,8 @@ final class Link {
     if (probes != null) {
       probes.stop();
       probes = null;
+      pings.stop();
+      pings = null;
     }
     if (watch != null) {
       watch.close();
@@ -396,7 +403,9 @@ final class Link {
     if (closed || watch == null || !nodesKnown) {
       return;
     }
-    observations.deliver(clusterKey, clusterUid, new NodesObservation(watch.nodes()));
+    List<NodeObservation> nodes = watch.nodes();
+    pings.setControlPlaneNodes(nodes.stream().filter(NodeObservation::controlPlane).count());
+    observations.deliver(clusterKey, clusterUid, new NodesObservation(nodes));
     if (!kubeadmConfig) {
       WorkloadConnection mine = connection;
       workers.execute(() -> checkKubeadmConfig(mine));

@@ -70,7 +70,9 @@ class Links implements WatchRequestListener {
       @ConfigProperty(name = "capi.workload.probe-interval", defaultValue = "10S")
           Duration probeInterval,
       @ConfigProperty(name = "capi.workload.probe-interval-steady", defaultValue = "30S")
-          Duration steadyInterval) {
+          Duration steadyInterval,
+      @ConfigProperty(name = "capi.workload.ping-interval", defaultValue = "5S")
+          Duration pingInterval) {
     this.secrets = secrets;
     this.vertx = vertx;
     this.clock = clock;
@@ -83,7 +85,7 @@ class Links implements WatchRequestListener {
               thread.setDaemon(true);
               return thread;
             });
-    this.pace = new ProbePace(probeInterval, steadyInterval, TRUST_AFTER, FAILURES);
+    this.pace = new ProbePace(probeInterval, steadyInterval, TRUST_AFTER, FAILURES, pingInterval);
     this.clients =
         new WorkloadClients(
             vertx,

@@ -12,9 +12,15 @@ import java.time.Duration;
  * @param steady between two questions once it has answered for long enough
  * @param trustAfter how long it must have answered each time
  * @param failures after so many failures in a row the connection is given up
+ * @param ping the interval of {@link Pings}; zero turns them off
  */
-record ProbePace(Duration eager, Duration steady, Duration trustAfter, int failures) {
+record ProbePace(
+    Duration eager, Duration steady, Duration trustAfter, int failures, Duration ping) {
   ProbePace {
+    if (ping.isNegative() || (!ping.isZero() && ping.toMillis() < 1)) {
+      throw new IllegalArgumentException(
+          "capi.workload.ping-interval must be 0 or at least 1 ms; found " + ping);
+    }
     if (eager.isNegative() || eager.isZero() || steady.compareTo(eager) < 0) {
       throw new IllegalArgumentException(
           "capi.workload.probe-interval must be positive and capi.workload.probe-interval-steady"

@@ -52,9 +52,19 @@ class LinkTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
   private static final ProbePace PACE =
-      new ProbePace(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(1), 5);
+      new ProbePace(
+          Duration.ofSeconds(10),
+          Duration.ofSeconds(30),
+          Duration.ofMinutes(1),
+          5,
+          Duration.ofSeconds(5));
   private static final ProbePace QUICK =
-      new ProbePace(Duration.ofMillis(100), Duration.ofSeconds(30), Duration.ofMinutes(1), 5);
+      new ProbePace(
+          Duration.ofMillis(100),
+          Duration.ofSeconds(30),
+          Duration.ofMinutes(1),
+          5,
+          Duration.ofSeconds(5));
   private static final Known SETTLED = new Known(true, true, true);
 
   private final Vertx vertx = Vertx.vertx();

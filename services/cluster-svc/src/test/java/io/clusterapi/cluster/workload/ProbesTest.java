@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class ProbesTest {
   private static final ProbePace PACE =
-      new ProbePace(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(1), 5);
+      new ProbePace(
+          Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(1), 5, Duration.ZERO);
 
   /** Time that passes when it is told to, an API server, and the link that has it asked. */
   private static final class World implements Probes.Timers, Probes.Owner {
@@ -190,7 +191,11 @@ class ProbesTest {
     assertThatThrownBy(
             () ->
                 new ProbePace(
-                    Duration.ofSeconds(10), Duration.ofSeconds(5), Duration.ofMinutes(1), 5))
+                    Duration.ofSeconds(10),
+                    Duration.ofSeconds(5),
+                    Duration.ofMinutes(1),
+                    5,
+                    Duration.ZERO))
         .hasMessageContaining("capi.workload.probe-interval-steady")
         .hasMessageContaining("PT5S");
   }

@@ -1,0 +1,71 @@
+package io.clusterapi.workload.api;
+
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * Rewrites the characters of watch events that are outside ASCII as JSON escapes. fabric8 decodes
+ * each chunk of an HTTP watch by itself, and adds a NUL character for every extra byte. One umlaut
+ * in a Node's annotation would break the next event.
+ */
+final class AsciiWatchEvents implements Interceptor {
+  @Override
+  public AsyncBody.Consumer<List<ByteBuffer>> consumer(
+      AsyncBody.Consumer<List<ByteBuffer>> next, HttpRequest request) {
+    if (!WatchOutages.isWatch(request)) {
+      return next;
+    }
+    Escaper escaper = new Escaper();
+    return new AsyncBody.Consumer<>() {
+      @Override
+      public void consume(List<ByteBuffer> chunks, AsyncBody body) throws Exception {
+        next.consume(chunks.stream().map(escaper::escape).toList(), body);
+      }
+
+      @Override
+      public <U> U unwrap(Class<U> target) {
+        return next.unwrap(target);
+      }
+    };
+  }
+
+  /** Escapes the chunks of one response, in order. */
+  private static final class Escaper {
+    private final CharsetDecoder decoder =
+        StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+
+    /** The first bytes of a character that the next chunk completes. */
+    private byte[] incomplete = new byte[0];
+
+    ByteBuffer escape(ByteBuffer chunk) {
+      ByteBuffer bytes =
+          ByteBuffer.allocate(incomplete.length + chunk.remaining())
+              .put(incomplete)
+              .put(chunk)
+              .flip();
+      CharBuffer text = CharBuffer.allocate(bytes.remaining());
+      decoder.decode(bytes, text, false);
+      incomplete = new byte[bytes.remaining()];
+      bytes.get(incomplete);
+      text.flip();
+      StringBuilder ascii = new StringBuilder(text.remaining());
+      while (text.hasRemaining()) {
+        char character = text.get();
+        if (character < 0x80) {
+          ascii.append(character);
+        } else {
+          ascii.append("\\u").append(HexFormat.of().toHexDigits(character));
+        }
+      }
+      return ByteBuffer.wrap(ascii.toString().getBytes(StandardCharsets.US_ASCII));
+    }
+  }
+}
