@@ -14,6 +14,7 @@
   </licenses>
 
   <modules>
+    <module>libs/certificates</module>
     <module>schemas</module>
     <module>libs/planning</module>
     <module>libs/resource-model</module>
@@ -141,6 +142,7 @@
         <scope>import</scope>
       </dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>signin</artifactId><version>${awssdk.signin.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId><version>${project.version}</version></dependency>

@@ -1,5 +1,5 @@
 # Generated from the topic catalogue and the Avro contracts. Do not edit; run:
-#   mvn -q -pl schemas compile exec:java@asyncapi
+#   mvn -q -pl schemas -am compile -Pasyncapi
 asyncapi: 3.0.0
 info:
   title: Cluster API on Kafka

@@ -5,6 +5,7 @@
   <artifactId>capi-schemas</artifactId>
   <name>Avro contracts</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <!-- Kafka's client needs it for OAUTHBEARER and does not bring it. -->
@@ -20,18 +21,19 @@
       <executions><execution><phase>generate-sources</phase><goals><goal>idl</goal></goals>
         <configuration><sourceDirectory>${project.basedir}/src/main/avro</sourceDirectory><stringType>String</stringType><enableDecimalLogicalType>true</enableDecimalLogicalType></configuration></execution></executions></plugin>
     <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
-    <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
-      <executions>
-        <!-- mvn -q -pl schemas compile exec:java@asyncapi -->
-        <execution><id>asyncapi</id><goals><goal>java</goal></goals><configuration>
-          <mainClass>io.clusterapi.schemas.generation.WriteAsyncApi</mainClass>
-          <arguments><argument>${project.basedir}/asyncapi.yaml</argument></arguments>
-        </configuration></execution>
-        <!-- mvn -q -pl schemas compile exec:java@release -->
-        <execution><id>release</id><goals><goal>java</goal></goals><configuration>
-          <mainClass>io.clusterapi.schemas.generation.ReleaseSchemas</mainClass>
-          <arguments><argument>${project.basedir}/src/main/resources/META-INF/schemas/released</argument></arguments>
-        </configuration></execution>
-      </executions></plugin>
   </plugins></build>
+  <profiles>
+    <!-- mvn -q -pl schemas -am compile -Pasyncapi -->
+    <profile><id>asyncapi</id><build><plugins><plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+      <executions><execution><id>asyncapi</id><phase>compile</phase><goals><goal>java</goal></goals><configuration>
+        <mainClass>io.clusterapi.schemas.generation.WriteAsyncApi</mainClass>
+        <arguments><argument>${project.basedir}/asyncapi.yaml</argument></arguments>
+      </configuration></execution></executions></plugin></plugins></build></profile>
+    <!-- mvn -q -pl schemas -am compile -Prelease-schemas -->
+    <profile><id>release-schemas</id><build><plugins><plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+      <executions><execution><id>release-schemas</id><phase>compile</phase><goals><goal>java</goal></goals><configuration>
+        <mainClass>io.clusterapi.schemas.generation.ReleaseSchemas</mainClass>
+        <arguments><argument>${project.basedir}/src/main/resources/META-INF/schemas/released</argument></arguments>
+      </configuration></execution></executions></plugin></plugins></build></profile>
+  </profiles>
 </project>

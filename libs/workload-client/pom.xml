@@ -5,6 +5,7 @@
   <artifactId>capi-workload-client</artifactId>
   <name>Workload cluster client</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></dependency>
     <!-- etcd's protocol only: jetcd's own client is built for Vert.x 5 and fails with the 4.5 of Quarkus. -->

@@ -2,8 +2,8 @@ package io.clusterapi.benchmarks.http;
 
 import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.AdminTls;
 import io.clusterapi.local.Component;
-import io.clusterapi.local.pki.AdminTls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

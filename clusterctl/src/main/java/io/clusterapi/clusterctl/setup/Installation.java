@@ -3,11 +3,12 @@ package io.clusterapi.clusterctl.setup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.certificates.CertificateAuthority;
+import io.clusterapi.certificates.PemException;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +87,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
       found =
           CertificateAuthority.read(
               text(stored.orElseThrow(), "tls.crt"), text(stored.get(), "tls.key"));
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
+    } catch (PemException | IllegalArgumentException e) {
       throw new Failure(
           "The Secret %s/%s holds no authority made by this command: %s."
               .formatted(namespace, name, e.getMessage()),

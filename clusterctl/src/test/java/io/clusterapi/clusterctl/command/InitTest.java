@@ -3,10 +3,10 @@ package io.clusterapi.clusterctl.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.certificates.CertificateAuthority;
 import io.clusterapi.clusterctl.install.Choices;
 import io.clusterapi.clusterctl.install.ObjectId;
 import io.clusterapi.clusterctl.install.Release;
-import io.clusterapi.clusterctl.setup.CertificateAuthority;
 import io.clusterapi.model.ProviderCatalog;
 import java.io.IOException;
 import java.nio.file.Files;

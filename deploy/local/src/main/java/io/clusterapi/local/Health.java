@@ -1,7 +1,5 @@
 package io.clusterapi.local;
 
-import io.clusterapi.local.pki.AdminTls;
-import io.clusterapi.local.pki.ManagementPki;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -10,7 +10,6 @@ import io.clusterapi.embedded.PostgresSettings;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.embedded.Running;
 import io.clusterapi.embedded.StartException;
-import io.clusterapi.local.pki.ManagementPki;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

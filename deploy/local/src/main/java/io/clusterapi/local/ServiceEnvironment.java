@@ -1,6 +1,5 @@
 package io.clusterapi.local;
 
-import io.clusterapi.local.pki.ManagementPki;
 import io.clusterapi.model.ProviderSimulation;
 import java.util.Collection;
 import java.util.Map;

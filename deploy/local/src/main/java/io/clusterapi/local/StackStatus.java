@@ -2,7 +2,6 @@ package io.clusterapi.local;
 
 import io.clusterapi.embedded.Ports;
 import io.clusterapi.embedded.ProcessRecord;
-import io.clusterapi.local.pki.ManagementPki;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,8 +8,6 @@ import io.clusterapi.embedded.CacheFolder;
 import io.clusterapi.embedded.PortTakenException;
 import io.clusterapi.embedded.ProcessIdentity;
 import io.clusterapi.embedded.StartException;
-import io.clusterapi.local.pki.AdminTls;
-import io.clusterapi.local.pki.ManagementPki;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,7 +2,6 @@ package io.clusterapi.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.local.pki.ManagementPki;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
-import io.clusterapi.local.pki.ManagementPki;
+import io.clusterapi.local.ManagementPki;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package io.clusterapi.e2e.stack;
 
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
-import io.clusterapi.local.pki.ManagementPki;
+import io.clusterapi.local.ManagementPki;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

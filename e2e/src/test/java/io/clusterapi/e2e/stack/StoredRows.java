@@ -2,7 +2,7 @@ package io.clusterapi.e2e.stack;
 
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
-import io.clusterapi.local.pki.ManagementPki;
+import io.clusterapi.local.ManagementPki;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

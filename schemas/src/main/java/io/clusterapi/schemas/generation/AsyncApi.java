@@ -69,7 +69,7 @@ public final class AsyncApi {
   public static String yaml() {
     try {
       return "# Generated from the topic catalogue and the Avro contracts. Do not edit; run:\n"
-          + "#   mvn -q -pl schemas compile exec:java@asyncapi\n"
+          + "#   mvn -q -pl schemas -am compile -Pasyncapi\n"
           + YAML.writeValueAsString(document());
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);

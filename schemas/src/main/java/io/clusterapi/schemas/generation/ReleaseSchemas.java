@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import org.apache.avro.Schema;
 
 /**
- * Records the current schemas as released: {@code mvn -q -pl schemas compile exec:java@release}.
- * From then on the build refuses incompatible changes, and records written with these schemas stay
- * readable. Released files are never changed or removed.
+ * Records the current schemas as released: {@code mvn -q -pl schemas -am compile
+ * -Prelease-schemas}. From then on the build refuses incompatible changes, and records written with
+ * these schemas stay readable. Released files are never changed or removed.
  */
 public final class ReleaseSchemas {
   static final String INDEX = "index";

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes the AsyncAPI document: {@code mvn -q -pl schemas compile exec:java@asyncapi}. */
+/** Writes the AsyncAPI document: {@code mvn -q -pl schemas -am compile -Pasyncapi}. */
 public final class WriteAsyncApi {
   private WriteAsyncApi() {}
 

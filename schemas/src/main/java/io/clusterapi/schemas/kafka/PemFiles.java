@@ -1,22 +1,17 @@
 package io.clusterapi.schemas.kafka;
 
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PemException;
+import io.clusterapi.certificates.Tls;
 import io.clusterapi.schemas.WrongSetting;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Certificates and keys from PEM files, as the JDK's own TLS takes them. */
@@ -30,22 +25,13 @@ public final class PemFiles {
    * @throws WrongSetting when the file cannot be read or has none
    */
   public static List<X509Certificate> certificates(Path file, String setting) {
-    try (InputStream in = Files.newInputStream(file)) {
-      List<X509Certificate> all =
-          CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-              .map(X509Certificate.class::cast)
-              .toList();
-      if (!all.isEmpty()) {
-        return all;
-      }
-    } catch (IOException e) {
-      throw unreadable(file, setting, e);
-    } catch (CertificateException e) {
-      // The same as none.
+    try {
+      return Pem.certificates(read(file, setting));
+    } catch (PemException e) {
+      throw new WrongSetting(
+          "%s: %s has no certificate; it needs -----BEGIN CERTIFICATE-----."
+              .formatted(setting, file));
     }
-    throw new WrongSetting(
-        "%s: %s has no certificate; it needs -----BEGIN CERTIFICATE-----."
-            .formatted(setting, file));
   }
 
   /**
@@ -57,14 +43,11 @@ public final class PemFiles {
    */
   public static PrivateKey key(Path file, PublicKey certified, String setting) {
     try {
-      String pem = PemKey.pkcs8(Files.readString(file), setting);
-      return KeyFactory.getInstance(certified.getAlgorithm())
-          .generatePrivate(
-              new PKCS8EncodedKeySpec(
-                  Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""))));
-    } catch (IOException e) {
-      throw unreadable(file, setting, e);
-    } catch (GeneralSecurityException e) {
+      return Pem.privateKey(read(file, setting), certified);
+    } catch (PemException e) {
+      if (e.problem() != PemException.Problem.OTHER_ALGORITHM) {
+        throw PemKey.refusal(e, setting);
+      }
       throw new WrongSetting(
           "%s: the key in %s is not that of the certificate, which has an %s key."
               .formatted(setting, file, certified.getAlgorithm()),
@@ -74,24 +57,16 @@ public final class PemFiles {
 
   /** Trusts these authorities and no others. */
   public static X509ExtendedTrustManager trust(List<X509Certificate> authorities) {
-    try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      for (X509Certificate authority : authorities) {
-        store.setCertificateEntry("ca-" + store.size(), authority);
-      }
-      TrustManagerFactory managers =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(store);
-      return (X509ExtendedTrustManager) managers.getTrustManagers()[0];
-    } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("the JDK cannot hold certificates", e);
-    }
+    return Tls.trustManager(authorities);
   }
 
-  private static WrongSetting unreadable(Path file, String setting, IOException failure) {
-    return new WrongSetting(
-        "%s: cannot read %s (%s).".formatted(setting, file, failure.getClass().getSimpleName()),
-        failure);
+  private static String read(Path file, String setting) {
+    try {
+      // Comments between the blocks may have any encoding.
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new WrongSetting(
+          "%s: cannot read %s (%s).".formatted(setting, file, e.getClass().getSimpleName()), e);
+    }
   }
 }

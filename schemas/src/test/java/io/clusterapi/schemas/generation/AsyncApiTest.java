@@ -28,7 +28,7 @@ class AsyncApiTest {
 
   @Test
   void theCommittedDocumentMatchesTheContracts() throws IOException {
-    String command = "mvn -q -pl schemas compile exec:java@asyncapi";
+    String command = "mvn -q -pl schemas -am compile -Pasyncapi";
     Path committed = Path.of("asyncapi.yaml");
 
     assertThat(committed).as("run: %s", command).exists();

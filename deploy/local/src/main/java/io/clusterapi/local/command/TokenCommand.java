@@ -1,7 +1,7 @@
 package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.local.pki.ManagementPki;
+import io.clusterapi.local.ManagementPki;
 import java.nio.file.Files;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

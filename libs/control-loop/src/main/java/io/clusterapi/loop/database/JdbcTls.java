@@ -1,14 +1,13 @@
 package io.clusterapi.loop.database;
 
+import io.clusterapi.certificates.Tls;
 import io.clusterapi.schemas.kafka.PemFiles;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Properties;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -20,14 +19,12 @@ import org.postgresql.ssl.WrappedFactory;
  * wants another form of key, and refuses files that others may read, as those of a mounted Secret.
  */
 public final class JdbcTls extends WrappedFactory {
-  private static final char[] NO_PASSWORD = new char[0];
-
   /**
    * Called by the driver.
    *
    * @param properties of the connection
    */
-  public JdbcTls(Properties properties) throws GeneralSecurityException, IOException {
+  public JdbcTls(Properties properties) throws GeneralSecurityException {
     String ca = PGProperty.SSL_ROOT_CERT.getOrDefault(properties);
     String certificate = PGProperty.SSL_CERT.getOrDefault(properties);
     String key = PGProperty.SSL_KEY.getOrDefault(properties);
@@ -41,22 +38,11 @@ public final class JdbcTls extends WrappedFactory {
     factory = context.getSocketFactory();
   }
 
-  private static KeyManager[] identity(Path certificate, Path key)
-      throws GeneralSecurityException, IOException {
-    X509Certificate[] chain =
-        PemFiles.certificates(certificate, "capi.postgres.tls.certificate")
-            .toArray(X509Certificate[]::new);
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    store.setKeyEntry(
-        "client",
-        PemFiles.key(key, chain[0].getPublicKey(), "capi.postgres.tls.key"),
-        NO_PASSWORD,
-        chain);
-    KeyManagerFactory managers =
-        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    managers.init(store, NO_PASSWORD);
-    return managers.getKeyManagers();
+  private static KeyManager[] identity(Path certificate, Path key) {
+    List<X509Certificate> chain =
+        PemFiles.certificates(certificate, "capi.postgres.tls.certificate");
+    return Tls.keyManagers(
+        chain, PemFiles.key(key, chain.get(0).getPublicKey(), "capi.postgres.tls.key"));
   }
 
   /** Null for what the JDK trusts. */

@@ -1,8 +1,8 @@
 package io.clusterapi.controlplane.operation;
 
+import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
-import io.clusterapi.controlplane.pki.PkiException;
 import io.clusterapi.controlplane.planning.Certificates;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;

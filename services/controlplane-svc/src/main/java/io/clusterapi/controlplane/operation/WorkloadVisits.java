@@ -1,12 +1,12 @@
 package io.clusterapi.controlplane.operation;
 
+import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.pki.CertificateAuthority;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.pki.KeyAlgorithm;
-import io.clusterapi.controlplane.pki.PkiException;
 import io.clusterapi.controlplane.planning.JoinToken;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;

@@ -1,15 +1,16 @@
 package io.clusterapi.controlplane.pki;
 
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PkiException;
+import io.clusterapi.certificates.Signing;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,11 +25,8 @@ import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * A certificate authority with its key.
@@ -76,7 +74,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
           false,
           new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
       return new CertificateAuthority(
-          sign(builder, keys.getPrivate(), keys.getPublic()), keys.getPrivate());
+          Signing.sign(builder, keys.getPrivate(), keys.getPublic()), keys.getPrivate());
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("Cannot create the authority " + commonName, e);
     }
@@ -113,7 +111,8 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
   }
 
   public Credentials credentials() {
-    return new Credentials(Pem.encode(certificate), Pem.encode(key, certificate.getPublicKey()));
+    return new Credentials(
+        Pem.encode(certificate), KubeadmKeys.encode(key, certificate.getPublicKey()));
   }
 
   /**
@@ -151,8 +150,9 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
           Extension.authorityKeyIdentifier,
           false,
           new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
-      X509Certificate issued = sign(builder, key, certificate.getPublicKey());
-      return new Credentials(Pem.encode(issued), Pem.encode(keys.getPrivate(), keys.getPublic()));
+      X509Certificate issued = Signing.sign(builder, key, certificate.getPublicKey());
+      return new Credentials(
+          Pem.encode(issued), KubeadmKeys.encode(keys.getPrivate(), keys.getPublic()));
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("Cannot issue a client certificate to " + commonName, e);
     }
@@ -171,9 +171,11 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
    * Public Key Info) of every certificate in the text, as kubeadm's {@code caCertHashes}.
    */
   public static List<String> discoveryHashes(String certificatesPem) {
-    List<X509Certificate> certificates = Pem.certificates(certificatesPem);
-    if (certificates.isEmpty()) {
-      throw new PkiException("tls.crt: no CERTIFICATE block found in the PEM data");
+    List<X509Certificate> certificates;
+    try {
+      certificates = Pem.certificates(certificatesPem);
+    } catch (PkiException e) {
+      throw new PkiException("tls.crt: " + e.getMessage());
     }
     return certificates.stream()
         .map(c -> "sha256:" + HexFormat.of().formatHex(sha256(c.getPublicKey().getEncoded())))
@@ -183,27 +185,6 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
   @Override
   public String toString() {
     return "CertificateAuthority[" + certificate.getSubjectX500Principal().getName() + "]";
-  }
-
-  private static X509Certificate sign(
-      JcaX509v3CertificateBuilder builder, PrivateKey key, PublicKey publicKey)
-      throws GeneralSecurityException {
-    try {
-      var signer = new JcaContentSignerBuilder(signatureAlgorithm(publicKey)).build(key);
-      return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
-    } catch (OperatorCreationException e) {
-      throw new GeneralSecurityException(e);
-    }
-  }
-
-  private static String signatureAlgorithm(PublicKey key) {
-    if (key instanceof RSAPublicKey) {
-      return "SHA256withRSA";
-    }
-    if (key instanceof ECPublicKey ec) {
-      return ec.getParams().getOrder().bitLength() > 256 ? "SHA384withECDSA" : "SHA256withECDSA";
-    }
-    throw new PkiException("tls.key: keys are RSA or EC, found " + key.getAlgorithm());
   }
 
   private static BigInteger serial(SecureRandom random) {

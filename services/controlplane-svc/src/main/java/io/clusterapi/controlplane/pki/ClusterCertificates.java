@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.pki;
 
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PkiException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -106,7 +108,8 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
         made.put(
             purpose,
             new Credentials(
-                Pem.encode(pair.getPublic()), Pem.encode(pair.getPrivate(), pair.getPublic())));
+                Pem.encode(pair.getPublic()),
+                KubeadmKeys.encode(pair.getPrivate(), pair.getPublic())));
       } else {
         made.put(
             purpose,

@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.pki;
 
+import io.clusterapi.certificates.PkiException;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.pki;
 
+import io.clusterapi.certificates.PkiException;
+
 /**
  * What a certificate Secret holds, as PEM text.
  *

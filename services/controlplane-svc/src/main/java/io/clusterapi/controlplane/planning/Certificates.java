@@ -1,11 +1,11 @@
 package io.clusterapi.controlplane.planning;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.Credentials;
-import io.clusterapi.controlplane.pki.PkiException;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.PlanningScope;

@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.planning;
 
+import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.bootstrap.BootstrapData;
 import io.clusterapi.controlplane.bootstrap.BootstrapException;
 import io.clusterapi.controlplane.bootstrap.Discovery;
@@ -8,7 +9,6 @@ import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.Credentials;
-import io.clusterapi.controlplane.pki.PkiException;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.MachineDesired;

@@ -1,9 +1,9 @@
 package io.clusterapi.controlplane.planning;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.pki.AdminKubeconfig;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
-import io.clusterapi.controlplane.pki.PkiException;
 import io.clusterapi.events.Endpoint;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;

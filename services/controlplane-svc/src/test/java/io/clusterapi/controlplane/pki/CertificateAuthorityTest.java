@@ -3,6 +3,8 @@ package io.clusterapi.controlplane.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PkiException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;

@@ -1,21 +1,16 @@
 package io.clusterapi.gateway.access;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PemException;
+import io.clusterapi.certificates.Tls;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /** Certificate authorities whose client certificates are believed. */
@@ -44,36 +39,11 @@ public final class Authorities {
     if (pem.isBlank()) {
       return NONE;
     }
-    List<X509Certificate> certificates =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
-            .stream()
-            .map(X509Certificate.class::cast)
-            .toList();
-    if (certificates.isEmpty()) {
-      throw new CertificateException("no certificate found");
-    }
-    return new Authorities(certificates, verifier(certificates));
-  }
-
-  private static X509TrustManager verifier(List<X509Certificate> certificates)
-      throws CertificateException {
     try {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      for (int i = 0; i < certificates.size(); i++) {
-        store.setCertificateEntry(Integer.toString(i), certificates.get(i));
-      }
-      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-      factory.init(store);
-      for (TrustManager manager : factory.getTrustManagers()) {
-        if (manager instanceof X509TrustManager found) {
-          return found;
-        }
-      }
-      throw new IllegalStateException("every Java can check certificates");
-    } catch (GeneralSecurityException | IOException e) {
-      throw new CertificateException("cannot use the certificates: " + e.getMessage(), e);
+      List<X509Certificate> certificates = Pem.certificates(pem);
+      return new Authorities(certificates, Tls.trustManager(certificates));
+    } catch (PemException e) {
+      throw new CertificateException(e.getMessage(), e);
     }
   }
 

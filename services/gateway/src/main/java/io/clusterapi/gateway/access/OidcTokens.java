@@ -1,14 +1,14 @@
 package io.clusterapi.gateway.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PemException;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -229,13 +229,9 @@ final class OidcTokens {
   }
 
   private static Collection<X509Certificate> certificates(String file) {
-    try (InputStream in = Files.newInputStream(Path.of(file))) {
-      List<X509Certificate> certificates = new ArrayList<>();
-      CertificateFactory.getInstance("X.509")
-          .generateCertificates(in)
-          .forEach(each -> certificates.add((X509Certificate) each));
-      return certificates;
-    } catch (IOException | CertificateException e) {
+    try {
+      return Pem.certificates(Files.readString(Path.of(file), StandardCharsets.ISO_8859_1));
+    } catch (IOException | PemException e) {
       throw new IllegalStateException(
           "capi.oidc.ca-file: cannot read certificates from " + file + " (" + e.getMessage() + ")",
           e);

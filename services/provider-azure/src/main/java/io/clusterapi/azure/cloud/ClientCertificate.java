@@ -1,23 +1,19 @@
 package io.clusterapi.azure.cloud;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.PemException;
 import io.clusterapi.model.Mapper;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The certificate and key of a service principal. It uses them to sign an assertion in place of a
@@ -26,9 +22,6 @@ import java.util.regex.Pattern;
 final class ClientCertificate {
   /** Long enough for a request, and too short for a thief. */
   private static final Duration VALID = Duration.ofMinutes(10);
-
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
 
   private final X509Certificate certificate;
   private final PrivateKey key;
@@ -39,42 +32,22 @@ final class ClientCertificate {
   }
 
   /**
-   * Reads PEM text with a private key (PKCS#8) and the certificate, in any order; the first
-   * certificate of a chain is used.
+   * Reads PEM text with a private key and the certificate, in any order; the first certificate of a
+   * chain is used.
    *
    * @throws IllegalArgumentException naming what is missing or unreadable, without quoting the text
    */
   static ClientCertificate read(String pem) {
-    byte[] certificate = null;
-    byte[] key = null;
-    Matcher blocks = BLOCK.matcher(pem);
-    while (blocks.find()) {
-      byte[] content = Base64.getMimeDecoder().decode(blocks.group(2));
-      switch (blocks.group(1)) {
-        case "CERTIFICATE" -> certificate = certificate == null ? content : certificate;
-        case "PRIVATE KEY" -> key = content;
-        case "RSA PRIVATE KEY", "ENCRYPTED PRIVATE KEY" ->
-            throw new IllegalArgumentException(
-                "wanted the key as BEGIN PRIVATE KEY, found BEGIN %s: convert it with openssl pkcs8 -topk8 -nocrypt"
-                    .formatted(blocks.group(1)));
-        default -> {
-          // Other entries, such as key parameters, are ignored.
-        }
-      }
-    }
-    if (certificate == null || key == null) {
-      throw new IllegalArgumentException(
-          "wanted PEM text with BEGIN CERTIFICATE and BEGIN PRIVATE KEY, found no "
-              + (certificate == null ? "certificate" : "private key"));
-    }
     try {
-      return new ClientCertificate(
-          (X509Certificate)
-              CertificateFactory.getInstance("X.509")
-                  .generateCertificate(new ByteArrayInputStream(certificate)),
-          KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(key)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalArgumentException("wanted an RSA certificate and its key, found others", e);
+      X509Certificate certificate = Pem.certificate(pem);
+      PrivateKey key = Pem.privateKey(pem, certificate.getPublicKey());
+      if (!key.getAlgorithm().equals("RSA")) {
+        throw new IllegalArgumentException("wanted an RSA key, found " + key.getAlgorithm());
+      }
+      return new ClientCertificate(certificate, key);
+    } catch (PemException e) {
+      throw new IllegalArgumentException(
+          "wanted PEM text with a certificate and its RSA key, but " + e.getMessage(), e);
     }
   }
 

@@ -93,19 +93,19 @@ class ClientCertificateTest {
   void aMissingElementIsNamedWithoutQuotingTheText() {
     byte[] key = pair.getPrivate().getEncoded();
     assertThatThrownBy(() -> ClientCertificate.read(block("CERTIFICATE", certificate)))
-        .hasMessageEndingWith("found no private key");
+        .hasMessageContaining("no private key block");
     assertThatThrownBy(() -> ClientCertificate.read(block("PRIVATE KEY", key)))
-        .hasMessageEndingWith("found no certificate");
+        .hasMessageContaining("no CERTIFICATE block");
     assertThatThrownBy(
             () ->
                 ClientCertificate.read(
-                    block("RSA PRIVATE KEY", key) + block("CERTIFICATE", certificate)))
-        .hasMessageContaining("openssl pkcs8")
+                    block("ENCRYPTED PRIVATE KEY", key) + block("CERTIFICATE", certificate)))
+        .hasMessageContaining("pass phrase")
         .hasMessageNotContaining(Base64.getEncoder().encodeToString(key).substring(0, 20));
     assertThatThrownBy(
             () ->
                 ClientCertificate.read(
                     block("PRIVATE KEY", certificate) + block("CERTIFICATE", certificate)))
-        .hasMessage("wanted an RSA certificate and its key, found others");
+        .hasMessageEndingWith("the private key block cannot be decoded");
   }
 }

@@ -1,8 +1,8 @@
-package io.clusterapi.local.pki;
+package io.clusterapi.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.local.StateFolder;
+import io.clusterapi.certificates.Pem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -32,8 +32,9 @@ class ManagementPkiTest {
 
   @Test
   void theGatewaysCertificateServesTheLoopbackAddress() throws Exception {
-    X509Certificate certificate = Pem.certificate(pki.gatewayCertificate());
-    certificate.verify(Pem.certificate(pki.authorityCertificate()).getPublicKey());
+    X509Certificate certificate = Pem.certificate(Files.readString(pki.gatewayCertificate()));
+    certificate.verify(
+        Pem.certificate(Files.readString(pki.authorityCertificate())).getPublicKey());
     assertThat(certificate.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1");
     assertThat(certificate.getSubjectAlternativeNames())
         .extracting(name -> name.get(1).toString())
@@ -42,8 +43,9 @@ class ManagementPkiTest {
 
   @Test
   void theAdministratorBelongsToTheAdminsGroup() throws Exception {
-    X509Certificate certificate = Pem.certificate(pki.adminCertificate());
-    certificate.verify(Pem.certificate(pki.authorityCertificate()).getPublicKey());
+    X509Certificate certificate = Pem.certificate(Files.readString(pki.adminCertificate()));
+    certificate.verify(
+        Pem.certificate(Files.readString(pki.authorityCertificate())).getPublicKey());
     assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=admin,O=capi:admins");
     assertThat(certificate.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.2");
     assertThat(AdminTls.context(pki).getProtocol()).isEqualTo("TLS");
@@ -102,7 +104,7 @@ class ManagementPkiTest {
       Instant start = NOW.plus(Duration.ofDays(age));
       pki.ensure(16443, start);
       for (Path certificate : List.of(pki.gatewayCertificate(), pki.adminCertificate())) {
-        assertThat(Pem.certificate(certificate).getNotAfter().toInstant())
+        assertThat(Pem.certificate(Files.readString(certificate)).getNotAfter().toInstant())
             .as("%s of a stack started after %d days", certificate.getFileName(), age)
             .isAfterOrEqualTo(start.plus(Duration.ofDays(365)));
       }

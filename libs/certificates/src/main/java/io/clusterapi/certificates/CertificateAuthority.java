@@ -1,22 +1,16 @@
-package io.clusterapi.clusterctl.setup;
+package io.clusterapi.certificates;
 
-import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
@@ -31,19 +25,14 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.CertIOException;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Signs the certificates of one installation. Its keys are P-256. */
 public final class CertificateAuthority {
   private static final Duration OWN_LIFE = Duration.ofDays(3650);
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final Base64.Encoder LINES =
-      Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
 
   private final X509Certificate certificate;
   private final PrivateKey key;
@@ -75,19 +64,20 @@ public final class CertificateAuthority {
       KeyPair pair = keyPair();
       return signedByItself(
           new X500Principal("CN=" + name), pair.getPublic(), pair.getPrivate(), now);
-    } catch (GeneralSecurityException | OperatorCreationException | CertIOException e) {
+    } catch (GeneralSecurityException | CertIOException e) {
       throw new IllegalStateException("cannot make an authority", e);
     }
   }
 
-  /** The authority that {@link #certificatePem()} and {@link #keyPem()} were taken from. */
-  public static CertificateAuthority read(String certificatePem, String keyPem)
-      throws GeneralSecurityException {
-    String body = keyPem.replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
-    PrivateKey key =
-        KeyFactory.getInstance("EC")
-            .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(body)));
-    return new CertificateAuthority(certificate(certificatePem), key);
+  /**
+   * Reads an authority from its {@link #certificatePem()} and {@link #keyPem()}.
+   *
+   * @throws PemException when one of them cannot be read
+   */
+  public static CertificateAuthority read(String certificatePem, String keyPem) {
+    X509Certificate certificate = Pem.certificate(certificatePem);
+    return new CertificateAuthority(
+        certificate, Pem.privateKey(keyPem, certificate.getPublicKey()));
   }
 
   /**
@@ -102,19 +92,19 @@ public final class CertificateAuthority {
     try {
       return signedByItself(
           certificate.getSubjectX500Principal(), certificate.getPublicKey(), key, now);
-    } catch (GeneralSecurityException | OperatorCreationException | CertIOException e) {
+    } catch (GeneralSecurityException | CertIOException e) {
       throw new IllegalStateException("cannot renew the authority's certificate", e);
     }
   }
 
   /** Its own certificate, which others trust. */
   public String certificatePem() {
-    return pem(certificate);
+    return Pem.encode(certificate);
   }
 
   /** Its key. */
   public String keyPem() {
-    return pem("PRIVATE KEY", key.getEncoded());
+    return Pem.encode(key);
   }
 
   /**
@@ -150,8 +140,9 @@ public final class CertificateAuthority {
                 names.stream().map(CertificateAuthority::general).toArray(GeneralName[]::new)));
       }
       return new Issued(
-          pem(sign(builder, key)), pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
-    } catch (GeneralSecurityException | OperatorCreationException | CertIOException e) {
+          Pem.encode(Signing.sign(builder, key, certificate.getPublicKey())),
+          Pem.encode(pair.getPrivate()));
+    } catch (GeneralSecurityException | CertIOException e) {
       throw new IllegalStateException("cannot sign a certificate for " + subject, e);
     }
   }
@@ -164,30 +155,30 @@ public final class CertificateAuthority {
   /** Whether a certificate is of this authority, has all the names, and is valid until then. */
   public boolean isGood(String certificatePem, List<String> names, Instant until) {
     try {
-      X509Certificate issued = certificate(certificatePem);
+      X509Certificate issued = Pem.certificate(certificatePem);
       issued.verify(certificate.getPublicKey());
       Set<Object> found = new HashSet<>();
       if (issued.getSubjectAlternativeNames() != null) {
         issued.getSubjectAlternativeNames().forEach(name -> found.add(name.get(1)));
       }
       return found.containsAll(names) && until.isBefore(issued.getNotAfter().toInstant());
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException | PemException e) {
       return false;
     }
   }
 
-  /** From when on a certificate is valid; the distant past when it is none. */
-  static Instant beginning(String certificatePem) {
+  /** The start of a certificate's validity; the distant past when the text has no certificate. */
+  public static Instant beginning(String certificatePem) {
     try {
-      return certificate(certificatePem).getNotBefore().toInstant();
-    } catch (GeneralSecurityException e) {
+      return Pem.certificate(certificatePem).getNotBefore().toInstant();
+    } catch (PemException e) {
       return Instant.MIN;
     }
   }
 
   private static CertificateAuthority signedByItself(
       X500Principal name, PublicKey publicKey, PrivateKey key, Instant now)
-      throws GeneralSecurityException, OperatorCreationException, CertIOException {
+      throws GeneralSecurityException, CertIOException {
     JcaX509v3CertificateBuilder builder =
         new JcaX509v3CertificateBuilder(
             name, serial(), from(now), Date.from(now.plus(OWN_LIFE)), name, publicKey);
@@ -199,13 +190,7 @@ public final class CertificateAuthority {
             Extension.subjectKeyIdentifier,
             false,
             new JcaX509ExtensionUtils().createSubjectKeyIdentifier(publicKey));
-    return new CertificateAuthority(sign(builder, key), key);
-  }
-
-  private static X509Certificate sign(JcaX509v3CertificateBuilder builder, PrivateKey key)
-      throws GeneralSecurityException, OperatorCreationException {
-    return new JcaX509CertificateConverter()
-        .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(key)));
+    return new CertificateAuthority(Signing.sign(builder, key, publicKey), key);
   }
 
   private static KeyPair keyPair() throws GeneralSecurityException {
@@ -221,24 +206,5 @@ public final class CertificateAuthority {
   // Five minutes in the past: a client whose clock is a little behind accepts it all the same.
   private static Date from(Instant now) {
     return Date.from(now.minus(Duration.ofMinutes(5)));
-  }
-
-  private static X509Certificate certificate(String pem) throws GeneralSecurityException {
-    return (X509Certificate)
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-  }
-
-  private static String pem(X509Certificate certificate) {
-    try {
-      return pem("CERTIFICATE", certificate.getEncoded());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a certificate that was read or signed has a form", e);
-    }
-  }
-
-  private static String pem(String label, byte[] content) {
-    return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-        .formatted(label, LINES.encodeToString(content), label);
   }
 }

@@ -1,13 +1,12 @@
-package io.clusterapi.local.pki;
+package io.clusterapi.local;
 
-import io.clusterapi.clusterctl.setup.CertificateAuthority;
-import io.clusterapi.local.StateFolder;
+import io.clusterapi.certificates.CertificateAuthority;
+import io.clusterapi.certificates.PemException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,13 +91,13 @@ public record ManagementPki(StateFolder state) {
           () -> "simulated." + HexFormat.of().formatHex(random(16)) + ".token");
       ensureSecret(state.secretsKey(), () -> Base64.getEncoder().encodeToString(random(32)));
       ensureSecret(state.postgresPassword(), () -> HexFormat.of().formatHex(random(16)));
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (PemException | IOException e) {
       throw new IllegalStateException(
           "Cannot make the management API's certificates in " + state.pki(), e);
     }
   }
 
-  private CertificateAuthority authority(Instant now) throws GeneralSecurityException, IOException {
+  private CertificateAuthority authority(Instant now) throws IOException {
     Path key = state.pki().resolve("ca.key");
     if (Files.exists(key) && Files.exists(authorityCertificate())) {
       return CertificateAuthority.read(

@@ -1,0 +1,77 @@
+package io.clusterapi.certificates;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** Hands certificates and keys to the JDK's TLS. */
+public final class Tls {
+  // The key store exists only in memory, but Java requires a password for its entries.
+  private static final char[] NO_PASSWORD = new char[0];
+
+  private Tls() {}
+
+  /** Trusts these authorities and no others. */
+  public static X509ExtendedTrustManager trustManager(List<X509Certificate> authorities) {
+    try {
+      KeyStore store = emptyStore();
+      for (X509Certificate authority : authorities) {
+        store.setCertificateEntry("ca-" + store.size(), authority);
+      }
+      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+      factory.init(store);
+      return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("The JDK cannot hold certificates", e);
+    }
+  }
+
+  /** Presents the certificates of one PEM text with the key of another. */
+  public static KeyManager[] keyManagers(String chainPem, String keyPem) {
+    List<X509Certificate> chain = Pem.certificates(chainPem);
+    return keyManagers(chain, Pem.privateKey(keyPem, chain.get(0).getPublicKey()));
+  }
+
+  /** Presents a chain, whose first certificate belongs to the key. */
+  public static KeyManager[] keyManagers(List<X509Certificate> chain, PrivateKey key) {
+    try {
+      KeyStore store = emptyStore();
+      store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+      KeyManagerFactory factory =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      factory.init(store, NO_PASSWORD);
+      return factory.getKeyManagers();
+    } catch (GeneralSecurityException | IOException e) {
+      throw new PkiException("the certificates are no chain: each must be signed by the next");
+    }
+  }
+
+  /** A context that presents a certificate and trusts only the given authorities; all are PEM. */
+  public static SSLContext context(String authorities, String chain, String key) {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          keyManagers(chain, key),
+          new TrustManager[] {trustManager(Pem.certificates(authorities))},
+          null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("The JDK has no TLS", e);
+    }
+  }
+
+  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    return store;
+  }
+}
