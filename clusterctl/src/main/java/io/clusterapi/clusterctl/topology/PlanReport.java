@@ -25,11 +25,12 @@ public final class PlanReport {
     clusters++;
     boolean held =
         planned.plan().upgrade().workers().values().stream().anyMatch(UpgradeSteps.Step::waits);
-    if (changes.isEmpty() && !held) {
+    if (changes.isEmpty() && !held && planned.plan().warnings().isEmpty()) {
       return;
     }
     changed += changes.isEmpty() ? 0 : 1;
     heading(planned.cluster());
+    planned.plan().warnings().forEach(warning -> lines.add(2, "warning: " + warning));
     upgrade(planned.plan().upgrade());
     changes.forEach(change -> change(planned, change));
     lines.add(0, "");
@@ -82,7 +83,8 @@ public final class PlanReport {
             (name, step) -> {
               if (step.waits()) {
                 lines.add(
-                    2, "hold " + name + " at " + step.version() + ": it gets no change for now");
+                    2,
+                    "hold " + name + " at " + step.version() + ": only its health check changes");
               }
             });
   }

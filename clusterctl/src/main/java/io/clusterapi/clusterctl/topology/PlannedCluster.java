@@ -73,7 +73,7 @@ public record PlannedCluster(
   }
 
   private static ObjectNode changed(StoredObjects stored, ObjectNode old, ObjectNode object) {
-    if (!object.path("kind").asText().equals("KubeadmControlPlane")) {
+    if (!CurrentTopology.isControlPlane(object)) {
       return stored.tryApply(object);
     }
     // Its owner takes one minor version at a time, and the plan may be several ahead.

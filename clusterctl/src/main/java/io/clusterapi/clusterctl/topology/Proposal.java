@@ -13,6 +13,7 @@ import io.clusterapi.model.conversion.ConversionRefused;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
@@ -109,11 +110,20 @@ public final class Proposal {
             .orElseThrow(
                 () ->
                     new Failure(
-                        ClassInUse.missing(cluster) + ".",
+                        ClassInUse.describeMissing(cluster) + ".",
                         "Apply the class, or correct spec.topology.classRef."));
     Key key = Key.of(CLUSTER, tree);
-    refuse(key, TopologyCheck.complete(tree, findStored(key), spec));
-    TopologyNames.refer(cluster, spec);
+    List<Machine> machines =
+        stored
+            .list(
+                Kinds.of(Machine.class),
+                key.namespace(),
+                CurrentTopology.controlPlaneSelector(key.name()))
+            .stream()
+            .map(machine -> Mapper.fromTree(machine, Machine.class))
+            .toList();
+    refuse(key, TopologyCheck.complete(tree, findStored(key), spec, machines));
+    TopologyNames.setReferences(cluster, spec);
     Map<TemplateKey, ObjectNode> templates = new HashMap<>();
     for (TemplateKey template : TemplateKey.all(ClassInUse.of(cluster, spec))) {
       find(templateKey(cluster, template))
@@ -124,7 +134,7 @@ public final class Proposal {
       return new PlannedCluster(
           cluster,
           spec,
-          TopologyPlanner.eventually(cluster, spec, templates, CurrentTopology.of(before)),
+          TopologyPlanner.planFinalState(cluster, spec, templates, CurrentTopology.of(before)),
           before);
     } catch (TopologyFailure e) {
       throw refused(e.getMessage());
@@ -183,9 +193,8 @@ public final class Proposal {
           .find(CurrentTopology.kind(reference.kind), namespace, reference.name)
           .ifPresent(objects::add);
     }
-    for (Kind kind : CurrentTopology.listed(spec)) {
-      objects.addAll(stored.list(kind, namespace, CurrentTopology.selector(cluster)));
-    }
+    CurrentTopology.queries(cluster, spec)
+        .forEach((kind, selector) -> objects.addAll(stored.list(kind, namespace, selector)));
     return objects;
   }
 

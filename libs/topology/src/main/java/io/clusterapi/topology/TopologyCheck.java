@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.plan.TopologyLabels;
+import io.clusterapi.topology.plan.VersionCorrection;
 import io.clusterapi.topology.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,41 +17,65 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.semver4j.Semver;
 
-/** Whether a Cluster and its ClusterClass fit each other. */
+/** Checks that a Cluster and its ClusterClass fit each other. */
 public final class TopologyCheck {
   private static final String PATH = "spec.topology.";
-  private static final String ANY_VERSION =
-      "unsafe.topology.cluster.x-k8s.io/disable-update-version-check";
 
   private TopologyCheck() {}
 
   /**
-   * Fills in the defaults of variables.
+   * Whether {@link #complete} needs the control plane's Machines: the edit lowers the version, or
+   * changes it during an upgrade.
+   */
+  public static boolean mayCorrectVersion(ObjectNode cluster, Optional<ObjectNode> existing) {
+    String stored = existing.map(TopologyCheck::version).orElse("");
+    Semver from = parse(stored);
+    Semver to = parse(version(cluster));
+    return from != null
+        && to != null
+        && !stored.equals(version(cluster))
+        && (to.isLowerThan(from) || isUpgrading(existing.get()));
+  }
+
+  /**
+   * Fills in the defaults of variables and checks the Cluster against its class.
    *
-   * @param cluster with the types of its schema; is changed
-   * @return what does not fit the class
+   * @param cluster has passed the admission of its kind; is changed
+   * @param controlPlaneMachines may be empty unless {@link #mayCorrectVersion} is true
    */
   public static List<FieldError> complete(
-      ObjectNode cluster, Optional<ObjectNode> existing, ClusterClassSpec spec) {
+      ObjectNode cluster,
+      Optional<ObjectNode> existing,
+      ClusterClassSpec spec,
+      List<Machine> controlPlaneMachines) {
     ObjectNode topology = (ObjectNode) cluster.path("spec").path("topology");
-    Optional<JsonNode> old = existing.map(one -> one.path("spec").path("topology"));
-    List<FieldError> errors = new ArrayList<>(Variables.of(spec).complete(topology, old));
-    workers(topology, spec, errors);
-    autoscaled(topology, spec, errors);
-    kinds(cluster, spec, errors);
+    Optional<JsonNode> old = existing.map(stored -> stored.path("spec").path("topology"));
+    List<FieldError> errors =
+        new ArrayList<>(Variables.complete(spec, topology, old, new Budget()));
+    checkWorkerClasses(topology, spec, errors);
+    checkAutoscaledReplicas(topology, spec, errors);
+    checkKinds(cluster, spec, errors);
     String version = topology.path("version").asText();
     if (spec.kubernetesVersions != null && !spec.kubernetesVersions.contains(version)) {
       errors.add(
           FieldError.notSupported(
               PATH + "version", topology.path("version"), spec.kubernetesVersions));
-    } else if (!cluster.path("metadata").path("annotations").has(ANY_VERSION)) {
-      existing.ifPresent(before -> upgrade(before, version, spec, errors));
+    } else if (!cluster
+        .path("metadata")
+        .path("annotations")
+        .has(TopologyLabels.SKIP_VERSION_CHECK)) {
+      Optional<String> problem =
+          mayCorrectVersion(cluster, existing)
+              ? checkCorrection(existing.orElseThrow(), version, controlPlaneMachines)
+              : existing.flatMap(stored -> checkUpgrade(version(stored), version, spec));
+      problem.ifPresent(text -> errors.add(FieldError.invalid(PATH + "version", version, text)));
     }
     return errors;
   }
 
-  private static void workers(ObjectNode topology, ClusterClassSpec spec, List<FieldError> errors) {
-    Set<String> classes = classes(spec);
+  private static void checkWorkerClasses(
+      ObjectNode topology, ClusterClassSpec spec, List<FieldError> errors) {
+    Set<String> classes = workerClasses(spec);
     JsonNode workers = topology.path("workers").path("machineDeployments");
     for (int i = 0; i < workers.size(); i++) {
       if (!classes.contains(workers.get(i).path("class").asText())) {
@@ -61,7 +89,7 @@ public final class TopologyCheck {
   }
 
   /** The topology would undo every decision of an autoscaler that the class asks for. */
-  private static void autoscaled(
+  private static void checkAutoscaledReplicas(
       ObjectNode topology, ClusterClassSpec spec, List<FieldError> errors) {
     JsonNode workers = topology.at("/workers/machineDeployments");
     for (int i = 0; i < workers.size(); i++) {
@@ -76,101 +104,119 @@ public final class TopologyCheck {
   }
 
   private static boolean isAutoscaled(ClusterClassSpec spec, String workerClass) {
-    return classes(spec).contains(workerClass)
+    return workerClasses(spec).contains(workerClass)
         && spec.workers.machineDeployments.stream()
-            .filter(one -> one.className.equals(workerClass))
-            .filter(one -> one.metadata != null && one.metadata.annotations != null)
-            .flatMap(one -> one.metadata.annotations.keySet().stream())
+            .filter(definition -> definition.className.equals(workerClass))
+            .filter(
+                definition ->
+                    definition.metadata != null && definition.metadata.annotations != null)
+            .flatMap(definition -> definition.metadata.annotations.keySet().stream())
             .anyMatch(key -> key.startsWith("cluster.x-k8s.io/cluster-api-autoscaler-node-group-"));
   }
 
-  private static Set<String> classes(ClusterClassSpec spec) {
+  private static Set<String> workerClasses(ClusterClassSpec spec) {
     Set<String> classes = new TreeSet<>();
     if (spec.workers != null && spec.workers.machineDeployments != null) {
-      spec.workers.machineDeployments.forEach(one -> classes.add(one.className));
+      spec.workers.machineDeployments.forEach(definition -> classes.add(definition.className));
     }
     return classes;
   }
 
-  /** A Cluster keeps its infrastructure and control plane when it goes over to another class. */
-  private static void kinds(ObjectNode cluster, ClusterClassSpec spec, List<FieldError> errors) {
-    kind(cluster, "infrastructureRef", spec.infrastructure.templateRef.kind, errors);
-    kind(cluster, "controlPlaneRef", spec.controlPlane.templateRef.kind, errors);
+  /** A Cluster keeps its infrastructure and control plane when it moves to another class. */
+  private static void checkKinds(
+      ObjectNode cluster, ClusterClassSpec spec, List<FieldError> errors) {
+    checkKind(cluster, "infrastructureRef", spec.infrastructure.templateRef.kind, errors);
+    checkKind(cluster, "controlPlaneRef", spec.controlPlane.templateRef.kind, errors);
   }
 
-  private static void kind(
+  private static void checkKind(
       ObjectNode cluster, String reference, String template, List<FieldError> errors) {
     String kind = cluster.path("spec").path(reference).path("kind").asText("");
     if (!kind.isEmpty() && !template.equals(kind + "Template")) {
       errors.add(
           FieldError.forbidden(
               PATH + "classRef",
-              "the Cluster has a " + kind + ", and this class makes one from " + template));
+              "the Cluster has a " + kind + ", but this class has a " + template));
     }
   }
 
-  private static void upgrade(
-      ObjectNode existing, String wanted, ClusterClassSpec spec, List<FieldError> errors) {
-    String stored = existing.at("/spec/topology/version").asText();
-    Semver from = Semver.parse(stored.replaceFirst("^v", ""));
-    Semver to = Semver.parse(wanted.replaceFirst("^v", ""));
-    if (stored.equals(wanted) || from == null || to == null) {
-      return;
+  private static Optional<String> checkUpgrade(
+      String stored, String wanted, ClusterClassSpec spec) {
+    Semver from = parse(stored);
+    Semver to = parse(wanted);
+    if (from == null
+        || to == null
+        || spec.kubernetesVersions != null
+        || to.getMinor() <= from.getMinor() + 1) {
+      return Optional.empty();
     }
-    String path = PATH + "version";
-    if (to.isLowerThan(from)) {
-      errors.add(FieldError.invalid(path, wanted, "cannot go back from " + stored));
-    } else if (spec.kubernetesVersions == null && to.getMinor() > from.getMinor() + 1) {
-      errors.add(
-          FieldError.invalid(
-              path,
-              wanted,
-              "cannot go from "
-                  + stored
-                  + " over more than one minor version; upgrade one by one, or list the versions in"
-                  + " spec.kubernetesVersions of the ClusterClass"));
+    return Optional.of(
+        "cannot go from %s over more than one minor version; upgrade one minor version at a time, or list the versions in spec.kubernetesVersions of the ClusterClass"
+            .formatted(stored));
+  }
+
+  private static Optional<String> checkCorrection(
+      ObjectNode existing, String wanted, List<Machine> machines) {
+    String stored = version(existing);
+    if (VersionCorrection.isAllowed(stored, wanted, machines)) {
+      return Optional.empty();
     }
-    for (JsonNode condition : existing.at("/status/conditions")) {
-      if (condition.path("type").asText().equals("TopologyReconciled")
-          && Set.of("ClusterUpgrading", "MachineDeploymentsUpgradeDeferred")
-              .contains(condition.path("reason").asText())) {
-        errors.add(
-            FieldError.invalid(
-                path, wanted, "cannot change while the upgrade to " + stored + " is under way"));
+    if (parse(wanted).isLowerThan(parse(stored))) {
+      return VersionCorrection.findDowngrade(wanted, machines)
+          .or(() -> Optional.of("cannot go back from " + stored));
+    }
+    return Optional.of(
+        "cannot change while the upgrade to " + stored + " is under way; wait until it ends");
+  }
+
+  private static boolean isUpgrading(ObjectNode cluster) {
+    for (JsonNode condition : cluster.at("/status/conditions")) {
+      if (condition.path("type").asText().equals("TopologyReconciled")) {
+        return Set.of("ClusterUpgrading", "MachineDeploymentsUpgradeDeferred")
+            .contains(condition.path("reason").asText());
       }
     }
+    return false;
   }
 
-  /** What a class no longer has and Clusters still use. */
-  public static List<FieldError> missing(ClusterClassSpec spec, List<Cluster> clusters) {
+  private static String version(ObjectNode cluster) {
+    return cluster.at("/spec/topology/version").asText();
+  }
+
+  private static Semver parse(String version) {
+    return Semver.parse(version.replaceFirst("^v", ""));
+  }
+
+  /** Checks that a changed class still has everything that its Clusters use. */
+  public static List<FieldError> checkUsers(ClusterClassSpec spec, List<Cluster> clusters) {
     List<FieldError> errors = new ArrayList<>();
-    Set<String> classes = classes(spec);
+    Set<String> classes = workerClasses(spec);
     for (Cluster cluster : clusters) {
       var topology = cluster.getSpec().topology;
       String name = cluster.getMetadata().getName();
       if (topology.workers != null && topology.workers.machineDeployments != null) {
-        for (var one : topology.workers.machineDeployments) {
-          if (one.replicas != null && isAutoscaled(spec, one.className)) {
+        for (var entry : topology.workers.machineDeployments) {
+          if (entry.replicas != null && isAutoscaled(spec, entry.className)) {
             errors.add(
                 FieldError.forbidden(
-                    "spec.workers.machineDeployments[" + one.className + "].metadata.annotations",
+                    "spec.workers.machineDeployments[" + entry.className + "].metadata.annotations",
                     "Cluster "
                         + name
                         + " sets replicas of "
-                        + one.name
+                        + entry.name
                         + "; remove them before the autoscaler takes over"));
           }
         }
         topology.workers.machineDeployments.stream()
-            .map(one -> one.className)
-            .filter(one -> !classes.contains(one))
+            .map(entry -> entry.className)
+            .filter(className -> !classes.contains(className))
             .distinct()
             .forEach(
-                one ->
+                className ->
                     errors.add(
                         FieldError.forbidden(
                             "spec.workers.machineDeployments",
-                            "Cluster " + name + " uses the class " + one)));
+                            "Cluster " + name + " uses the class " + className)));
       }
       if (spec.kubernetesVersions != null && !spec.kubernetesVersions.contains(topology.version)) {
         errors.add(

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.patch.ClassPatches;
 import io.clusterapi.topology.patch.PatchFailure;
 import io.clusterapi.topology.patch.TemplateUse;
@@ -54,7 +55,9 @@ class OracleTest {
         "template",
         one ->
             TextNode.valueOf(
-                GoTemplate.parse(one.get("template").asText()).render(shared.get("variables"))));
+                GoTemplate.parse(one.get("template").asText())
+                    .render(shared.get("variables"), new Budget())
+                    .text()));
   }
 
   @Test
@@ -102,8 +105,9 @@ class OracleTest {
         .<ObjectNode>set("selector", selector)
         .set("jsonPatches", one.get("patch"));
     template.set("spec", shared.get("spec"));
-    return new ClassPatches(Mapper.value(spec, ClusterClassSpec.class))
+    return new ClassPatches(Mapper.value(spec, ClusterClassSpec.class), new Budget())
         .apply(template, TemplateUse.workers("gpu-worker"), (ObjectNode) shared.get("variables"))
+        .template()
         .retain("spec");
   }
 
@@ -121,7 +125,8 @@ class OracleTest {
       return TextNode.valueOf("a refused class: " + problems);
     }
     ObjectNode topology = topology(one.get("value"));
-    return Variables.of(spec).complete(topology, Optional.of(topology(one.get("old")))).isEmpty()
+    return Variables.complete(spec, topology, Optional.of(topology(one.get("old"))), new Budget())
+            .isEmpty()
         ? topology.at("/variables/0/value")
         : REFUSED;
   }

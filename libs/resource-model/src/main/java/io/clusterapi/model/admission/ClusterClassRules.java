@@ -6,6 +6,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.NameTemplate;
+import io.clusterapi.model.schema.Schemas;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ final class ClusterClassRules implements Rules {
     if (spec.path("controlPlane").has("machineInfrastructure")) {
       String holder = "controlPlane.machineInfrastructure";
       template(spec, holder, infrastructure, "MachineTemplate", problems);
-    } else {
+    } else if (hasMachines(Trees.at(spec, "controlPlane.templateRef"))) {
       problems.required(
           "spec.controlPlane.machineInfrastructure",
           "the control plane needs a template of its hosts");
@@ -96,6 +97,19 @@ final class ClusterClassRules implements Rules {
           "MachineTemplate",
           problems);
     }
+  }
+
+  /** By Cluster API's contract, a control plane with Machines has {@code spec.machineTemplate}. */
+  private static boolean hasMachines(JsonNode templateRef) {
+    String kind = templateRef.path("kind").asText().replaceFirst("Template$", "");
+    return Kinds.findByApiVersion(templateRef.path("apiVersion").asText(), kind)
+        .map(
+            found ->
+                Schemas.of(found)
+                    .document()
+                    .at("/properties/spec/properties")
+                    .has("machineTemplate"))
+        .orElse(false);
   }
 
   private static void template(
@@ -129,7 +143,7 @@ final class ClusterClassRules implements Rules {
         problems);
   }
 
-  /** Checks a template of names by making one. */
+  /** Checks a template of names by rendering a sample. */
   private static void name(String template, String path, Set<String> more, Problems problems) {
     if (template.isEmpty()) {
       return;
@@ -159,7 +173,7 @@ final class ClusterClassRules implements Rules {
     for (int i = 0; i < list.size(); i++) {
       String name = list.get(i).path("name").asText();
       if (!names.add(name)) {
-        problems.invalid(path + "[" + i + "].name", name, "is the name of another one too");
+        problems.invalid(path + "[" + i + "].name", name, "is used twice; choose another name");
       }
     }
   }

@@ -47,7 +47,7 @@ final class MachineDeploymentRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     MachineSpecRules.clusterNameUnchanged(object, existing, problems);
-    MachineSpecRules.replicas(object, problems);
+    MachineSpecRules.replicas(object, existing, problems);
     MachineSpecRules.template(object, problems);
     MachineSpecRules.skippedPreflightChecks(object, problems);
     MachineSpecRules.naming(object, "spec.machineNaming.template", "machineSet", problems);

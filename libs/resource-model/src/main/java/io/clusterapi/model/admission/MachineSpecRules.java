@@ -1,6 +1,7 @@
 package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.LabelSelectors;
@@ -24,6 +25,8 @@ final class MachineSpecRules {
           "KubernetesVersionSkew",
           "ControlPlaneIsStable",
           "ControlPlaneVersionSkew");
+
+  private static final int MAX_REPLICAS = 5_000;
 
   private MachineSpecRules() {}
 
@@ -66,11 +69,25 @@ final class MachineSpecRules {
     Trees.setDefault(object, "spec.replicas", replicas);
   }
 
-  static void replicas(ObjectNode object, Problems problems) {
-    JsonNode replicas = object.path("spec").path("replicas");
+  /** A stored number above the limit may stay or fall, so that its object remains editable. */
+  static void checkReplicaCount(
+      JsonNode replicas, JsonNode stored, String path, Problems problems) {
     if (replicas.isInt() && replicas.asInt() < 0) {
-      problems.invalid("spec.replicas", replicas, "must be at least 0");
+      problems.invalid(path, replicas, "must be at least 0");
+    } else if (replicas.isInt() && replicas.asInt() > Math.max(MAX_REPLICAS, stored.asInt())) {
+      problems.invalid(
+          path,
+          replicas,
+          "must be at most " + MAX_REPLICAS + ", the number of Nodes that Kubernetes supports");
     }
+  }
+
+  static void replicas(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    checkReplicaCount(
+        object.at("/spec/replicas"),
+        existing.map(old -> old.at("/spec/replicas")).orElse(MissingNode.getInstance()),
+        "spec.replicas",
+        problems);
     if (hasSizes(object)) {
       for (String annotation : new String[] {MIN_SIZE, MAX_SIZE}) {
         if (size(object, annotation) == null) {

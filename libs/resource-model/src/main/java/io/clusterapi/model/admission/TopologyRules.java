@@ -1,10 +1,11 @@
 package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
-/** What holds for {@code spec.topology} of a Cluster, whatever its class. */
+/** The rules for {@code spec.topology} of a Cluster that do not depend on its class. */
 final class TopologyRules {
   private static final String PATH = "spec.topology";
   private static final String CONCURRENCY = "topology.cluster.x-k8s.io/upgrade-concurrency";
@@ -41,15 +42,26 @@ final class TopologyRules {
     }
     Versions.check(cluster, PATH + ".version", problems);
     machines(topology.path("controlPlane"), PATH + ".controlPlane", true, problems);
+    JsonNode storedTopology =
+        existing.map(old -> old.at("/spec/topology")).orElse(MissingNode.getInstance());
     JsonNode workers = Trees.at(topology, "workers.machineDeployments");
     for (int i = 0; i < workers.size(); i++) {
       String path = PATH + ".workers.machineDeployments[" + i + "]";
       machines(workers.get(i), path, false, problems);
       String name = workers.get(i).path("name").asText();
-      Names.labelValue(name).ifPresent(why -> problems.invalid(path + ".name", name, why));
-      replicas(workers.get(i), path, problems);
+      JsonNode stored = findWorkers(storedTopology, name);
+      // The name becomes a label and a part of object names. A stored name stays, so that it can be
+      // removed.
+      Names.labelValue(name)
+          .or(() -> stored.isMissingNode() ? Names.dnsSubdomain(name) : Optional.empty())
+          .ifPresent(why -> problems.invalid(path + ".name", name, why));
+      replicas(workers.get(i), stored, path, problems);
     }
-    replicas(topology.path("controlPlane"), PATH + ".controlPlane", problems);
+    replicas(
+        topology.path("controlPlane"),
+        storedTopology.path("controlPlane"),
+        PATH + ".controlPlane",
+        problems);
     JsonNode concurrency = cluster.path("metadata").path("annotations").path(CONCURRENCY);
     if (!concurrency.isMissingNode() && !concurrency.asText().matches("[1-9][0-9]{0,8}")) {
       problems.invalid(
@@ -59,11 +71,19 @@ final class TopologyRules {
     }
   }
 
-  private static void replicas(JsonNode machines, String path, Problems problems) {
-    JsonNode replicas = machines.path("replicas");
-    if (replicas.isInt() && replicas.asInt() < 0) {
-      problems.invalid(path + ".replicas", replicas, "must be at least 0");
+  private static JsonNode findWorkers(JsonNode topology, String name) {
+    for (JsonNode entry : topology.at("/workers/machineDeployments")) {
+      if (entry.path("name").asText().equals(name)) {
+        return entry;
+      }
     }
+    return MissingNode.getInstance();
+  }
+
+  private static void replicas(JsonNode machines, JsonNode stored, String path, Problems problems) {
+    JsonNode replicas = machines.path("replicas");
+    MachineSpecRules.checkReplicaCount(
+        replicas, stored.path("replicas"), path + ".replicas", problems);
     JsonNode annotations = machines.path("metadata").path("annotations");
     for (String annotation : new String[] {MachineSpecRules.MIN_SIZE, MachineSpecRules.MAX_SIZE}) {
       if (replicas.isInt() && annotations.has(annotation)) {
@@ -75,7 +95,7 @@ final class TopologyRules {
     }
   }
 
-  /** What classes and topologies say alike of Machines. */
+  /** Checks the fields for Machines that classes and topologies share. */
   static void machines(JsonNode node, String path, boolean controlPlane, Problems problems) {
     MetadataRules.template(node.path("metadata"), path + ".metadata", problems);
     TaintRules.check(node.path("taints"), path + ".taints", controlPlane, problems);

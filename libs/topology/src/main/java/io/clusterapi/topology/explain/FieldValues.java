@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The single values of a tree by their paths, such as {@code spec.files[/etc/motd].owner}. Items of
- * a list go by their names if they have any, so that a new item does not shift the others.
+ * The leaf values of a tree by their paths, such as {@code spec.files[/etc/motd].owner}. An item of
+ * a list goes by its name if it has a name, so that a new item does not shift the others.
  */
 public final class FieldValues {
   private static final Pattern WORD = Pattern.compile("[\\w-]+");
@@ -31,7 +31,7 @@ public final class FieldValues {
     return values;
   }
 
-  /** Whether a path is another one or lies below it. */
+  /** Whether a path equals the outer path or lies below it. */
   static boolean isWithin(String path, String outer) {
     return path.equals(outer) || path.startsWith(outer + ".") || path.startsWith(outer + "[");
   }

@@ -10,6 +10,7 @@ import io.clusterapi.model.conversion.ConversionRefused;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.topology.patch.PatchStep;
+import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.PatchedTemplate;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
@@ -19,9 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where the values of one object of a topology come from. */
+/** The origins of the values of one object of a topology. */
 public final class Origins {
-  /** Beginnings of paths in the objects, and what topology and class have in their place. */
+  /**
+   * Prefixes of paths in the objects, each with the matching prefix in the topology and the class.
+   */
   private static final List<Map.Entry<String, String>> PLACES =
       List.of(
           Map.entry("metadata.", "metadata."),
@@ -33,8 +36,7 @@ public final class Origins {
           Map.entry("spec.", "healthCheck."));
 
   private static final Set<String> VERSIONS = Set.of("spec.version", "spec.template.spec.version");
-  private static final Set<String> WITH_SETTINGS =
-      Set.of("KubeadmControlPlane", "MachineDeployment", "MachineHealthCheck");
+  private static final Set<String> WORKER_KINDS = Set.of("MachineDeployment", "MachineHealthCheck");
 
   /**
    * One link in the chain from a value to its source.
@@ -48,19 +50,24 @@ public final class Origins {
   private record Settings(String path, JsonNode tree) {}
 
   private final String kind;
+  private final boolean hasSettings;
   private final Map<String, JsonNode> values;
   private final JsonNode topology;
   private final JsonNode spec;
-  private final Settings chosen;
-  private final Settings given;
+  private final Settings ofTopology;
+  private final Settings ofClass;
   private final Optional<PatchedTemplate> template;
 
+  /** The template before the first operation and after each operation. */
+  private final List<ObjectNode> versions;
+
   /**
-   * @param object one of the plan
+   * @param object an object of the plan
    */
   public Origins(
       Cluster cluster, ClusterClassSpec clusterClass, TopologyPlan plan, ObjectNode object) {
     kind = object.path("kind").asText();
+    hasSettings = WORKER_KINDS.contains(kind) || CurrentTopology.isControlPlane(object);
     values = FieldValues.declared(object);
     topology = Mapper.valueToTree(cluster.getSpec().topology);
     spec = Mapper.valueToTree(clusterClass);
@@ -74,18 +81,19 @@ public final class Origins {
             .asText("");
     if (deployment.isEmpty()) {
       String part = kind.endsWith("Cluster") ? "infrastructure" : "controlPlane";
-      chosen = new Settings("spec.topology." + part, topology.path(part));
-      given = new Settings("spec." + part, spec.path(part));
+      ofTopology = new Settings("spec.topology." + part, topology.path(part));
+      ofClass = new Settings("spec." + part, spec.path(part));
     } else {
-      chosen = workers("spec.topology", topology, "name", deployment);
-      given = workers("spec", spec, "class", chosen.tree().path("class").asText());
+      ofTopology = workers("spec.topology", topology, "name", deployment);
+      ofClass = workers("spec", spec, "class", ofTopology.tree().path("class").asText());
     }
     String from = kind.endsWith("Template") ? kind : kind + "Template";
     template =
         plan.sources().stream()
-            .filter(one -> one.deployment().equals(deployment))
-            .filter(one -> one.original().path("kind").asText().equals(from))
+            .filter(source -> source.deployment().equals(deployment))
+            .filter(source -> source.original().path("kind").asText().equals(from))
             .findFirst();
+    versions = template.map(Origins::replay).orElse(List.of());
   }
 
   /** The chain for one path of {@link FieldValues}, from the value to its source. */
@@ -94,26 +102,26 @@ public final class Origins {
     if (value == null) {
       return List.of(new Origin("other", "a default, or set outside the topology; it stays"));
     }
-    return setting(path, value)
+    return findSetting(path, value)
         .map(List::of)
-        .or(() -> template.flatMap(one -> patched(one, path, value)))
+        .or(() -> template.flatMap(source -> traceTemplate(source, path, value)))
         .orElse(
             List.of(new Origin("topology", "a name or label that links the Cluster's objects")));
   }
 
-  private Optional<Origin> setting(String path, JsonNode value) {
-    if (!WITH_SETTINGS.contains(kind)) {
+  private Optional<Origin> findSetting(String path, JsonNode value) {
+    if (!hasSettings) {
       return Optional.empty();
     }
     if (VERSIONS.contains(path)) {
       return Optional.of(new Origin("cluster", "spec.topology.version"));
     }
-    return place(chosen, path, value)
+    return findPlace(ofTopology, path, value)
         .map(at -> new Origin("cluster", at))
-        .or(() -> place(given, path, value).map(at -> new Origin("class", at)));
+        .or(() -> findPlace(ofClass, path, value).map(at -> new Origin("class", at)));
   }
 
-  private static Optional<String> place(Settings settings, String path, JsonNode value) {
+  private static Optional<String> findPlace(Settings settings, String path, JsonNode value) {
     Map<String, JsonNode> set = FieldValues.of(settings.tree());
     return PLACES.stream()
         .filter(place -> path.startsWith(place.getKey()))
@@ -123,22 +131,24 @@ public final class Origins {
         .map(at -> settings.path() + "." + at);
   }
 
-  /** Goes back through the operations to the one that wrote the value. */
-  private Optional<List<Origin>> patched(PatchedTemplate source, String inObject, JsonNode value) {
+  /** Goes back through the operations to find the operation that wrote the value. */
+  private Optional<List<Origin>> traceTemplate(
+      PatchedTemplate source, String inObject, JsonNode value) {
     String path = kind.endsWith("Template") ? inObject : "spec.template." + inObject;
     List<PatchStep> steps = source.steps();
-    if (!has(after(source, steps.size()), path, value)) {
+    if (!contains(versions.get(steps.size()), path, value)) {
       String passedOn = "spec.machineTemplate.";
       return inObject.startsWith(passedOn + "metadata.")
-          ? patched(source, inObject.substring(passedOn.length()), value)
+          ? traceTemplate(source, inObject.substring(passedOn.length()), value)
           : Optional.empty();
     }
     for (int i = steps.size() - 1; i >= 0; i--) {
       PatchStep step = steps.get(i);
-      if (FieldValues.isWithin(path, dotted(step.path())) || !has(after(source, i), path, value)) {
+      if (FieldValues.isWithin(path, toFieldPath(step.path()))
+          || !contains(versions.get(i), path, value)) {
         List<Origin> chain = new ArrayList<>();
         chain.add(new Origin("patch", step.patch() + ", " + step.field()));
-        step.variables().forEach(name -> variable(name, chain));
+        step.variables().forEach(name -> addVariable(name, chain));
         return Optional.of(chain);
       }
     }
@@ -150,25 +160,25 @@ public final class Origins {
                 original.path("kind").asText() + " " + original.at("/metadata/name").asText())));
   }
 
-  private void variable(String name, List<Origin> chain) {
+  private void addVariable(String name, List<Origin> chain) {
     if (name.equals("builtin")) {
       chain.add(new Origin("variable", "builtin"));
       return;
     }
-    JsonNode value = item(topology.path("variables"), "name", name).path("value");
-    JsonNode usual =
-        item(spec.path("variables"), "name", name).at("/schema/openAPIV3Schema/default");
-    if (!item(chosen.tree().at("/variables/overrides"), "name", name).isMissingNode()) {
+    JsonNode value = findItem(topology.path("variables"), "name", name).path("value");
+    JsonNode defaultValue =
+        findItem(spec.path("variables"), "name", name).at("/schema/openAPIV3Schema/default");
+    if (!findItem(ofTopology.tree().at("/variables/overrides"), "name", name).isMissingNode()) {
       chain.add(new Origin("variable", name));
-      chain.add(new Origin("cluster", chosen.path() + ".variables.overrides"));
+      chain.add(new Origin("cluster", ofTopology.path() + ".variables.overrides"));
     } else if (!value.isMissingNode()) {
       chain.add(new Origin("variable", name));
       chain.add(
           new Origin(
               "cluster",
               "spec.topology.variables"
-                  + (value.equals(usual) ? " (the default of the class)" : "")));
-    } else if (!usual.isMissingNode()) {
+                  + (value.equals(defaultValue) ? " (the default of the class)" : "")));
+    } else if (!defaultValue.isMissingNode()) {
       chain.add(new Origin("variable", name));
       chain.add(new Origin("class", "the default in spec.variables"));
     } else {
@@ -176,28 +186,30 @@ public final class Origins {
     }
   }
 
-  private static ObjectNode after(PatchedTemplate source, int steps) {
-    return steps == 0 ? source.original() : source.steps().get(steps - 1).result();
+  private static List<ObjectNode> replay(PatchedTemplate source) {
+    List<ObjectNode> versions = new ArrayList<>(List.of(source.original()));
+    source.steps().forEach(step -> versions.add(step.applyTo(versions.get(versions.size() - 1))));
+    return versions;
   }
 
-  /** At any position of its lists: a later patch may put other items before it. */
-  private static boolean has(ObjectNode template, String path, JsonNode value) {
+  /** Ignores positions in lists, because a later patch may insert items before the value. */
+  private static boolean contains(ObjectNode template, String path, JsonNode value) {
     try {
       return FieldValues.declared(Conversion.toStorage(template)).entrySet().stream()
           .anyMatch(
-              one ->
-                  one.getValue().equals(value)
-                      && unnumbered(one.getKey()).equals(unnumbered(path)));
+              field ->
+                  field.getValue().equals(value)
+                      && withoutIndexes(field.getKey()).equals(withoutIndexes(path)));
     } catch (ConversionRefused halfPatched) {
       return false;
     }
   }
 
-  private static String unnumbered(String path) {
+  private static String withoutIndexes(String path) {
     return path.replaceAll("\\[[0-9]+]", "[]");
   }
 
-  private static String dotted(String pointer) {
+  private static String toFieldPath(String pointer) {
     String path = "";
     for (JsonPointer rest = JsonPointer.compile(pointer); !rest.matches(); rest = rest.tail()) {
       path = FieldValues.child(path, rest.getMatchingProperty());
@@ -208,10 +220,10 @@ public final class Origins {
   private static Settings workers(String path, JsonNode holder, String key, String name) {
     return new Settings(
         path + ".workers.machineDeployments[" + name + "]",
-        item(holder.at("/workers/machineDeployments"), key, name));
+        findItem(holder.at("/workers/machineDeployments"), key, name));
   }
 
-  private static JsonNode item(JsonNode list, String key, String name) {
+  private static JsonNode findItem(JsonNode list, String key, String name) {
     for (JsonNode item : list) {
       if (item.path(key).asText().equals(name)) {
         return item;

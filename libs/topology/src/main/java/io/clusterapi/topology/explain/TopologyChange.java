@@ -13,42 +13,43 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a plan does to one object.
+ * The change that a plan makes to one object.
  *
- * @param fields what differs from the object before; for a template, from the one it replaces
- * @param remark why it is deleted, or which template it replaces; may be empty
+ * @param fields the differences from the stored object; for a template, from the template that it
+ *     replaces
+ * @param remark the reason of a deletion, or the name of the replaced template; may be empty
  */
 public record TopologyChange(
     Action action, String kind, String name, List<Field> fields, String remark) {
-  private static final int NAMED = 8;
+  private static final int MAX_FIELDS_SHOWN = 8;
   private static final String KUBEADM = "spec.kubeadmConfigSpec";
 
-  /** The fields by which the owners of Machines find a Machine outdated. */
-  private static final Map<String, List<String>> ROLLING =
-      Map.of(
-          "KubeadmControlPlane",
-              List.of("spec.version", KUBEADM, "spec.machineTemplate.spec.infrastructureRef"),
-          "MachineDeployment",
-              List.of(
-                  "spec.template.spec.version",
-                  "spec.template.spec.bootstrap",
-                  "spec.template.spec.infrastructureRef",
-                  "spec.template.spec.failureDomain"));
+  /** A change of these fields makes a control plane replace its Machines. */
+  private static final List<String> CONTROL_PLANE_ROLLOUT =
+      List.of("spec.version", KUBEADM, "spec.machineTemplate.spec.infrastructureRef");
 
-  /** What happens to the object. */
+  /** A change of these fields makes a MachineDeployment replace its Machines. */
+  private static final List<String> WORKERS_ROLLOUT =
+      List.of(
+          "spec.template.spec.version",
+          "spec.template.spec.bootstrap",
+          "spec.template.spec.infrastructureRef",
+          "spec.template.spec.failureDomain");
+
+  /** The kinds of changes. */
   public enum Action {
     CREATE,
     CHANGE,
     DELETE
   }
 
-  /** A value that differs. An absent one is a missing node. */
+  /** A value that differs. An absent value is a missing node. */
   public record Field(String path, JsonNode before, JsonNode after) {}
 
   /**
    * The changes of a plan.
    *
-   * @param before the stored objects that it was made from
+   * @param before the stored objects that the plan was made from
    * @param after the objects of the plan as their owners store them
    */
   public static List<TopologyChange> of(
@@ -58,45 +59,51 @@ public record TopologyChange(
     for (ObjectNode wanted : plan.apply()) {
       ObjectNode now = same(after, wanted).orElseThrow();
       same(before, wanted)
-          .ifPresentOrElse(old -> changed.add(changed(wanted, old, now)), () -> created.add(now));
+          .ifPresentOrElse(old -> changed.add(ofUpdate(wanted, old, now)), () -> created.add(now));
     }
     List<TopologyChange> all = new ArrayList<>();
-    created.forEach(one -> all.add(created(one, changed, before)));
-    changed.stream().filter(one -> !one.fields.isEmpty()).forEach(all::add);
+    created.forEach(object -> all.add(ofCreation(object, changed, before)));
+    changed.stream().filter(change -> !change.fields.isEmpty()).forEach(all::add);
     plan.delete()
         .forEach(
-            one ->
+            unwanted ->
                 all.add(
                     new TopologyChange(
-                        Action.DELETE, one.kind(), one.name(), List.of(), one.because())));
+                        Action.DELETE,
+                        unwanted.kind(),
+                        unwanted.name(),
+                        List.of(),
+                        unwanted.because())));
     return all;
   }
 
-  /** The object with the kind and name of another. */
+  /** Finds the object with the same kind and name as {@code like}. */
   public static Optional<ObjectNode> same(List<ObjectNode> objects, JsonNode like) {
-    return named(objects, like.path("kind").asText(), like.at("/metadata/name").asText());
+    return find(objects, like.path("kind").asText(), like.at("/metadata/name").asText());
   }
 
   /** The object that this change is about. */
   public Optional<ObjectNode> among(List<ObjectNode> objects) {
-    return named(objects, kind, name);
+    return find(objects, kind, name);
   }
 
   /** Whether the object's owner replaces its Machines because of this change. */
   public boolean replacesMachines() {
-    return ROLLING.containsKey(kind) && fields.stream().anyMatch(this::rolls);
+    return (kind.endsWith("ControlPlane") || kind.equals("MachineDeployment"))
+        && fields.stream().anyMatch(this::causesRollout);
   }
 
-  private boolean rolls(Field field) {
+  private boolean causesRollout(Field field) {
     if (field.path().equals("spec.rollout.after")) {
       return !field.after().isMissingNode();
     }
-    return ROLLING.get(kind).stream().anyMatch(outer -> FieldValues.isWithin(field.path(), outer))
+    List<String> paths = kind.equals("MachineDeployment") ? WORKERS_ROLLOUT : CONTROL_PLANE_ROLLOUT;
+    return paths.stream().anyMatch(outer -> FieldValues.isWithin(field.path(), outer))
         && !FieldValues.isWithin(field.path(), KUBEADM + ".clusterConfiguration.dns");
   }
 
-  /** One sentence for the event stream. It has no values, since those may be secret. */
-  public String told() {
+  /** One sentence for the event stream. It shows no values, because they may be secret. */
+  public String describe() {
     StringBuilder text = new StringBuilder(action.name().toLowerCase(Locale.ROOT));
     text.append("d ").append(kind).append(' ').append(name);
     if (!remark.isEmpty()) {
@@ -104,37 +111,38 @@ public record TopologyChange(
     }
     if (!fields.isEmpty()) {
       text.append(": ")
-          .append(String.join(", ", fields.stream().limit(NAMED).map(Field::path).toList()));
+          .append(
+              String.join(", ", fields.stream().limit(MAX_FIELDS_SHOWN).map(Field::path).toList()));
     }
-    if (fields.size() > NAMED) {
-      text.append(" and ").append(fields.size() - NAMED).append(" more");
+    if (fields.size() > MAX_FIELDS_SHOWN) {
+      text.append(" and ").append(fields.size() - MAX_FIELDS_SHOWN).append(" more");
     }
     return text.append(replacesMachines() ? "; its Machines are replaced" : "").toString();
   }
 
-  private static TopologyChange changed(ObjectNode wanted, ObjectNode old, ObjectNode now) {
-    Set<String> ours = FieldValues.declared(wanted).keySet();
+  private static TopologyChange ofUpdate(ObjectNode wanted, ObjectNode old, ObjectNode now) {
+    Set<String> managed = FieldValues.declared(wanted).keySet();
     List<Field> fields = differences(old, now);
-    // Others may have written their own fields meanwhile.
-    fields.removeIf(one -> !one.after().isMissingNode() && !ours.contains(one.path()));
-    JsonNode was = old.at("/spec/kubeadmConfigSpec");
-    JsonNode is = now.at("/spec/kubeadmConfigSpec");
-    if (!was.equals(is)
-        && fields.stream().noneMatch(one -> FieldValues.isWithin(one.path(), KUBEADM))) {
-      fields.add(new Field(KUBEADM, was, is)); // the same values in another order
+    // Other managers may have written their own fields meanwhile.
+    fields.removeIf(field -> !field.after().isMissingNode() && !managed.contains(field.path()));
+    JsonNode oldValue = old.at("/spec/kubeadmConfigSpec");
+    JsonNode newValue = now.at("/spec/kubeadmConfigSpec");
+    if (!oldValue.equals(newValue)
+        && fields.stream().noneMatch(field -> FieldValues.isWithin(field.path(), KUBEADM))) {
+      fields.add(new Field(KUBEADM, oldValue, newValue)); // the same values in another order
     }
     return new TopologyChange(
         Action.CHANGE, now.path("kind").asText(), now.at("/metadata/name").asText(), fields, "");
   }
 
-  private static TopologyChange created(
+  private static TopologyChange ofCreation(
       ObjectNode now, List<TopologyChange> changed, List<ObjectNode> before) {
     String kind = now.path("kind").asText();
     String name = now.at("/metadata/name").asText();
     return changed.stream()
-        .flatMap(one -> one.fields.stream())
+        .flatMap(change -> change.fields.stream())
         .filter(field -> field.after().asText().equals(name))
-        .flatMap(field -> named(before, kind, field.before().asText()).stream())
+        .flatMap(field -> find(before, kind, field.before().asText()).stream())
         .findFirst()
         .map(
             old ->
@@ -154,19 +162,19 @@ public record TopologyChange(
     paths.addAll(after.keySet());
     List<Field> fields = new ArrayList<>();
     for (String path : paths) {
-      JsonNode was = before.getOrDefault(path, MissingNode.getInstance());
-      JsonNode is = after.getOrDefault(path, MissingNode.getInstance());
-      if (!was.toString().equals(is.toString())) {
-        fields.add(new Field(path, was, is));
+      JsonNode oldValue = before.getOrDefault(path, MissingNode.getInstance());
+      JsonNode newValue = after.getOrDefault(path, MissingNode.getInstance());
+      if (!oldValue.toString().equals(newValue.toString())) {
+        fields.add(new Field(path, oldValue, newValue));
       }
     }
     return fields;
   }
 
-  private static Optional<ObjectNode> named(List<ObjectNode> objects, String kind, String name) {
+  private static Optional<ObjectNode> find(List<ObjectNode> objects, String kind, String name) {
     return objects.stream()
-        .filter(one -> one.path("kind").asText().equals(kind))
-        .filter(one -> one.at("/metadata/name").asText().equals(name))
+        .filter(object -> object.path("kind").asText().equals(kind))
+        .filter(object -> object.at("/metadata/name").asText().equals(name))
         .findFirst();
   }
 }

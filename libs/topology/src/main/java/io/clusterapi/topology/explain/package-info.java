@@ -1,2 +1,2 @@
-/** What a plan changes, and where its values come from. */
+/** The changes of a plan, and the origins of its values. */
 package io.clusterapi.topology.explain;

@@ -1,8 +1,7 @@
 package io.clusterapi.topology.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterClassSpec.MatchResources;
@@ -12,148 +11,149 @@ import io.clusterapi.model.core.ClusterClassSpec.PatchSelector;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
 import io.clusterapi.topology.template.GoTemplate;
 import io.clusterapi.topology.template.TemplateFailure;
 import io.clusterapi.topology.variable.VariablePath;
-import io.fabric8.zjsonpatch.JsonPatch;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
-/** The patches of a ClusterClass: they make a template of the class the one of a cluster. */
+/**
+ * The patches of a ClusterClass. They turn a template of the class into a template of one Cluster.
+ */
 public final class ClassPatches {
-  private final List<Patch> patches;
-  private final Map<String, GoTemplate> templates = new HashMap<>();
+  /** The work to read one character of YAML. */
+  private static final int YAML_WORK = 16;
 
-  public ClassPatches(ClusterClassSpec spec) {
+  private final List<Patch> patches;
+  private final Budget budget;
+  private final Map<String, GoTemplate> parsed = new HashMap<>();
+
+  /**
+   * A patched template.
+   *
+   * @param steps the applied operations, in order
+   * @param warnings one for each absent value that a template wrote as a placeholder
+   */
+  public record Result(ObjectNode template, List<PatchStep> steps, List<String> warnings) {}
+
+  private record Value(JsonNode tree, Set<String> variables, List<String> warnings) {}
+
+  public ClassPatches(ClusterClassSpec spec, Budget budget) {
     this.patches = spec.patches == null ? List.of() : spec.patches;
+    this.budget = budget;
   }
 
   /**
-   * The template with all patches that apply, in the order of the class.
+   * Applies the patches that select the template, in the order of the class.
    *
-   * @param template as the class refers to it: patches are written for that version
+   * @param template in the API version in which the class refers to it: patches are written for
+   *     that version
    * @param variables by name, {@code builtin} among them
    * @throws PatchFailure naming the patch, the line and the variable
    */
-  public ObjectNode apply(ObjectNode template, TemplateUse use, ObjectNode variables) {
-    return apply(template, use, variables, step -> {});
-  }
-
-  /** The same, and reports each operation. */
-  public ObjectNode apply(
-      ObjectNode template, TemplateUse use, ObjectNode variables, Consumer<PatchStep> steps) {
-    JsonNode result = template.deepCopy();
+  public Result apply(ObjectNode template, TemplateUse use, ObjectNode variables) {
+    ObjectNode result = template.deepCopy();
+    List<PatchStep> steps = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     for (Patch patch : patches) {
-      boolean enabled = false;
-      for (int i = 0; patch.definitions != null && i < patch.definitions.size(); i++) {
-        PatchDefinition definition = patch.definitions.get(i);
-        if (!selects(definition.selector, template, use)) {
-          continue;
-        }
-        // Only asked where it matters: it may use variables that other templates do not have.
-        if (!enabled && !isEnabled(patch, variables)) {
-          break;
-        }
-        enabled = true;
-        for (int j = 0; j < definition.jsonPatches.size(); j++) {
-          String field = "definitions[" + i + "].jsonPatches[" + j + "]";
-          var operation = definition.jsonPatches.get(j);
-          result = apply(patch, field, operation, result, variables);
-          steps.accept(
+      Map<String, ClusterClassSpec.JsonPatch> operations = selectOperations(patch, template, use);
+      // The condition runs only for a selected template: it may read variables that others lack.
+      if (operations.isEmpty() || !isEnabled(patch, variables)) {
+        continue;
+      }
+      for (var entry : operations.entrySet()) {
+        String field = entry.getKey();
+        ClusterClassSpec.JsonPatch operation = entry.getValue();
+        try {
+          Value value = computeValue(patch, field, operation, variables);
+          budget.spendOnResult(value.tree());
+          budget.spendOnCopy(result);
+          PatchStep step =
               new PatchStep(
-                  patch.name, field, operation.path, read(operation), (ObjectNode) result));
+                  patch.name, field, operation.op, operation.path, value.tree(), value.variables());
+          result = step.applyTo(result);
+          steps.add(step);
+          warnings.addAll(value.warnings());
+        } catch (LimitExceeded e) {
+          throw new PatchFailure(patch.name, field, e.getMessage(), e);
         }
       }
     }
-    return (ObjectNode) result;
+    return new Result(result, List.copyOf(steps), List.copyOf(warnings));
   }
 
-  private Set<String> read(ClusterClassSpec.JsonPatch operation) {
-    if (operation.valueFrom == null) {
-      return Set.of();
+  /** The operations of a patch for this template, by their place in the patch. */
+  private static Map<String, ClusterClassSpec.JsonPatch> selectOperations(
+      Patch patch, ObjectNode template, TemplateUse use) {
+    Map<String, ClusterClassSpec.JsonPatch> operations = new LinkedHashMap<>();
+    for (int i = 0; patch.definitions != null && i < patch.definitions.size(); i++) {
+      PatchDefinition definition = patch.definitions.get(i);
+      if (selects(definition.selector, template, use)) {
+        for (int j = 0; j < definition.jsonPatches.size(); j++) {
+          operations.put(
+              "definitions[" + i + "].jsonPatches[" + j + "]", definition.jsonPatches.get(j));
+        }
+      }
     }
-    return operation.valueFrom.variable != null
-        ? Set.of(VariablePath.variable(operation.valueFrom.variable).orElseThrow())
-        : templates.get(operation.valueFrom.template).variables();
+    return operations;
   }
 
+  /** A condition that writes an absent value is not true. That needs no warning. */
   private boolean isEnabled(Patch patch, ObjectNode variables) {
     return patch.enabledIf == null
-        || rendered(patch, "enabledIf", patch.enabledIf, variables).equals(truth());
+        || render(patch, "enabledIf", patch.enabledIf, variables).tree().booleanValue();
   }
 
-  private static JsonNode truth() {
-    return JsonNodeFactory.instance.booleanNode(true);
-  }
-
-  private JsonNode apply(
-      Patch patch,
-      String field,
-      ClusterClassSpec.JsonPatch operation,
-      JsonNode template,
-      ObjectNode variables) {
-    ArrayNode operations = JsonNodeFactory.instance.arrayNode();
-    ObjectNode one = operations.addObject().put("op", operation.op).put("path", operation.path);
-    if (!operation.op.equals("remove")) {
-      one.set("value", value(patch, field, operation, variables));
-    }
-    try {
-      if (operation.op.equals("remove")) {
-        template.requiredAt(operation.path); // the library would ignore a missing field
-      }
-      return JsonPatch.apply(operations, template);
-    } catch (RuntimeException e) {
-      // The library's message quotes values of the template.
-      throw new PatchFailure(
-          patch.name,
-          field + ".path",
-          "cannot "
-              + operation.op
-              + " "
-              + operation.path
-              + " in "
-              + template.path("kind").asText()
-              + " "
-              + template.path("metadata").path("name").asText()
-              + ": it is not there, or what it is in is not",
-          e);
-    }
-  }
-
-  private JsonNode value(
+  private Value computeValue(
       Patch patch, String field, ClusterClassSpec.JsonPatch operation, ObjectNode variables) {
+    if (operation.op.equals("remove")) {
+      return new Value(NullNode.getInstance(), Set.of(), List.of());
+    }
     if (operation.valueFrom == null) {
-      return operation.value.deepCopy();
+      return new Value(operation.value, Set.of(), List.of());
     }
-    if (operation.valueFrom.variable != null) {
-      String path = operation.valueFrom.variable;
-      return VariablePath.value(variables, path)
-          .map(JsonNode::<JsonNode>deepCopy)
-          .orElseThrow(
-              () ->
-                  new PatchFailure(
-                      patch.name,
-                      field + ".valueFrom.variable",
-                      "the variable " + path + " has no value",
-                      null));
+    String path = operation.valueFrom.variable;
+    if (path == null) {
+      return render(patch, field + ".valueFrom.template", operation.valueFrom.template, variables);
     }
-    return rendered(patch, field + ".valueFrom.template", operation.valueFrom.template, variables);
+    JsonNode value =
+        VariablePath.value(variables, path)
+            .orElseThrow(
+                () ->
+                    new PatchFailure(
+                        patch.name,
+                        field + ".valueFrom.variable",
+                        "the variable " + path + " has no value",
+                        null));
+    return new Value(value, Set.of(VariablePath.variable(path).orElseThrow()), List.of());
   }
 
-  private JsonNode rendered(Patch patch, String field, String template, ObjectNode variables) {
+  private Value render(Patch patch, String field, String source, ObjectNode variables) {
     try {
-      GoTemplate parsed = templates.computeIfAbsent(template, GoTemplate::parse);
-      String text =
-          field.equals("enabledIf") ? parsed.renderCondition(variables) : parsed.render(variables);
-      return Manifests.value(text, Limits.DEFAULT);
+      GoTemplate template = parsed.computeIfAbsent(source, GoTemplate::parse);
+      GoTemplate.Rendered rendered = template.render(variables, budget);
+      budget.spend((long) YAML_WORK * (Budget.STEP + rendered.text().length()));
+      List<String> warnings =
+          rendered.absent().stream()
+              .map(
+                  absent ->
+                      "patch %s, %s: line %d: %s has no value, so a placeholder was written"
+                          .formatted(patch.name, field, absent.line(), absent.expression()))
+              .toList();
+      return new Value(
+          Manifests.value(rendered.text(), Limits.DEFAULT), template.variables(), warnings);
     } catch (TemplateFailure e) {
-      throw new PatchFailure(
-          patch.name, field, (e.line() > 0 ? "line " + e.line() + ": " : "") + e.getMessage(), e);
+      throw new PatchFailure(patch.name, field, "line " + e.line() + ": " + e.getMessage(), e);
+    } catch (LimitExceeded e) {
+      throw new PatchFailure(patch.name, field, e.getMessage(), e);
     } catch (ManifestInvalid e) {
-      throw new PatchFailure(patch.name, field, "gives no YAML: " + e.getMessage(), e);
+      throw new PatchFailure(patch.name, field, "the output is not YAML: " + e.getMessage(), e);
     }
   }
 

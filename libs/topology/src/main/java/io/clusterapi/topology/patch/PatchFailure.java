@@ -5,9 +5,9 @@ public final class PatchFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param patch its name
-   * @param field the field of the patch that is wrong, from the patch on
-   * @param problem what was wanted and what was found; no values
+   * @param patch the name of the patch
+   * @param field the wrong field, relative to the patch
+   * @param problem names no values, which may be secret
    */
   PatchFailure(String patch, String field, String problem, Throwable cause) {
     super("patch " + patch + ", " + field + ": " + problem, cause);

@@ -1,16 +1,53 @@
 package io.clusterapi.topology.patch;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.zjsonpatch.JsonPatch;
 import java.util.Set;
 
 /**
- * One operation of a patch that was applied to a template.
+ * One operation of a patch, with its value computed.
  *
- * @param patch its name
- * @param field where the patch has the operation
- * @param path the JSON pointer that it writes
- * @param variables names of the variables that its value is made from
- * @param result the template after it
+ * @param patch the name of the patch
+ * @param field the place of the operation in the patch
+ * @param path the JSON pointer that the operation writes
+ * @param value ignored by a removal
+ * @param variables the names of the variables that the value is made from
  */
 public record PatchStep(
-    String patch, String field, String path, Set<String> variables, ObjectNode result) {}
+    String patch, String field, String op, String path, JsonNode value, Set<String> variables) {
+
+  /**
+   * Returns a patched copy of the template.
+   *
+   * @throws PatchFailure if the path does not fit the template
+   */
+  public ObjectNode applyTo(ObjectNode template) {
+    ObjectNode source = ImplicitParents.addFor(template, op, path);
+    ArrayNode operations = JsonNodeFactory.instance.arrayNode();
+    ObjectNode operation = operations.addObject().put("op", op).put("path", path);
+    try {
+      if (op.equals("remove")) {
+        source.requiredAt(path); // the library would ignore a missing field
+      } else {
+        operation.set("value", value.deepCopy());
+      }
+      return (ObjectNode) JsonPatch.apply(operations, source);
+    } catch (RuntimeException e) {
+      // The library's message quotes values of the template.
+      throw new PatchFailure(
+          patch,
+          field + ".path",
+          "cannot %s %s in %s %s: %s does not exist"
+              .formatted(
+                  op,
+                  path,
+                  template.path("kind").asText(),
+                  template.at("/metadata/name").asText(),
+                  op.equals("add") ? "its parent" : "the field"),
+          e);
+    }
+  }
+}

@@ -1,12 +1,12 @@
 package io.clusterapi.topology.patch;
 
 /**
- * What a template of a class is used for.
+ * The part of a cluster that a template of a class serves.
  *
- * @param workerClass class of the workers; empty if it is not for workers
+ * @param workerClass the class of the workers; empty for other parts
  */
 public record TemplateUse(Role role, String workerClass) {
-  /** The part of a cluster. */
+  /** The kinds of parts. */
   public enum Role {
     INFRASTRUCTURE,
     CONTROL_PLANE,

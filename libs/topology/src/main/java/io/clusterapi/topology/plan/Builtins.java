@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The variables that patches see: those of the Cluster, and {@code builtin}. */
+/** The variables that patches see: the Cluster's variables and {@code builtin}. */
 final class Builtins {
   private static final Set<String> BOOKKEEPING =
       Set.of(
@@ -23,66 +23,70 @@ final class Builtins {
 
   private Builtins() {}
 
-  /** Those that all templates see. */
-  static ObjectNode global(Cluster cluster) {
+  /** The variables that all templates see. */
+  static ObjectNode ofCluster(Cluster cluster) {
     ObjectNode variables = JsonNodeFactory.instance.objectNode();
     ClusterTopology topology = cluster.getSpec().topology;
-    add(variables, topology.variables);
-    ObjectNode known = variables.putObject("builtin").putObject("cluster");
-    known.put("name", cluster.getMetadata().getName());
-    known.put("namespace", cluster.getMetadata().getNamespace());
-    known.put("uid", cluster.getMetadata().getUid());
-    metadata(known, cluster.getMetadata().getLabels(), cluster.getMetadata().getAnnotations());
+    setValues(variables, topology.variables);
+    ObjectNode builtin = variables.putObject("builtin").putObject("cluster");
+    builtin.put("name", cluster.getMetadata().getName());
+    builtin.put("namespace", cluster.getMetadata().getNamespace());
+    builtin.put("uid", cluster.getMetadata().getUid());
+    addMetadata(builtin, cluster.getMetadata().getLabels(), cluster.getMetadata().getAnnotations());
     String namespace = ClassInUse.namespace(cluster);
-    ObjectNode about = known.putObject("topology");
-    about.put("version", topology.version);
-    about.put("class", topology.classRef.name).put("classNamespace", namespace);
-    about.putObject("classRef").put("name", topology.classRef.name).put("namespace", namespace);
-    network(known, cluster.getSpec().clusterNetwork);
+    ObjectNode builtinTopology = builtin.putObject("topology");
+    builtinTopology.put("version", topology.version);
+    builtinTopology.put("class", topology.classRef.name).put("classNamespace", namespace);
+    builtinTopology
+        .putObject("classRef")
+        .put("name", topology.classRef.name)
+        .put("namespace", namespace);
+    addNetwork(builtin, cluster.getSpec().clusterNetwork);
     return variables;
   }
 
-  private static void network(ObjectNode cluster, ClusterSpec.ClusterNetwork network) {
+  private static void addNetwork(ObjectNode cluster, ClusterSpec.ClusterNetwork network) {
     if (network == null) {
       return;
     }
-    ObjectNode known = cluster.putObject("network");
+    ObjectNode builtin = cluster.putObject("network");
     if (network.serviceDomain != null) {
-      known.put("serviceDomain", network.serviceDomain);
+      builtin.put("serviceDomain", network.serviceDomain);
     }
     if (network.services != null) {
-      known.set("services", Mapper.json().valueToTree(network.services.cidrBlocks));
+      builtin.set("services", Mapper.json().valueToTree(network.services.cidrBlocks));
     }
     if (network.pods != null) {
-      known.set("pods", Mapper.json().valueToTree(network.pods.cidrBlocks));
+      builtin.set("pods", Mapper.json().valueToTree(network.pods.cidrBlocks));
     }
   }
 
-  /** A copy with other values for some variables. */
-  static ObjectNode overridden(ObjectNode global, Overrides overrides) {
-    ObjectNode variables = global.deepCopy();
+  /** A copy with the overrides of one part. It shares the values, except for {@code builtin}. */
+  static ObjectNode withOverrides(ObjectNode global, Overrides overrides) {
+    ObjectNode variables = global.objectNode().setAll(global);
+    variables.set("builtin", global.get("builtin").deepCopy());
     if (overrides != null) {
-      add(variables, overrides.overrides);
+      setValues(variables, overrides.overrides);
     }
     return variables;
   }
 
-  private static void add(ObjectNode variables, List<VariableValue> values) {
+  private static void setValues(ObjectNode variables, List<VariableValue> values) {
     if (values != null) {
       values.forEach(value -> variables.set(value.name, value.value));
     }
   }
 
-  static void metadata(
+  private static void addMetadata(
       ObjectNode holder, Map<String, String> labels, Map<String, String> annotations) {
     ObjectNode metadata = JsonNodeFactory.instance.objectNode();
     if (labels != null && !labels.isEmpty()) {
       metadata.set("labels", Mapper.json().valueToTree(new TreeMap<>(labels)));
     }
-    Map<String, String> shown = new TreeMap<>(annotations == null ? Map.of() : annotations);
-    shown.keySet().removeAll(BOOKKEEPING);
-    if (!shown.isEmpty()) {
-      metadata.set("annotations", Mapper.json().valueToTree(shown));
+    Map<String, String> visible = new TreeMap<>(annotations == null ? Map.of() : annotations);
+    visible.keySet().removeAll(BOOKKEEPING);
+    if (!visible.isEmpty()) {
+      metadata.set("annotations", Mapper.json().valueToTree(visible));
     }
     if (!metadata.isEmpty()) {
       holder.set("metadata", metadata);

@@ -12,7 +12,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The part of a ClusterClass that one Cluster is made from. Other changes do not concern it. */
+/**
+ * The part of a ClusterClass that one Cluster uses. A change of another part does not affect that
+ * Cluster.
+ */
 public final class ClassInUse {
   private ClassInUse() {}
 
@@ -22,7 +25,7 @@ public final class ClassInUse {
     return named == null ? cluster.getMetadata().getNamespace() : named;
   }
 
-  /** Whether a Cluster, as it is stored, is made from this class. */
+  /** Whether a stored Cluster uses this class. */
   public static boolean refersTo(JsonNode cluster, JsonNode clusterClass) {
     JsonNode reference = cluster.at("/spec/topology/classRef");
     String namespace =
@@ -34,7 +37,10 @@ public final class ClassInUse {
             cluster.at("/metadata/namespace").asText());
   }
 
-  /** Whether a namespace may use a class. It gets copies of the templates, which may hold keys. */
+  /**
+   * Whether a namespace may use a class. The namespace gets copies of the templates, which may hold
+   * keys.
+   */
   public static boolean isOpenTo(ObjectMeta clusterClass, String namespace) {
     Map<String, String> annotations = clusterClass.getAnnotations();
     String allowed =
@@ -42,17 +48,18 @@ public final class ClassInUse {
     return namespace.equals(clusterClass.getNamespace())
         || Arrays.stream(allowed.split(",", -1))
             .map(String::strip)
-            .anyMatch(one -> one.equals("*") || one.equals(namespace));
+            .anyMatch(entry -> entry.equals("*") || entry.equals(namespace));
   }
 
-  /** Says that a Cluster has no class, without telling what another namespace holds. */
-  public static String missing(Cluster cluster) {
-    String own = cluster.getMetadata().getNamespace();
+  /** The message for a missing class. It does not reveal the contents of another namespace. */
+  public static String describeMissing(Cluster cluster) {
+    String clusterNamespace = cluster.getMetadata().getNamespace();
     String text = "ClusterClass " + cluster.getSpec().topology.classRef.name + " does not exist";
-    return namespace(cluster).equals(own)
+    return namespace(cluster).equals(clusterNamespace)
         ? text
         : "%s in %s, or its annotation %s does not name %s"
-            .formatted(text, namespace(cluster), TopologyLabels.ALLOWED_NAMESPACES, own);
+            .formatted(
+                text, namespace(cluster), TopologyLabels.ALLOWED_NAMESPACES, clusterNamespace);
   }
 
   /** A copy without the worker classes that the Cluster does not use, and without their patches. */
@@ -61,19 +68,20 @@ public final class ClassInUse {
         new HashSet<>(Set.of(TemplateUse.INFRASTRUCTURE, TemplateUse.CONTROL_PLANE));
     var workers = cluster.getSpec().topology.workers;
     if (workers != null && workers.machineDeployments != null) {
-      workers.machineDeployments.forEach(one -> uses.add(TemplateUse.workers(one.className)));
+      workers.machineDeployments.forEach(entry -> uses.add(TemplateUse.workers(entry.className)));
     }
     ClusterClassSpec used = Mapper.value(Mapper.valueToTree(spec), ClusterClassSpec.class);
     if (used.workers != null && used.workers.machineDeployments != null) {
       used.workers.machineDeployments.removeIf(
-          one -> !uses.contains(TemplateUse.workers(one.className)));
+          workerClass -> !uses.contains(TemplateUse.workers(workerClass.className)));
     }
     if (used.patches != null) {
       for (ClusterClassSpec.Patch patch : used.patches) {
         patch.definitions.removeIf(
-            one ->
+            definition ->
                 uses.stream()
-                    .noneMatch(use -> ClassPatches.concerns(one.selector.matchResources, use)));
+                    .noneMatch(
+                        use -> ClassPatches.concerns(definition.selector.matchResources, use)));
       }
       used.patches.removeIf(patch -> patch.definitions.isEmpty());
     }

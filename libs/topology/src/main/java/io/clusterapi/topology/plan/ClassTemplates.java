@@ -18,19 +18,18 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
 import io.clusterapi.topology.patch.ClassPatches;
 import io.clusterapi.topology.patch.PatchFailure;
-import io.clusterapi.topology.patch.PatchStep;
 import io.clusterapi.topology.patch.TemplateUse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The templates of a class, and the copies of them that belong to one Cluster. A copy never
- * changes: another content is another copy with another name, and owners of Machines roll out the
- * new one.
+ * The templates of a class, and one Cluster's copies of them. A copy never changes. New content
+ * makes a copy with a new name, and the owners of Machines roll it out.
  */
 final class ClassTemplates {
   private static final ObjectWriter SORTED =
@@ -39,49 +38,51 @@ final class ClassTemplates {
   private final Cluster cluster;
   private final ClassPatches patches;
   private final Map<TemplateKey, ObjectNode> templates;
-  private final List<ObjectNode> own;
-  private final List<ObjectNode> copies = new ArrayList<>();
-  private final List<PatchedTemplate> sources = new ArrayList<>();
+  private final List<ObjectNode> storedCopies;
+  private final Budget budget = new Budget();
 
   ClassTemplates(
       Cluster cluster,
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
-      List<ObjectNode> own) {
+      List<ObjectNode> storedCopies) {
     this.cluster = cluster;
-    this.patches = new ClassPatches(spec);
+    this.patches = new ClassPatches(spec, budget);
     this.templates = templates;
-    this.own = own;
+    this.storedCopies = storedCopies;
   }
 
-  /** The template as the patches make it, in the version that is stored. */
-  ObjectNode patched(TemplateRef reference, TemplateUse use, ObjectNode variables) {
+  /** Applies the patches of the class to a template. All calls share one budget. */
+  PatchedTemplate patch(TemplateRef reference, TemplateUse use, ObjectNode variables) {
     ObjectNode template = templates.get(TemplateKey.of(reference));
     if (template == null) {
       throw new TopologyFailure(
-          "the ClusterClass refers to "
-              + reference.kind
-              + " "
-              + reference.name
-              + ", which does not exist");
+          "the ClusterClass refers to %s %s, which does not exist"
+              .formatted(reference.kind, reference.name));
     }
+    String source = "ClusterClass " + cluster.getSpec().topology.classRef.name + ", ";
     try {
-      List<PatchStep> steps = new ArrayList<>();
-      ObjectNode patched =
-          Conversion.toStorage(patches.apply(template, use, variables, steps::add));
-      String deployment = variables.at("/builtin/machineDeployment/topologyName").asText("");
-      sources.add(new PatchedTemplate(deployment, template, steps));
-      dropEmptyLists(patched.path("spec"), false);
-      return patched;
+      budget.spendOnResult(template.path("spec"));
+      ClassPatches.Result patched = patches.apply(template, use, variables);
+      ObjectNode result = Conversion.toStorage(patched.template());
+      dropEmptyLists(result.path("spec"), false);
+      return new PatchedTemplate(
+          variables.at("/builtin/machineDeployment/topologyName").asText(""),
+          template,
+          patched.steps(),
+          result,
+          patched.warnings().stream().map(warning -> source + warning).toList());
     } catch (PatchFailure | ConversionRefused e) {
+      throw new TopologyFailure(source + e.getMessage(), e);
+    } catch (LimitExceeded e) {
       throw new TopologyFailure(
-          "ClusterClass " + cluster.getSpec().topology.classRef.name + ", " + e.getMessage(), e);
+          source + reference.kind + " " + reference.name + ": " + e.getMessage(), e);
     }
   }
 
   /**
-   * Patches make lists for others to add to; one that stays empty says nothing. The exception is in
-   * nodeRegistration: an empty list of taints removes kubeadm's default taint.
+   * A patch adds an empty list so that later patches can append to it. A list that stays empty
+   * means nothing, except in nodeRegistration: empty taints remove kubeadm's default taint.
    */
   private static void dropEmptyLists(JsonNode node, boolean registration) {
     if (node instanceof ObjectNode object) {
@@ -101,19 +102,18 @@ final class ClassTemplates {
     }
   }
 
-  /** The templates patched so far. */
-  List<PatchedTemplate> sources() {
-    return List.copyOf(sources);
-  }
-
   /**
-   * Makes the Cluster's own copy of a template.
+   * Makes the Cluster's own copy of a patched template.
    *
-   * @param current name of the copy in use; empty if there is none
-   * @return its name: the current one if the content is the same
+   * @param currentName of the copy in use; the new copy keeps it if the content is the same
    */
-  String copy(
-      TemplateRef reference, ObjectNode patched, String prefix, String current, String deployment) {
+  ObjectNode copy(
+      TemplateRef reference,
+      PatchedTemplate template,
+      String prefix,
+      Optional<String> currentName) {
+    ObjectNode patched = template.result();
+    String deployment = template.deployment();
     ObjectNode copy = Mapper.json().createObjectNode();
     copy.set("apiVersion", patched.get("apiVersion"));
     copy.set("kind", patched.get("kind"));
@@ -130,75 +130,57 @@ final class ClassTemplates {
     if (!deployment.isEmpty()) {
       labels.put(TopologyLabels.DEPLOYMENT, deployment);
     }
-    clonedFrom(metadata, reference);
+    Metadata.markClonedFrom(copy, reference);
     metadata
         .putArray("ownerReferences")
         .addObject()
-        .put("apiVersion", Groups.CLUSTER + "/" + Groups.V1BETA2)
+        .put("apiVersion", ClusterObjects.CORE_VERSION)
         .put("kind", "Cluster")
         .put("name", cluster.getMetadata().getName())
         .put("uid", cluster.getMetadata().getUid());
     copy.set("spec", patched.path("spec"));
-    String name = prefix + "-" + suffix(copy);
-    metadata.put("name", name);
-    ObjectNode complete = admitted(copy, reference);
-    if (!current.isEmpty() && !current.equals(name) && isCurrent(complete, current)) {
-      // Made by an older build that fills in other defaults, or from what says the same.
-      metadata.put("name", current);
-    }
-    copies.add(copy);
-    return metadata.path("name").asText();
+    metadata.put("name", prefix + "-" + hashSuffix(copy));
+    ObjectNode defaulted = admit(copy, reference);
+    // The stored copy may have another hash: an older build filled in other defaults, or its source
+    // spelled the same content differently.
+    currentName
+        .filter(name -> isStored(defaulted, name))
+        .ifPresent(name -> metadata.put("name", name));
+    return copy;
   }
 
-  static void clonedFrom(ObjectNode metadata, TemplateRef reference) {
-    metadata
-        .withObjectProperty("annotations")
-        .put(TopologyLabels.CLONED_FROM_NAME, reference.name)
-        .put(
-            TopologyLabels.CLONED_FROM_KIND,
-            reference.kind
-                + "."
-                + reference.apiVersion.substring(0, reference.apiVersion.indexOf('/')));
+  private String hashSuffix(ObjectNode copy) {
+    return ChildNames.suffix(
+        8,
+        cluster.getMetadata().getUid(),
+        copy.path("kind").asText(),
+        toSortedJson(copy.get("spec")));
   }
 
-  /** The copies made so far. */
-  List<ObjectNode> copies() {
-    return copies;
+  private boolean isStored(ObjectNode template, String name) {
+    return storedCopies.stream()
+        .filter(
+            stored ->
+                stored.path("kind").equals(template.path("kind"))
+                    && Metadata.name(stored).equals(name))
+        .anyMatch(
+            stored ->
+                toSortedJson(stored.path("spec")).equals(toSortedJson(template.path("spec"))));
   }
 
-  private String suffix(ObjectNode copy) {
+  private static String toSortedJson(JsonNode tree) {
     try {
-      return ChildNames.suffix(
-          8,
-          cluster.getMetadata().getUid(),
-          copy.path("kind").asText(),
-          SORTED.writeValueAsString(copy.get("spec")));
+      return SORTED.writeValueAsString(tree);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
-    }
-  }
-
-  private boolean isCurrent(ObjectNode complete, String name) {
-    Optional<ObjectNode> existing =
-        own.stream()
-            .filter(one -> one.path("kind").equals(complete.path("kind")))
-            .filter(one -> one.path("metadata").path("name").asText().equals(name))
-            .findFirst();
-    return existing.map(one -> same(one.path("spec"), complete.path("spec"))).orElse(false);
-  }
-
-  private static boolean same(JsonNode one, JsonNode other) {
-    try {
-      return SORTED.writeValueAsString(one).equals(SORTED.writeValueAsString(other));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
+      throw new IllegalStateException("cannot write a JSON tree", e);
     }
   }
 
   /**
-   * What the owner of the kind would store. Asked here, a mistake is told before half is applied.
+   * Returns the object as its owner would store it. The planner checks each object, so that a
+   * mistake is reported before any object is applied.
    */
-  static ObjectNode admitted(ObjectNode object, TemplateRef reference) {
+  static ObjectNode admit(ObjectNode object, TemplateRef reference) {
     Kind kind =
         Kinds.findByApiVersion(object.path("apiVersion").asText(), object.path("kind").asText())
             .orElseThrow(
@@ -207,11 +189,7 @@ final class ClassTemplates {
       return Admission.admit(kind, object, Optional.empty(), FieldValidation.STRICT).object();
     } catch (AdmissionRefused e) {
       throw new TopologyFailure(
-          "what the patches make of "
-              + reference.kind
-              + " "
-              + reference.name
-              + " is refused: "
+          "the patched %s %s is invalid: ".formatted(reference.kind, reference.name)
               + e.getMessage(),
           e);
     }

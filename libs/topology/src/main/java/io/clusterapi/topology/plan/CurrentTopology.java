@@ -1,88 +1,134 @@
 package io.clusterapi.topology.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
-import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.core.MachineSpec;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * What exists of a Cluster's topology.
+ * The stored objects of a Cluster's topology.
  *
- * @param controlPlane the control plane the Cluster refers to
- * @param deployments its MachineDeployments
- * @param sets its MachineSets: they tell which versions run and which templates are in use
- * @param templates its own templates, as stored
- * @param healthChecks names of its MachineHealthChecks
+ * @param controlPlaneMachines they show which versions have joined the control plane
+ * @param sets the MachineSets; they show which versions run and which templates are in use
+ * @param templates the Cluster's own copies of templates
+ * @param healthChecks the names of the MachineHealthChecks
  */
 public record CurrentTopology(
-    Optional<KubeadmControlPlane> controlPlane,
+    Optional<ControlPlaneFacts> controlPlane,
+    List<Machine> controlPlaneMachines,
     List<MachineDeployment> deployments,
     List<MachineSet> sets,
     List<ObjectNode> templates,
     List<String> healthChecks) {
-  public static final CurrentTopology NOTHING =
-      new CurrentTopology(Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
-  /** From the stored objects: those that the Cluster refers to, and those of {@link #listed}. */
+  /** Sorts the objects that the Cluster refers to and the results of its {@link #queries}. */
   public static CurrentTopology of(List<ObjectNode> objects) {
     return new CurrentTopology(
-        all(objects, KubeadmControlPlane.class).stream().findFirst(),
+        objects.stream()
+            .filter(CurrentTopology::isControlPlane)
+            .findFirst()
+            .map(ControlPlaneFacts::of),
+        all(objects, Machine.class),
         all(objects, MachineDeployment.class),
         all(objects, MachineSet.class),
-        objects.stream().filter(one -> one.path("kind").asText().endsWith("Template")).toList(),
+        objects.stream().filter(CurrentTopology::isTemplate).toList(),
         all(objects, MachineHealthCheck.class).stream()
-            .map(one -> one.getMetadata().getName())
+            .map(check -> check.getMetadata().getName())
             .toList());
   }
 
-  /** The kinds of which a Cluster of this class may have several objects. */
-  public static Set<Kind> listed(ClusterClassSpec spec) {
-    Set<Kind> kinds =
-        new LinkedHashSet<>(
-            List.of(
-                Kinds.of(MachineDeployment.class),
-                Kinds.of(MachineSet.class),
-                Kinds.of(MachineHealthCheck.class),
-                Kinds.of(KubeadmConfigTemplate.class)));
+  /** The kinds to list for a Cluster, each with its label selector. */
+  public static Map<Kind, String> queries(Cluster cluster, ClusterClassSpec spec) {
+    String owned =
+        "%s=%s,%s="
+            .formatted(
+                Groups.CLUSTER_NAME_LABEL, cluster.getMetadata().getName(), TopologyLabels.OWNED);
+    Map<Kind, String> queries = new LinkedHashMap<>();
+    queries.put(Kinds.of(MachineDeployment.class), owned);
+    queries.put(Kinds.of(MachineSet.class), owned);
+    queries.put(Kinds.of(MachineHealthCheck.class), owned);
+    queries.put(Kinds.of(Machine.class), controlPlaneSelector(cluster.getMetadata().getName()));
+    // All bootstrap templates, because the class may have lost the workers that used a kind.
+    Kinds.all().stream()
+        .filter(kind -> kind.group().equals(Groups.BOOTSTRAP) && kind.kind().endsWith("Template"))
+        .forEach(kind -> queries.put(kind, owned));
     TemplateKey.all(spec).stream()
         .filter(key -> key.kind().endsWith("MachineTemplate"))
-        .forEach(
-            key -> kinds.add(Kinds.findByApiVersion(key.apiVersion(), key.kind()).orElseThrow()));
-    return kinds;
+        .forEach(key -> queries.put(kind(key.kind()), owned));
+    return queries;
   }
 
-  /** The label selector of the objects of a Cluster's topology. */
-  public static String selector(Cluster cluster) {
-    return "%s=%s,%s="
-        .formatted(
-            Groups.CLUSTER_NAME_LABEL, cluster.getMetadata().getName(), TopologyLabels.OWNED);
+  /** The label selector of a Cluster's control-plane Machines. */
+  public static String controlPlaneSelector(String cluster) {
+    return Groups.CLUSTER_NAME_LABEL + "=" + cluster + "," + Groups.CONTROL_PLANE_LABEL;
+  }
+
+  public static boolean isControlPlane(JsonNode object) {
+    return object.path("apiVersion").asText().startsWith(Groups.CONTROL_PLANE + "/")
+        && !isTemplate(object);
+  }
+
+  private static boolean isTemplate(JsonNode object) {
+    return object.path("kind").asText().endsWith("Template");
+  }
+
+  /** The MachineDeployment of an entry of {@code spec.topology.workers}. */
+  Optional<MachineDeployment> deployment(String topologyName) {
+    return deployments.stream()
+        .filter(deployment -> topologyName.equals(topologyName(deployment)))
+        .findFirst();
+  }
+
+  static String topologyName(MachineDeployment deployment) {
+    Map<String, String> labels = deployment.getMetadata().getLabels();
+    return labels == null ? "" : labels.getOrDefault(TopologyLabels.DEPLOYMENT, "");
+  }
+
+  /** Whether a MachineDeployment still has Machines of another version than its template. */
+  boolean isUpgrading(MachineDeployment deployment) {
+    String version = deployment.getSpec().template.spec.version;
+    return sets.stream()
+        .filter(set -> set.hasOwnerReferenceFor(deployment.getMetadata().getUid()))
+        .filter(set -> set.getStatus() != null && set.getStatus().replicas != null)
+        .anyMatch(
+            set ->
+                set.getStatus().replicas > 0
+                    && !version.equals(set.getSpec().template.spec.version));
+  }
+
+  /** The names of the templates that a MachineDeployment or MachineSet refers to. */
+  static List<String> templateNames(MachineSpec machine) {
+    return machine.bootstrap.configRef == null
+        ? List.of(machine.infrastructureRef.name)
+        : List.of(machine.infrastructureRef.name, machine.bootstrap.configRef.name);
   }
 
   /** The kind of an object of a topology, by its name. */
   public static Kind kind(String name) {
     return Kinds.all().stream()
-        .filter(one -> one.kind().equals(name))
+        .filter(kind -> kind.kind().equals(name))
         .findFirst()
         .orElseThrow(() -> new TopologyFailure("there is no kind " + name));
   }
 
   private static <T extends HasMetadata> List<T> all(List<ObjectNode> objects, Class<T> type) {
     return objects.stream()
-        .filter(one -> one.path("kind").asText().equals(type.getSimpleName()))
-        .map(one -> Mapper.fromTree(one, type))
+        .filter(object -> object.path("kind").asText().equals(type.getSimpleName()))
+        .map(object -> Mapper.fromTree(object, type))
         .toList();
   }
 }

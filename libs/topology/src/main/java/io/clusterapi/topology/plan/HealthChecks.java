@@ -4,37 +4,38 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import java.util.Optional;
 
-/** Which health check Machines get: that of the topology, else that of the class, or none. */
+/** Chooses the health check of a group of Machines. The topology overrides the class. */
 final class HealthChecks {
   private HealthChecks() {}
 
   /**
-   * @param chosen {@code healthCheck} of the topology; may be null
-   * @param given {@code healthCheck} of the class; may be null
-   * @return checks and remediation of a MachineHealthCheck; null for none
+   * @param fromTopology {@code healthCheck} of the topology; may be null
+   * @param fromClass {@code healthCheck} of the class; may be null
+   * @return the checks and the remediation of a MachineHealthCheck
    */
-  static JsonNode choose(Object chosen, Object given, String path) {
-    ObjectNode topology = tree(chosen);
-    ObjectNode own = contents(topology);
-    ObjectNode ofClass = contents(tree(given));
+  static Optional<ObjectNode> choose(Object fromTopology, Object fromClass, String path) {
+    ObjectNode topology = tree(fromTopology);
+    ObjectNode ofTopology = contents(topology);
+    ObjectNode ofClass = contents(tree(fromClass));
     JsonNode enabled = topology.path("enabled");
-    ObjectNode check = own.isEmpty() ? ofClass : own;
+    ObjectNode check = ofTopology.isEmpty() ? ofClass : ofTopology;
     if (enabled.isBoolean() && !enabled.asBoolean()) {
-      return null;
+      return Optional.empty();
     }
     if (check.isEmpty() && enabled.asBoolean()) {
       throw new TopologyFailure(
           path + ".enabled: there is nothing to enable; set checks here or in the ClusterClass");
     }
-    return check.isEmpty() ? null : check;
+    return check.isEmpty() ? Optional.empty() : Optional.of(check);
   }
 
   private static ObjectNode tree(Object value) {
     return value == null ? JsonNodeFactory.instance.objectNode() : Mapper.valueToTree(value);
   }
 
-  /** Without the limit that the MachineDeployment keeps. */
+  /** Leaves out maxInFlight, which belongs to the MachineDeployment. */
   private static ObjectNode contents(ObjectNode healthCheck) {
     ObjectNode contents = healthCheck.deepCopy();
     contents.retain("checks", "remediation");

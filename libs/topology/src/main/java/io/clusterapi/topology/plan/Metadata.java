@@ -3,10 +3,11 @@ package io.clusterapi.topology.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.core.TemplateMetadata;
 import java.util.Map;
 
-/** Labels and annotations: those of the topology win over those of the class. */
+/** Labels and annotations. The topology overrides the class. */
 final class Metadata {
   private Metadata() {}
 
@@ -14,9 +15,9 @@ final class Metadata {
     return metadata == null || metadata.annotations == null ? Map.of() : metadata.annotations;
   }
 
-  static ObjectNode labels(TemplateMetadata chosen, TemplateMetadata given) {
+  private static ObjectNode labels(TemplateMetadata fromTopology, TemplateMetadata fromClass) {
     ObjectNode labels = JsonNodeFactory.instance.objectNode();
-    for (TemplateMetadata metadata : new TemplateMetadata[] {given, chosen}) {
+    for (TemplateMetadata metadata : new TemplateMetadata[] {fromClass, fromTopology}) {
       if (metadata != null && metadata.labels != null) {
         metadata.labels.forEach(labels::put);
       }
@@ -24,22 +25,29 @@ final class Metadata {
     return labels;
   }
 
-  /** Without those that only say when to upgrade. */
-  static ObjectNode annotations(TemplateMetadata chosen, TemplateMetadata given) {
+  /** Leaves out the annotations that control the order of an upgrade. */
+  private static ObjectNode annotations(TemplateMetadata fromTopology, TemplateMetadata fromClass) {
     ObjectNode annotations = JsonNodeFactory.instance.objectNode();
-    annotations(given).forEach(annotations::put);
-    annotations(chosen).forEach(annotations::put);
+    annotations(fromClass).forEach(annotations::put);
+    annotations(fromTopology).forEach(annotations::put);
     annotations.remove(TopologyLabels.DEFER_UPGRADE);
     annotations.remove(TopologyLabels.HOLD_UPGRADES);
     return annotations;
   }
 
-  /** Adds labels and annotations; those that are there and say whose object it is stay. */
+  /**
+   * Adds labels and annotations. The labels that name the Cluster and the topology stay as they
+   * are.
+   */
   static void add(ObjectNode object, JsonNode metadata) {
-    add(object, metadata.path("labels"), metadata.path("annotations"));
+    addAll(object, metadata.path("labels"), metadata.path("annotations"));
   }
 
-  static void add(ObjectNode object, JsonNode labels, JsonNode annotations) {
+  static void add(ObjectNode object, TemplateMetadata fromTopology, TemplateMetadata fromClass) {
+    addAll(object, labels(fromTopology, fromClass), annotations(fromTopology, fromClass));
+  }
+
+  private static void addAll(ObjectNode object, JsonNode labels, JsonNode annotations) {
     ObjectNode metadata = object.withObjectProperty("metadata");
     ObjectNode present = metadata.withObjectProperty("labels");
     labels
@@ -56,19 +64,28 @@ final class Metadata {
     }
   }
 
-  static JsonNode of(ObjectNode object) {
-    return object.path("metadata");
+  static String name(JsonNode object) {
+    return object.at("/metadata/name").asText();
   }
 
-  /** Labels and annotations alone. */
-  static ObjectNode shown(ObjectNode object) {
-    ObjectNode shown = JsonNodeFactory.instance.objectNode();
-    merge(shown, of(object));
-    return (ObjectNode) shown.path("metadata");
+  static void markClonedFrom(ObjectNode object, TemplateRef template) {
+    String group = template.apiVersion.substring(0, template.apiVersion.indexOf('/'));
+    object
+        .withObject("/metadata/annotations")
+        .put(TopologyLabels.CLONED_FROM_NAME, template.name)
+        .put(TopologyLabels.CLONED_FROM_KIND, template.kind + "." + group);
   }
 
-  /** Passes labels and annotations on to what is made from a template. */
-  static void merge(ObjectNode template, JsonNode metadata) {
+  /** The labels and annotations of an object, as patches see them. */
+  static ObjectNode labelsAndAnnotations(ObjectNode object) {
+    ObjectNode holder = JsonNodeFactory.instance.objectNode();
+    propagate(object, holder);
+    return holder.withObjectProperty("metadata");
+  }
+
+  /** Copies the labels and annotations of an object to its template for Machines. */
+  static void propagate(ObjectNode object, ObjectNode template) {
+    JsonNode metadata = object.path("metadata");
     ObjectNode target = template.withObjectProperty("metadata");
     for (String field : new String[] {"labels", "annotations"}) {
       if (!metadata.path(field).isEmpty()) {

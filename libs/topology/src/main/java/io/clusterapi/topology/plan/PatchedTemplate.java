@@ -5,9 +5,16 @@ import io.clusterapi.topology.patch.PatchStep;
 import java.util.List;
 
 /**
- * How a template of the class became the one of a Cluster.
+ * A template of the class with the patches for one Cluster applied.
  *
- * @param deployment name in the topology of the MachineDeployment that uses it; empty for none
- * @param original as the class refers to it
+ * @param deployment the topology's name of the MachineDeployment that uses it; empty for other
+ *     parts
+ * @param original in the API version in which the class refers to it
+ * @param result in the stored API version
  */
-public record PatchedTemplate(String deployment, ObjectNode original, List<PatchStep> steps) {}
+public record PatchedTemplate(
+    String deployment,
+    ObjectNode original,
+    List<PatchStep> steps,
+    ObjectNode result,
+    List<String> warnings) {}

@@ -5,7 +5,7 @@ import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** A template in the version in which a class refers to it. */
+/** Names a template in the API version in which a class refers to it. */
 public record TemplateKey(String apiVersion, String kind, String name) {
 
   public static TemplateKey of(TemplateRef reference) {
@@ -17,7 +17,9 @@ public record TemplateKey(String apiVersion, String kind, String name) {
     Set<TemplateKey> keys = new LinkedHashSet<>();
     keys.add(of(spec.infrastructure.templateRef));
     keys.add(of(spec.controlPlane.templateRef));
-    keys.add(of(spec.controlPlane.machineInfrastructure.templateRef));
+    if (spec.controlPlane.machineInfrastructure != null) {
+      keys.add(of(spec.controlPlane.machineInfrastructure.templateRef));
+    }
     if (spec.workers != null && spec.workers.machineDeployments != null) {
       spec.workers.machineDeployments.forEach(
           worker -> {

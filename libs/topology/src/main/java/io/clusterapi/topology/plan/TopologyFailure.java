@@ -1,8 +1,6 @@
 package io.clusterapi.topology.plan;
 
-/**
- * A topology that cannot be planned until somebody changes the Cluster, its class or a template.
- */
+/** A topology cannot be planned until a user changes the Cluster, its class or a template. */
 public final class TopologyFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

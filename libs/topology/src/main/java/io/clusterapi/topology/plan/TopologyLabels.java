@@ -4,7 +4,7 @@ package io.clusterapi.topology.plan;
 public final class TopologyLabels {
   private static final String GROUP = "topology.cluster.x-k8s.io/";
 
-  /** On everything that follows a topology; its value is empty. */
+  /** On every object of a topology. Its value is empty. */
   public static final String OWNED = GROUP + "owned";
 
   /** Name of the MachineDeployment in the topology. */
@@ -13,7 +13,7 @@ public final class TopologyLabels {
   /** On a MachineDeployment of a topology: it keeps its version. */
   public static final String DEFER_UPGRADE = GROUP + "defer-upgrade";
 
-  /** As the one above, also for all that come after it. */
+  /** Like {@link #DEFER_UPGRADE}, and also for all later MachineDeployments. */
   public static final String HOLD_UPGRADES = GROUP + "hold-upgrade-sequence";
 
   /** On a Cluster: how many MachineDeployments are upgraded at once. */
@@ -25,8 +25,12 @@ public final class TopologyLabels {
   /** On a ClusterClass: other namespaces that may use it, separated by commas, or {@code *}. */
   public static final String ALLOWED_NAMESPACES = GROUP + "allowed-namespaces";
 
-  /** The field manager of what a topology decides, as upstream calls it. */
+  /** The field manager of the fields that a topology decides. Upstream uses the same name. */
   public static final String MANAGER = "capi-topology";
+
+  /** On a Cluster: any change of its version is accepted. */
+  public static final String SKIP_VERSION_CHECK =
+      "unsafe." + GROUP + "disable-update-version-check";
 
   static final String CLONED_FROM_NAME = "cluster.x-k8s.io/cloned-from-name";
   static final String CLONED_FROM_KIND = "cluster.x-k8s.io/cloned-from-groupkind";

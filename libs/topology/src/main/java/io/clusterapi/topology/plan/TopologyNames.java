@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Names of the objects of a topology. What upstream draws by lot is derived from the Cluster's UID,
- * so that the Cluster can refer to its objects before they exist and none is made twice.
+ * The names of the objects of a topology. Upstream's random suffixes derive from the Cluster's UID
+ * here. So the Cluster can refer to its objects before they exist, and no object is created twice.
  */
 public final class TopologyNames {
   private static final String CLUSTER = "cluster.name";
@@ -21,8 +21,8 @@ public final class TopologyNames {
 
   private TopologyNames() {}
 
-  /** Labels a Cluster, and has it refer to its infrastructure and control plane. */
-  public static void refer(Cluster cluster, ClusterClassSpec spec) {
+  /** Labels a Cluster and sets its references to the infrastructure and the control plane. */
+  public static void setReferences(Cluster cluster, ClusterClassSpec spec) {
     Map<String, String> labels = new HashMap<>();
     if (cluster.getMetadata().getLabels() != null) {
       labels.putAll(cluster.getMetadata().getLabels());
@@ -71,15 +71,15 @@ public final class TopologyNames {
 
   private static String name(
       ClusterClassSpec.Naming naming,
-      String usual,
+      String defaultTemplate,
       Cluster cluster,
-      Map<String, String> more,
+      Map<String, String> extraValues,
       String ordinal) {
     String uid = cluster.getMetadata().getUid();
-    Map<String, String> values = new HashMap<>(more);
+    Map<String, String> values = new HashMap<>(extraValues);
     values.put(CLUSTER, cluster.getMetadata().getName());
     values.put(RANDOM, ChildNames.suffix(5, uid, ordinal));
-    String template = naming == null || naming.template == null ? usual : naming.template;
+    String template = naming == null || naming.template == null ? defaultTemplate : naming.template;
     String name = NameTemplate.parse(template, values.keySet()).render(values);
     return name.length() <= ChildNames.MAX_LENGTH ? name : ChildNames.child(name, uid, ordinal);
   }

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * What a Cluster's topology asks for now.
+ * The next changes of a Cluster's topology.
  *
- * @param apply objects in the order in which they are applied, with the fields the topology decides
- * @param delete objects that are to go
- * @param upgrade how far an upgrade is
- * @param waits whether a later plan may ask for more though nobody changes the topology
+ * @param apply the objects to apply, with the fields that the topology decides
+ * @param delete the objects to delete
+ * @param upgrade the progress of an upgrade
+ * @param waits whether a later plan may hold more changes without an edit of the topology
  * @param sources the templates that the objects are made from
  */
 public record TopologyPlan(
@@ -19,6 +19,11 @@ public record TopologyPlan(
     boolean waits,
     List<PatchedTemplate> sources) {
 
-  /** An object that is to go, and why. */
+  /** An object to delete, with the reason. */
   public record Unwanted(String kind, String name, String because) {}
+
+  /** The warnings of the patches, each once. */
+  public List<String> warnings() {
+    return sources.stream().flatMap(source -> source.warnings().stream()).distinct().toList();
+  }
 }

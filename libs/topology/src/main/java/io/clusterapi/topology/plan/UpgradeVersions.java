@@ -1,15 +1,16 @@
 package io.clusterapi.topology.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.semver4j.Semver;
 
-/** The versions an upgrade goes through. */
+/** Computes the versions that an upgrade goes through. */
 final class UpgradeVersions {
   /** How many minor versions a kubelet may be behind its API server. */
-  private static final int SKEW = 3;
+  private static final int MAX_SKEW = 3;
 
   private UpgradeVersions() {}
 
@@ -20,26 +21,29 @@ final class UpgradeVersions {
   static UpgradePlans plans(
       String wanted, String controlPlane, List<String> workers, List<String> classVersions) {
     String oldest =
-        workers.stream().min((one, other) -> version(one).compareTo(version(other))).orElse(wanted);
+        workers.stream().min(Comparator.comparing(UpgradeVersions::parse)).orElse(wanted);
     if (controlPlane.equals(wanted) && oldest.equals(wanted)) {
       return UpgradePlans.NONE;
     }
     List<String> steps =
-        controlPlane.equals(wanted) ? List.of() : controlPlane(wanted, controlPlane, classVersions);
+        controlPlane.equals(wanted)
+            ? List.of()
+            : controlPlanePlan(wanted, controlPlane, classVersions);
     return new UpgradePlans(
-        steps, oldest.equals(wanted) ? List.of() : workers(wanted, controlPlane, oldest, steps));
+        steps,
+        oldest.equals(wanted) ? List.of() : workersPlan(wanted, controlPlane, oldest, steps));
   }
 
-  private static List<String> controlPlane(
+  private static List<String> controlPlanePlan(
       String wanted, String current, List<String> classVersions) {
-    int from = version(current).getMinor();
-    int to = version(wanted).getMinor();
+    int from = minor(current);
+    int to = minor(wanted);
     if (to <= from + 1) {
       return List.of(wanted);
     }
     Map<Integer, String> newest = new TreeMap<>();
     for (String listed : classVersions) {
-      int minor = version(listed).getMinor();
+      int minor = minor(listed);
       if (minor > from && minor < to) {
         newest.put(minor, listed);
       }
@@ -51,21 +55,21 @@ final class UpgradeVersions {
               + " to "
               + wanted
               + ": upgrades go through every minor version; list them in spec.kubernetesVersions of"
-              + " the ClusterClass, or upgrade one by one");
+              + " the ClusterClass, or upgrade one minor version at a time");
     }
     List<String> steps = new ArrayList<>(newest.values());
     steps.add(wanted);
     return steps;
   }
 
-  private static List<String> workers(
+  private static List<String> workersPlan(
       String wanted, String controlPlane, String oldest, List<String> steps) {
     Map<Integer, String> byMinor = new TreeMap<>();
-    byMinor.put(version(controlPlane).getMinor(), controlPlane);
-    steps.forEach(step -> byMinor.put(version(step).getMinor(), step));
+    byMinor.put(minor(controlPlane), controlPlane);
+    steps.forEach(step -> byMinor.put(minor(step), step));
     List<String> plan = new ArrayList<>();
-    int last = version(wanted).getMinor();
-    for (int minor = version(oldest).getMinor() + SKEW; minor < last; minor += SKEW) {
+    int last = minor(wanted);
+    for (int minor = minor(oldest) + MAX_SKEW; minor < last; minor += MAX_SKEW) {
       if (byMinor.containsKey(minor)) {
         plan.add(byMinor.get(minor));
       }
@@ -74,10 +78,14 @@ final class UpgradeVersions {
     return plan;
   }
 
-  static Semver version(String text) {
+  static int minor(String version) {
+    return parse(version).getMinor();
+  }
+
+  static Semver parse(String text) {
     Semver version = Semver.parse(text.replaceFirst("^v", ""));
     if (version == null) {
-      throw new TopologyFailure("the version " + text + " is no semantic version");
+      throw new TopologyFailure("the version " + text + " is not a semantic version");
     }
     return version;
   }

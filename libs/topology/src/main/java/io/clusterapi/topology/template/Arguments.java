@@ -1,12 +1,13 @@
 package io.clusterapi.topology.template;
 
+import io.clusterapi.topology.limit.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a function was called with. Wrong types are refused as Go's templates refuse them. */
-record Arguments(String function, List<Object> values, int line) {
+/** The arguments of a function call. A wrong type is refused, as Go's templates refuse it. */
+record Arguments(String function, List<Object> values, int line, Budget budget) {
 
   int size() {
     return values.size();
@@ -23,7 +24,7 @@ record Arguments(String function, List<Object> values, int line) {
     throw wrong(i, "a text");
   }
 
-  /** Numbers, and texts that are numbers: sprig's functions convert. Anything else is 0. */
+  /** A number, or a text that holds a number, as sprig converts them. Any other value is 0. */
   long integer(int i) {
     Object value = values.get(i);
     if (value instanceof Number number) {
@@ -57,6 +58,7 @@ record Arguments(String function, List<Object> values, int line) {
     return value instanceof Boolean flag && flag ? 1 : 0;
   }
 
+  /** A copy of the list, which the function may change. */
   List<Object> list(int i) {
     if (values.get(i) instanceof List<?> list) {
       return new ArrayList<>(list);
@@ -75,9 +77,14 @@ record Arguments(String function, List<Object> values, int line) {
     throw wrong(i, "a map");
   }
 
-  /** Arguments from one on. */
+  /** A copy of the arguments from index {@code i} on. */
   List<Object> from(int i) {
     return new ArrayList<>(values.subList(i, values.size()));
+  }
+
+  /** The size of all arguments, and of a value that is made of them. */
+  long totalSize() {
+    return budget.measure(values);
   }
 
   Object last() {
@@ -91,7 +98,7 @@ record Arguments(String function, List<Object> values, int line) {
             + " as argument "
             + (i + 1)
             + ", found "
-            + Values.described(values.get(i)));
+            + Values.describe(values.get(i)));
   }
 
   TemplateFailure failure(String problem) {

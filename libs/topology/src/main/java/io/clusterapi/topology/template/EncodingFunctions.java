@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.topology.limit.Budget;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -17,44 +18,44 @@ import java.util.zip.Adler32;
 final class EncodingFunctions {
   private EncodingFunctions() {}
 
-  static void define(Functions.Definitions all) {
-    all.add("toJson mustToJson", 1, 1, a -> escaped(json(a, false)));
-    all.add("toRawJson mustToRawJson", 1, 1, a -> json(a, false));
-    all.add("toPrettyJson mustToPrettyJson", 1, 1, a -> escaped(json(a, true)));
-    all.add(
+  static void define(Functions.Definitions functions) {
+    functions.add("toJson mustToJson", 1, 1, args -> escapeHtml(toJson(args, false)));
+    functions.add("toRawJson mustToRawJson", 1, 1, args -> toJson(args, false));
+    functions.add("toPrettyJson mustToPrettyJson", 1, 1, args -> escapeHtml(toJson(args, true)));
+    functions.add(
         "urlquery",
         1,
         1,
-        a ->
-            URLEncoder.encode(Values.text(a.any(0)), StandardCharsets.UTF_8)
+        args ->
+            URLEncoder.encode(Values.text(args.any(0)), StandardCharsets.UTF_8)
                 .replace("*", "%2A")
                 .replace("%7E", "~"));
-    all.add("fromJson mustFromJson", 1, 1, EncodingFunctions::read);
-    all.add("b64enc", 1, 1, a -> Base64.getEncoder().encodeToString(bytes(a)));
-    all.add("b64dec", 1, 1, EncodingFunctions::decoded);
-    all.add("sha1sum", 1, 1, a -> digest("SHA-1", a));
-    all.add("sha256sum", 1, 1, a -> digest("SHA-256", a));
-    all.add("sha512sum", 1, 1, a -> digest("SHA-512", a));
-    all.add(
+    functions.add("fromJson mustFromJson", 1, 1, EncodingFunctions::fromJson);
+    functions.add("b64enc", 1, 1, args -> Base64.getEncoder().encodeToString(bytes(args)));
+    functions.add("b64dec", 1, 1, EncodingFunctions::decodeBase64);
+    functions.add("sha1sum", 1, 1, args -> digest("SHA-1", args));
+    functions.add("sha256sum", 1, 1, args -> digest("SHA-256", args));
+    functions.add("sha512sum", 1, 1, args -> digest("SHA-512", args));
+    functions.add(
         "adler32sum",
         1,
         1,
-        a -> {
+        args -> {
           Adler32 sum = new Adler32();
-          sum.update(bytes(a));
+          sum.update(bytes(args));
           return Long.toString(sum.getValue());
         });
   }
 
-  private static byte[] bytes(Arguments a) {
-    return a.text(0).getBytes(StandardCharsets.UTF_8);
+  private static byte[] bytes(Arguments args) {
+    return args.text(0).getBytes(StandardCharsets.UTF_8);
   }
 
-  private static String escaped(String json) {
+  private static String escapeHtml(String json) {
     return json.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
   }
 
-  private static DefaultPrettyPrinter indented() {
+  private static DefaultPrettyPrinter prettyPrinter() {
     DefaultIndenter lines = new DefaultIndenter("  ", "\n");
     return new DefaultPrettyPrinter(
             Separators.createDefaultInstance()
@@ -65,36 +66,38 @@ final class EncodingFunctions {
         .withObjectIndenter(lines);
   }
 
-  private static String json(Arguments a, boolean pretty) {
+  private static String toJson(Arguments args, boolean pretty) {
     try {
       return pretty
-          ? Mapper.json().writer(indented()).writeValueAsString(Values.tree(a.any(0)))
-          : Mapper.json().writeValueAsString(Values.tree(a.any(0)));
+          ? Mapper.json().writer(prettyPrinter()).writeValueAsString(Values.tree(args.any(0)))
+          : Mapper.json().writeValueAsString(Values.tree(args.any(0)));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree is always written", e);
+      throw new IllegalStateException("cannot write a JSON tree", e);
     }
   }
 
-  private static Object read(Arguments a) {
+  private static Object fromJson(Arguments args) {
+    // Values need several times the memory of their text.
+    Budget.requireSize(4L * args.text(0).length());
     try {
-      return Values.of(Mapper.json().readTree(a.text(0)));
+      return Values.of(Mapper.json().readTree(args.text(0)));
     } catch (JsonProcessingException e) {
       // The parser's message quotes the text, which may be secret.
-      throw a.failure("wants JSON");
+      throw args.failure("wants JSON");
     }
   }
 
-  private static Object decoded(Arguments a) {
+  private static Object decodeBase64(Arguments args) {
     try {
-      return new String(Base64.getDecoder().decode(a.text(0)), StandardCharsets.UTF_8);
+      return new String(Base64.getDecoder().decode(args.text(0)), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw a.failure("wants base64");
+      throw args.failure("wants base64");
     }
   }
 
-  private static Object digest(String algorithm, Arguments a) {
+  private static Object digest(String algorithm, Arguments args) {
     try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(bytes(a)));
+      return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(bytes(args)));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has " + algorithm, e);
     }

@@ -1,25 +1,26 @@
 package io.clusterapi.topology.template;
 
+import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
 import io.clusterapi.topology.template.Node.Command;
 import io.clusterapi.topology.template.Node.Pipe;
 import io.clusterapi.topology.template.Node.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Writes the text of a template for one set of variables. */
+/** Renders a template once, for one set of variables. */
 final class Evaluator {
-  /** A loop in a loop over a long list: nobody's manifest is that long. */
-  private static final int LONGEST = 4 * 1024 * 1024;
-
-  private static final int MOST_STEPS = 1_000_000;
-  private static final int DEEPEST = 400;
+  private static final int MAX_DEPTH = 400;
 
   private enum Flow {
-    ON,
+    NEXT,
     BREAK,
     CONTINUE
   }
@@ -29,81 +30,102 @@ final class Evaluator {
   private final StringBuilder text = new StringBuilder();
   private final Deque<Variable> variables = new ArrayDeque<>();
   private final Map<String, List<Node>> defined;
-  private final boolean strict;
-  private int steps;
+  private final Budget budget;
+  private final Set<GoTemplate.AbsentValue> absent = new LinkedHashSet<>();
   private int depth;
 
-  /**
-   * @param strict whether it is an error to write an absent value
-   */
-  Evaluator(Object root, Map<String, List<Node>> defined, boolean strict) {
+  /** The line that runs, for the message of an exceeded limit. */
+  private int currentLine = 1;
+
+  Evaluator(Object root, Map<String, List<Node>> defined, Budget budget) {
     this.defined = defined;
-    this.strict = strict;
+    this.budget = budget;
     variables.push(new Variable("$", new Object[] {root}));
   }
 
-  String text(List<Node> nodes) {
-    run(nodes, variables.getLast().value()[0]);
-    return text.toString();
+  GoTemplate.Rendered render(List<Node> nodes) {
+    try {
+      run(nodes, variables.getLast().value()[0]);
+    } catch (LimitExceeded e) {
+      throw new TemplateFailure(currentLine, e.getMessage());
+    }
+    return new GoTemplate.Rendered(text.toString(), List.copyOf(absent));
   }
 
   private Flow run(List<Node> nodes, Object dot) {
-    if (++steps > MOST_STEPS || ++depth > DEEPEST) {
-      throw new TemplateFailure(0, "does not end: it loops too often or includes itself");
+    budget.spend(Budget.STEP);
+    if (++depth > MAX_DEPTH) {
+      throw new TemplateFailure(
+          currentLine, "includes itself or exceeds the limit of " + MAX_DEPTH + " nested blocks");
     }
-    int known = variables.size();
-    Flow flow = Flow.ON;
+    int declared = variables.size();
+    Flow flow = Flow.NEXT;
     for (Node node : nodes) {
       flow = run(node, dot);
-      if (flow != Flow.ON) {
+      if (flow != Flow.NEXT) {
         break;
       }
     }
     depth--;
-    forget(known);
+    dropVariablesAbove(declared);
     return flow;
   }
 
-  private void forget(int known) {
-    while (variables.size() > known) {
+  private void write(String part) {
+    Budget.requireSize((long) text.length() + part.length());
+    budget.spend(Budget.NODE + part.length());
+    text.append(part);
+  }
+
+  /** Go writes a placeholder for an absent value. The user gets a warning. */
+  private void write(Pipe pipe, Object value) {
+    budget.measure(value);
+    if (value == null
+        && pipe.commands().size() == 1
+        && pipe.commands().get(0).values().get(0) instanceof Value.Literal) {
+      throw new TemplateFailure(pipe.line(), "nil cannot be written");
+    }
+    if (value == null) {
+      absent.add(new GoTemplate.AbsentValue(pipe.line(), describe(pipe)));
+    }
+    write(value == null ? "<no value>" : Values.text(value));
+  }
+
+  private void dropVariablesAbove(int declared) {
+    while (variables.size() > declared) {
       variables.pop();
     }
   }
 
   private Flow run(Node node, Object dot) {
     if (node instanceof Node.Text plain) {
-      text.append(plain.text());
+      write(plain.text());
     } else if (node instanceof Node.Write write) {
-      Object value = value(write.pipe(), dot);
+      Object value = evaluate(write.pipe(), dot);
       if (write.pipe().variable().isEmpty()) {
-        if (value == null && strict) {
-          throw new TemplateFailure(write.pipe().line(), described(write.pipe()) + " has no value");
-        }
-        text.append(value == null ? "<no value>" : Values.text(value));
+        write(write.pipe(), value);
       }
     } else if (node instanceof Node.Include include) {
       include(include, dot);
     } else if (node instanceof Node.If condition) {
-      int known = variables.size();
-      boolean holds = Values.isTrue(value(condition.condition(), dot));
+      int declared = variables.size();
+      boolean holds = Values.isTrue(evaluate(condition.condition(), dot));
       Flow flow = run(holds ? condition.then() : condition.otherwise(), dot);
-      forget(known);
+      dropVariablesAbove(declared);
       return flow;
     } else if (node instanceof Node.With with) {
-      int known = variables.size();
-      Object value = value(with.value(), dot);
+      int declared = variables.size();
+      Object value = evaluate(with.value(), dot);
       Flow flow = Values.isTrue(value) ? run(with.then(), value) : run(with.otherwise(), dot);
-      forget(known);
+      dropVariablesAbove(declared);
       return flow;
     } else if (node instanceof Node.Range range) {
       return range(range, dot);
     } else {
       return node instanceof Node.Break ? Flow.BREAK : Flow.CONTINUE;
     }
-    if (text.length() > LONGEST) {
-      throw new TemplateFailure(0, "gives a text longer than " + LONGEST + " characters");
-    }
-    return Flow.ON;
+
+    return Flow.NEXT;
   }
 
   private void include(Node.Include include, Object dot) {
@@ -111,22 +133,26 @@ final class Evaluator {
       throw new TemplateFailure(
           include.value().line(), "no template " + include.name() + " is defined");
     }
-    Object value = value(include.value(), dot);
+    Object value = evaluate(include.value(), dot);
     variables.push(new Variable("$", new Object[] {value}));
     run(defined.get(include.name()), value);
     variables.pop();
   }
 
   private Flow range(Node.Range range, Object dot) {
-    int known = variables.size();
-    List<Map.Entry<Object, Object>> elements =
-        Values.elements(value(range.list(), dot), range.list().line());
-    if (elements.isEmpty()) {
+    int declared = variables.size();
+    Object list = evaluate(range.list(), dot);
+    if (list instanceof Map<?, ?> map) {
+      budget.allocate((long) Budget.NODE * map.size());
+    }
+    Iterator<Map.Entry<Object, Object>> elements = Values.elements(list, range.list().line());
+    if (!elements.hasNext()) {
       Flow flow = run(range.otherwise(), dot);
-      forget(known);
+      dropVariablesAbove(declared);
       return flow;
     }
-    for (Map.Entry<Object, Object> element : elements) {
+    while (elements.hasNext()) {
+      Map.Entry<Object, Object> element = elements.next();
       if (!range.index().isEmpty()) {
         variables.push(new Variable(range.index(), new Object[] {element.getKey()}));
       }
@@ -134,59 +160,63 @@ final class Evaluator {
         variables.push(new Variable(range.element(), new Object[] {element.getValue()}));
       }
       Flow flow = run(range.then(), element.getValue());
-      forget(known);
+      dropVariablesAbove(declared);
       if (flow == Flow.BREAK) {
         break;
       }
     }
-    return Flow.ON;
+    return Flow.NEXT;
   }
 
-  private Object value(Pipe pipe, Object dot) {
+  private Object evaluate(Pipe pipe, Object dot) {
     Object value = null;
     boolean piped = false;
     for (Command command : pipe.commands()) {
-      value = value(pipe, command, dot, piped, value);
+      value = evaluate(pipe, command, dot, piped, value);
       piped = true;
     }
     if (pipe.declares()) {
       variables.push(new Variable(pipe.variable(), new Object[] {value}));
     } else if (!pipe.variable().isEmpty()) {
-      variable(pipe.variable(), pipe.line()).value()[0] = value;
+      findVariable(pipe.variable(), pipe.line()).value()[0] = value;
     }
     return value;
   }
 
-  private Object value(Pipe pipe, Command command, Object dot, boolean piped, Object last) {
+  private Object evaluate(Pipe pipe, Command command, Object dot, boolean piped, Object last) {
     Value first = command.values().get(0);
     int line = command.line();
+    currentLine = line;
+    budget.spend(Budget.STEP);
     if (!(first instanceof Value.Function function)) {
       if (piped || command.values().size() > 1) {
-        throw new TemplateFailure(
-            line, described(first) + " is no function and takes no arguments");
+        throw new TemplateFailure(line, describe(first) + " is no function and takes no arguments");
       }
-      return value(first, dot, line);
+      return evaluate(first, dot, line);
     }
     boolean stopsAt = function.name().equals("or");
     if (stopsAt || function.name().equals("and")) {
-      return shortened(command, dot, piped, last, stopsAt);
+      return shortCircuit(command, dot, piped, last, stopsAt);
     }
     List<Object> arguments = new ArrayList<>();
     for (Value argument : command.values().subList(1, command.values().size())) {
-      arguments.add(value(argument, dot, line));
+      arguments.add(evaluate(argument, dot, line));
     }
     if (piped) {
       arguments.add(last);
     }
+    if (function.name().equals("printf") && arguments.contains(null)) {
+      absent.add(new GoTemplate.AbsentValue(line, "an argument of printf" + describeInputs(pipe)));
+    }
     try {
-      return Functions.call(function.name(), arguments, line);
+      return Functions.call(function.name(), arguments, line, budget);
     } catch (TemplateFailure e) {
-      throw new TemplateFailure(line, e.getMessage() + reading(pipe));
+      throw new TemplateFailure(line, e.getMessage() + describeInputs(pipe));
     }
   }
 
   /** Names the variables of a pipe for a message. */
-  private static String reading(Pipe pipe) {
+  private static String describeInputs(Pipe pipe) {
     List<String> paths = paths(pipe).distinct().toList();
     return paths.isEmpty() ? "" : " (reading " + String.join(", ", paths) + ")";
   }
@@ -200,15 +230,15 @@ final class Evaluator {
                     ? paths(inner.pipe())
                     : Stream.of(value)
                         .filter(Value.Path.class::isInstance)
-                        .map(one -> described(one)));
+                        .map(path -> describe(path)));
   }
 
-  /** {@code and} and {@code or} look at no argument after the one that decides. */
-  private Object shortened(
+  /** {@code and} and {@code or} stop at the first argument that decides the result. */
+  private Object shortCircuit(
       Command command, Object dot, boolean piped, Object last, boolean stopsAt) {
     Object value = null;
     for (Value argument : command.values().subList(1, command.values().size())) {
-      value = value(argument, dot, command.line());
+      value = evaluate(argument, dot, command.line());
       if (Values.isTrue(value) == stopsAt) {
         return value;
       }
@@ -216,20 +246,22 @@ final class Evaluator {
     return piped ? last : value;
   }
 
-  private Object value(Value value, Object dot, int line) {
+  private Object evaluate(Value value, Object dot, int line) {
+    budget.spend(Budget.NODE);
     if (value instanceof Value.Literal literal) {
       return literal.value();
     } else if (value instanceof Value.Path path) {
-      Object start = path.start().equals(".") ? dot : variable(path.start(), line).value()[0];
-      return fields(start, path.start(), path.fields(), line);
+      Object start = path.start().equals(".") ? dot : findVariable(path.start(), line).value()[0];
+      return selectFields(start, path.start(), path.fields(), line);
     } else if (value instanceof Value.Inner inner) {
-      return fields(value(inner.pipe(), dot), "(...)", inner.fields(), line);
+      return selectFields(evaluate(inner.pipe(), dot), "(...)", inner.fields(), line);
     }
-    return Functions.call(((Value.Function) value).name(), List.of(), line);
+    return Functions.call(((Value.Function) value).name(), List.of(), line, budget);
   }
 
-  /** An absent field has no value. Nor has anything below it, as in Go. */
-  private static Object fields(Object start, String name, List<String> fields, int line) {
+  /** An absent field has no value, and neither has a field below it, as in Go. */
+  private Object selectFields(Object start, String name, List<String> fields, int line) {
+    budget.spend((long) Budget.NODE * fields.size());
     Object value = start;
     StringBuilder path = new StringBuilder(name.equals(".") ? "" : name);
     for (String field : fields) {
@@ -241,7 +273,7 @@ final class Evaluator {
       }
       if (!(value instanceof Map<?, ?> map)) {
         throw new TemplateFailure(
-            line, path + " is " + Values.described(value) + ", so it has no field " + field);
+            line, path + " is " + Values.describe(value) + ", so it has no field " + field);
       }
       path.append('.').append(field);
       value = map.get(field);
@@ -249,20 +281,21 @@ final class Evaluator {
     return value;
   }
 
-  private Variable variable(String name, int line) {
+  private Variable findVariable(String name, int line) {
+    budget.spend(8L * variables.size());
     return variables.stream()
         .filter(variable -> variable.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new TemplateFailure(line, name + " is not set before"));
+        .orElseThrow(() -> new TemplateFailure(line, name + " is not declared"));
   }
 
-  private static String described(Pipe pipe) {
+  private static String describe(Pipe pipe) {
     Command last = pipe.commands().get(pipe.commands().size() - 1);
     Value first = last.values().get(0);
-    return described(first) + (first instanceof Value.Path ? "" : reading(pipe));
+    return describe(first) + (first instanceof Value.Path ? "" : describeInputs(pipe));
   }
 
-  private static String described(Value value) {
+  private static String describe(Value value) {
     if (value instanceof Value.Path path) {
       String fields = String.join(".", path.fields());
       return path.start().equals(".")

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.template;
 
+import io.clusterapi.topology.limit.Budget;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
@@ -17,14 +18,14 @@ final class Formatting {
 
   private Formatting() {}
 
-  static Object printf(Arguments a) {
-    Matcher verb = VERB.matcher(a.text(0));
+  static Object printf(Arguments args) {
+    Matcher verb = VERB.matcher(args.text(0));
     StringBuilder text = new StringBuilder();
     int written = 0;
     int next = 1;
     boolean indexed = false;
     while (verb.find()) {
-      text.append(a.text(0).substring(written, verb.start()));
+      text.append(args.text(0).substring(written, verb.start()));
       written = verb.end();
       if (verb.group("verb").equals("%")) {
         text.append('%');
@@ -34,25 +35,27 @@ final class Formatting {
         next = number(verb.group("index"));
         indexed = true;
       }
-      if (next >= a.size()) {
-        throw a.failure("has more verbs than values");
+      if (next >= args.size()) {
+        throw args.failure("has more verbs than values");
       }
-      text.append(padded(verb, value(verb, a, next++)));
+      args.budget().spend(5L * Budget.STEP);
+      text.append(pad(verb, format(verb, args, next++)));
+      Budget.requireSize(text.length());
     }
-    if (next < a.size() && !indexed) {
-      throw a.failure("has more values than verbs");
+    if (next < args.size() && !indexed) {
+      throw args.failure("has more values than verbs");
     }
-    return text.append(a.text(0).substring(written)).toString();
+    return text.append(args.text(0).substring(written)).toString();
   }
 
-  private static String value(Matcher verb, Arguments a, int i) {
-    Object value = a.any(i);
+  private static String format(Matcher verb, Arguments args, int i) {
+    Object value = args.any(i);
+    if (value == null) {
+      return verb.group("verb").equals("v") ? "<nil>" : "%!" + verb.group("verb") + "(<nil>)";
+    }
     int precision = verb.group(3) == null ? 6 : Math.min(number(verb.group(3)), 50);
     return switch (verb.group("verb")) {
       case "v", "s" -> {
-        if (value == null) {
-          throw a.wrong(i, "a value");
-        }
         String text = Values.text(value);
         yield verb.group(3) != null && value instanceof String
             ? text.substring(0, Math.min(text.length(), number(verb.group(3))))
@@ -60,49 +63,51 @@ final class Formatting {
       }
       case "q" ->
           value instanceof List
-              ? Values.text(TextFunctions.texts(value).stream().map(Formatting::quoted).toList())
-              : quoted(a.text(i));
-      case "d" -> signed(verb, whole(a, i), Long.toString(whole(a, i)));
+              ? Values.text(TextFunctions.texts(value).stream().map(Formatting::quote).toList())
+              : quote(args.text(i));
+      case "d" -> addSign(verb, whole(args, i), Long.toString(whole(args, i)));
       case "x" ->
           value instanceof String text
               ? HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8))
-              : Long.toString(whole(a, i), 16);
-      case "X" -> Long.toString(whole(a, i), 16).toUpperCase(Locale.ROOT);
-      case "o" -> Long.toString(whole(a, i), 8);
-      case "b" -> Long.toString(whole(a, i), 2);
+              : Long.toString(whole(args, i), 16);
+      case "X" -> Long.toString(whole(args, i), 16).toUpperCase(Locale.ROOT);
+      case "o" -> Long.toString(whole(args, i), 8);
+      case "b" -> Long.toString(whole(args, i), 2);
       case "f", "F" ->
-          new BigDecimal(finite(a, i)).setScale(precision, RoundingMode.HALF_EVEN).toPlainString();
-      case "e" -> String.format(Locale.ROOT, "%." + precision + "e", finite(a, i));
-      case "g" -> Values.text(finite(a, i));
+          new BigDecimal(finite(args, i))
+              .setScale(precision, RoundingMode.HALF_EVEN)
+              .toPlainString();
+      case "e" -> String.format(Locale.ROOT, "%." + precision + "e", finite(args, i));
+      case "g" -> Values.text(finite(args, i));
       case "t" -> {
         if (!(value instanceof Boolean)) {
-          throw a.wrong(i, "a boolean");
+          throw args.wrong(i, "a boolean");
         }
         yield value.toString();
       }
-      default -> throw a.failure("does not support %" + verb.group("verb"));
+      default -> throw args.failure("does not support %" + verb.group("verb"));
     };
   }
 
-  private static String signed(Matcher verb, long number, String text) {
+  private static String addSign(Matcher verb, long number, String text) {
     return verb.group(1).contains("+") && number >= 0 ? "+" + text : text;
   }
 
-  private static double finite(Arguments a, int i) {
-    if (a.any(i) instanceof Number number && Double.isFinite(number.doubleValue())) {
+  private static double finite(Arguments args, int i) {
+    if (args.any(i) instanceof Number number && Double.isFinite(number.doubleValue())) {
       return number.doubleValue();
     }
-    throw a.wrong(i, "a number");
+    throw args.wrong(i, "a number");
   }
 
-  private static long whole(Arguments a, int i) {
-    if (a.any(i) instanceof Number number) {
+  private static long whole(Arguments args, int i) {
+    if (args.any(i) instanceof Number number) {
       return number.longValue();
     }
-    throw a.wrong(i, "a number");
+    throw args.wrong(i, "a number");
   }
 
-  private static String padded(Matcher verb, String text) {
+  private static String pad(Matcher verb, String text) {
     int width = verb.group(2).isEmpty() ? 0 : Math.min(number(verb.group(2)), 1000);
     int missing = width - text.length();
     if (missing <= 0) {
@@ -124,8 +129,8 @@ final class Formatting {
         : Integer.parseInt(digits.substring(0, Math.min(6, digits.length())));
   }
 
-  /** A text in double quotes as Go writes it, which YAML and JSON read as the same text. */
-  static String quoted(String text) {
+  /** Puts a text in double quotes as Go does. YAML and JSON read the result as the same text. */
+  static String quote(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()
         .forEach(

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.template;
 
+import io.clusterapi.topology.limit.Budget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,8 +8,8 @@ import java.util.Set;
 
 /** The functions of templates by name. */
 final class Functions {
-  /** Functions that Helm has and patches have not, or whose result differs each time. */
-  private static final Set<String> ELSEWHERE =
+  /** Functions that only Helm has, or whose result differs from call to call. */
+  private static final Set<String> UNAVAILABLE =
       Set.of(
           "toYaml",
           "fromYaml",
@@ -39,65 +40,91 @@ final class Functions {
     Object apply(Arguments arguments);
   }
 
-  private record Definition(int fewest, int most, Body body) {}
+  /**
+   * @param maxArguments -1 for any number
+   * @param deep whether the function reads or copies the contents of its lists and maps
+   */
+  private record Definition(int minArguments, int maxArguments, boolean deep, Body body) {}
+
+  /** Escaping, encoding and hashing take several times as long as copying. */
+  private static final int DEEP_PASSES = 3;
 
   private static final Map<String, Definition> ALL = new HashMap<>();
 
   static {
-    LogicFunctions.define(Functions::define);
-    TextFunctions.define(Functions::define);
-    WordFunctions.define(Functions::define);
-    NumberFunctions.define(Functions::define);
-    ListFunctions.define(Functions::define);
-    MapFunctions.define(Functions::define);
-    EncodingFunctions.define(Functions::define);
+    Definitions functions = new Definitions();
+    LogicFunctions.define(functions);
+    TextFunctions.define(functions);
+    WordFunctions.define(functions);
+    NumberFunctions.define(functions);
+    ListFunctions.define(functions);
+    MapFunctions.define(functions);
+    EncodingFunctions.define(functions);
   }
 
-  @FunctionalInterface
-  interface Definitions {
-    /**
-     * @param names several are the same function; {@code mustX} is one of X
-     * @param most -1 for any number
-     */
-    void add(String names, int fewest, int most, Body body);
+  /**
+   * Registers functions. {@code names} lists the names of one function, separated by spaces.
+   *
+   * <p>{@link Functions#call} counts work and memory in proportion to the arguments and the result.
+   * A function whose cost grows faster must count the rest itself, before it does the work.
+   */
+  static final class Definitions {
+    void add(String names, int minArguments, int maxArguments, Body body) {
+      register(names, new Definition(minArguments, maxArguments, true, body));
+    }
+
+    /** Registers a function that passes the contents of lists and maps on without reading them. */
+    void addShallow(String names, int minArguments, int maxArguments, Body body) {
+      register(names, new Definition(minArguments, maxArguments, false, body));
+    }
+
+    private static void register(String names, Definition definition) {
+      for (String name : names.split(" ")) {
+        ALL.put(name, definition);
+      }
+    }
   }
 
   private Functions() {}
 
-  private static void define(String names, int fewest, int most, Body body) {
-    for (String name : names.split(" ")) {
-      ALL.put(name, new Definition(fewest, most, body));
-    }
-  }
-
-  /** The name, if there is such a function. */
-  static String known(String name, int line) {
+  /** Returns the name, or fails if no function has it. */
+  static String requireKnown(String name, int line) {
     if (ALL.containsKey(name) || name.equals("and") || name.equals("or")) {
       return name;
     }
     throw new TemplateFailure(
         line,
-        ELSEWHERE.contains(name)
+        UNAVAILABLE.contains(name)
             ? "the function " + name + " is not available in patches"
             : "there is no function " + name);
   }
 
-  static Object call(String name, List<Object> values, int line) {
-    Arguments arguments = new Arguments(name, values, line);
+  static Object call(String name, List<Object> values, int line, Budget budget) {
+    Arguments arguments = new Arguments(name, values, line, budget);
     Definition definition = ALL.get(name);
     if (definition == null) {
       throw arguments.failure("wants at least 1 argument, found 0"); // and, or
     }
-    int most = definition.most() < 0 ? Integer.MAX_VALUE : definition.most();
-    if (values.size() < definition.fewest() || values.size() > most) {
-      throw arguments.failure(
-          "wants "
-              + (definition.most() < 0 ? "at least " : "")
-              + definition.fewest()
-              + (definition.most() > definition.fewest() ? " to " + definition.most() : "")
-              + " arguments, found "
-              + values.size());
+    requireArgumentCount(definition, arguments);
+    if (definition.deep()) {
+      budget.spend(DEEP_PASSES * arguments.totalSize());
+    } else {
+      long size = values.stream().mapToLong(Budget::shallowSize).sum();
+      Budget.requireSize(size);
+      budget.spend(size);
     }
-    return definition.body().apply(arguments);
+    Object result = definition.body().apply(arguments);
+    budget.allocate(
+        definition.deep() ? budget.measure(result) : Budget.NODE + Budget.shallowSize(result));
+    return result;
+  }
+
+  private static void requireArgumentCount(Definition definition, Arguments arguments) {
+    int min = definition.minArguments();
+    int max = definition.maxArguments();
+    if (arguments.size() < min || (max >= 0 && arguments.size() > max)) {
+      String wanted = max < 0 ? "at least " + min : max > min ? min + " to " + max : "" + min;
+      throw arguments.failure("wants " + wanted + " arguments, found " + arguments.size());
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterapi.topology.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.topology.limit.Budget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,11 +9,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A template of Go's {@code text/template} with the functions of sprig that need neither clock,
- * chance nor network: what patches of a ClusterClass are written in.
+ * A template in the language of ClusterClass patches: Go's {@code text/template} with those
+ * functions of sprig that need no clock, randomness or network.
  *
- * <p>It differs from Go in two points. A value that is absent is an error where Go writes {@code
- * <no value>}. Whole numbers stay whole numbers: {@code 1000000} is not written as {@code 1e+06}.
+ * <p>Unlike in Go, whole numbers stay whole: {@code 1000000} is not written as {@code 1e+06}.
  */
 public final class GoTemplate {
   private final Map<String, List<Node>> defined = new HashMap<>();
@@ -23,34 +23,35 @@ public final class GoTemplate {
   }
 
   /**
-   * @throws TemplateFailure with the line, if it cannot be read or has a function that is not known
+   * @throws TemplateFailure with the line, if the syntax is wrong or a function is unknown
    */
   public static GoTemplate parse(String text) {
     return new GoTemplate(text);
   }
 
+  /** An expression without a value that the template wrote as a placeholder. */
+  public record AbsentValue(int line, String expression) {}
+
+  /** The output of a template. */
+  public record Rendered(String text, List<AbsentValue> absent) {}
+
   /**
-   * The text that it gives for these variables.
-   *
    * @param variables an object
-   * @throws TemplateFailure with the line, if a function cannot take its arguments or a variable
-   *     that is written has no value
+   * @throws TemplateFailure with the line, if a function refuses its arguments or a limit is
+   *     exceeded
    */
-  public String render(JsonNode variables) {
-    return new Evaluator(Values.of(variables), defined, true).text(nodes);
+  public Rendered render(JsonNode variables, Budget budget) {
+    budget.releaseMemory();
+    budget.spendOnCopy(variables);
+    return new Evaluator(Values.of(variables), defined, budget).render(nodes);
   }
 
-  /** The same, but writes an absent value as Go does: a condition with one is just not true. */
-  public String renderCondition(JsonNode variables) {
-    return new Evaluator(Values.of(variables), defined, false).text(nodes);
-  }
-
-  /** Names of the variables it reads, the first part of their paths. */
+  /** The names of the variables that the template reads. */
   public Set<String> variables() {
     return lines().keySet();
   }
 
-  /** The line in which it first reads each of its variables. */
+  /** The line in which the template first reads each variable. */
   public Map<String, Integer> lines() {
     Map<String, Integer> names = new TreeMap<>();
     new References(names).collect(nodes, true);

@@ -24,7 +24,7 @@ final class Lexer {
   }
 
   /**
-   * @param spaced whether there is a space before it: {@code .a.b} is one value, {@code .a .b} are
+   * @param spaced whether a space precedes the token: {@code .a.b} is one value, {@code .a .b} are
    *     two
    */
   record Token(Kind kind, String text, int line, boolean spaced) {
@@ -57,19 +57,19 @@ final class Lexer {
     while (at < text.length()) {
       int open = text.indexOf("{{", at);
       if (open < 0) {
-        plain(text.substring(at), false);
+        readText(text.substring(at), false);
         return;
       }
-      boolean trims = text.startsWith("{{-", open) && space(open + 3);
-      plain(text.substring(at, open), trims);
+      boolean trims = text.startsWith("{{-", open) && isSpace(open + 3);
+      readText(text.substring(at, open), trims);
       at = open + (trims ? 3 : 2);
-      if (!comment()) {
-        action();
+      if (!skipComment()) {
+        readAction();
       }
     }
   }
 
-  private void plain(String part, boolean trimEnd) {
+  private void readText(String part, boolean trimEnd) {
     String shown = trimNext ? part.stripLeading() : part;
     shown = trimEnd ? shown.stripTrailing() : shown;
     trimNext = false;
@@ -79,13 +79,13 @@ final class Lexer {
     line += (int) part.chars().filter(c -> c == '\n').count();
   }
 
-  private boolean space(int index) {
+  private boolean isSpace(int index) {
     return index < text.length() && Character.isWhitespace(text.charAt(index));
   }
 
-  private boolean comment() {
+  private boolean skipComment() {
     int start = at;
-    while (space(start)) {
+    while (isSpace(start)) {
       start++;
     }
     if (!text.startsWith("/*", start)) {
@@ -102,7 +102,7 @@ final class Lexer {
     return true;
   }
 
-  private void action() {
+  private void readAction() {
     int begin = line;
     tokens.add(new Token(Kind.OPEN, "{{", line, false));
     boolean spaced = false;
@@ -110,7 +110,7 @@ final class Lexer {
       if (at >= text.length()) {
         throw new TemplateFailure(begin, "the action {{ is not closed");
       }
-      if (space(at)) {
+      if (isSpace(at)) {
         if (text.charAt(at) == '\n') {
           line++;
         }
@@ -129,16 +129,16 @@ final class Lexer {
         tokens.add(new Token(Kind.CLOSE, "}}", line, spaced));
         return;
       }
-      token(spaced);
+      readToken(spaced);
       spaced = false;
     }
   }
 
-  private void token(boolean spaced) {
+  private void readToken(boolean spaced) {
     char c = text.charAt(at);
     int start = at;
     if (c == '"') {
-      add(Kind.STRING, quoted(), spaced);
+      add(Kind.STRING, readQuoted(), spaced);
     } else if (c == '\'' && text.startsWith("'", at + 2)) {
       add(Kind.NUMBER, Integer.toString(text.charAt(at + 1)), spaced);
       at += 3;
@@ -148,19 +148,19 @@ final class Lexer {
         throw new TemplateFailure(line, "a text in ` is not closed");
       }
       add(Kind.STRING, text.substring(at + 1, end), spaced);
-      line += (int) text.substring(at, end).chars().filter(one -> one == '\n').count();
+      line += (int) text.substring(at, end).chars().filter(character -> character == '\n').count();
       at = end + 1;
     } else if (c == '.' && at + 1 < text.length() && isName(text.charAt(at + 1), true)) {
       at++;
-      add(Kind.FIELD, name(), spaced);
+      add(Kind.FIELD, readName(), spaced);
     } else if (c == '.' && !(at + 1 < text.length() && Character.isDigit(text.charAt(at + 1)))) {
       at++;
       add(Kind.DOT, ".", spaced);
     } else if (c == '$') {
       at++;
-      add(Kind.VARIABLE, "$" + name(), spaced);
+      add(Kind.VARIABLE, "$" + readName(), spaced);
     } else if (isName(c, true)) {
-      add(Kind.WORD, name(), spaced);
+      add(Kind.WORD, readName(), spaced);
     } else if (Character.isDigit(c) || c == '.' || c == '-' || c == '+') {
       at++;
       while (at < text.length()
@@ -192,7 +192,7 @@ final class Lexer {
     return c == '_' || Character.isLetter(c) || (!first && Character.isDigit(c));
   }
 
-  private String name() {
+  private String readName() {
     int start = at;
     while (at < text.length() && isName(text.charAt(at), at == start)) {
       at++;
@@ -200,7 +200,7 @@ final class Lexer {
     return text.substring(start, at);
   }
 
-  private String quoted() {
+  private String readQuoted() {
     StringBuilder value = new StringBuilder();
     at++;
     while (at < text.length() && text.charAt(at) != '"' && text.charAt(at) != '\n') {
@@ -215,8 +215,8 @@ final class Lexer {
         case 't' -> value.append('\t');
         case 'r' -> value.append('\r');
         case '\\', '"', '\'' -> value.append(escaped);
-        case 'x' -> value.appendCodePoint(hexadecimal(2));
-        case 'u' -> value.appendCodePoint(hexadecimal(4));
+        case 'x' -> value.appendCodePoint(readHexadecimal(2));
+        case 'u' -> value.appendCodePoint(readHexadecimal(4));
         default ->
             throw new TemplateFailure(line, "\\" + escaped + " has no meaning in a quoted text");
       }
@@ -228,7 +228,7 @@ final class Lexer {
     return value.toString();
   }
 
-  private int hexadecimal(int digits) {
+  private int readHexadecimal(int digits) {
     String code = text.substring(at, Math.min(text.length(), at + digits));
     if (!code.matches("[0-9a-fA-F]{" + digits + "}")) {
       throw new TemplateFailure(line, digits + " hexadecimal digits must follow in a quoted text");

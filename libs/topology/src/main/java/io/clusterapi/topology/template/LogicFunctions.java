@@ -8,76 +8,87 @@ import java.util.Objects;
 final class LogicFunctions {
   private LogicFunctions() {}
 
-  static void define(Functions.Definitions all) {
-    all.add("not", 1, 1, a -> !Values.isTrue(a.any(0)));
-    all.add("eq", 2, -1, LogicFunctions::equalsAny);
-    all.add("ne", 2, 2, a -> !same(a, 1));
-    all.add("lt", 2, 2, a -> order(a) < 0);
-    all.add("le", 2, 2, a -> order(a) <= 0);
-    all.add("gt", 2, 2, a -> order(a) > 0);
-    all.add("ge", 2, 2, a -> order(a) >= 0);
-    all.add("empty", 1, 1, a -> !Values.isTrue(a.any(0)));
-    all.add("default", 1, 2, a -> Values.isTrue(a.last()) || a.size() == 1 ? a.last() : a.any(0));
-    all.add(
+  static void define(Functions.Definitions functions) {
+    functions.addShallow("not", 1, 1, args -> !Values.isTrue(args.any(0)));
+    functions.add("eq", 2, -1, LogicFunctions::equalsAny);
+    functions.add("ne", 2, 2, args -> !equalsFirst(args, 1));
+    functions.add("lt", 2, 2, args -> compare(args) < 0);
+    functions.add("le", 2, 2, args -> compare(args) <= 0);
+    functions.add("gt", 2, 2, args -> compare(args) > 0);
+    functions.add("ge", 2, 2, args -> compare(args) >= 0);
+    functions.addShallow("empty", 1, 1, args -> !Values.isTrue(args.any(0)));
+    functions.addShallow(
+        "default",
+        1,
+        2,
+        args -> Values.isTrue(args.last()) || args.size() == 1 ? args.last() : args.any(0));
+    functions.addShallow(
         "coalesce",
         0,
         -1,
-        a -> a.values().stream().filter(Values::isTrue).findFirst().orElse(null));
-    all.add("all", 0, -1, a -> a.values().stream().allMatch(Values::isTrue));
-    all.add("any", 0, -1, a -> a.values().stream().anyMatch(Values::isTrue));
-    all.add("ternary", 3, 3, a -> Values.isTrue(a.any(2)) ? a.any(0) : a.any(1));
-    all.add(
+        args -> args.values().stream().filter(Values::isTrue).findFirst().orElse(null));
+    functions.addShallow("all", 0, -1, args -> args.values().stream().allMatch(Values::isTrue));
+    functions.addShallow("any", 0, -1, args -> args.values().stream().anyMatch(Values::isTrue));
+    functions.addShallow(
+        "ternary", 3, 3, args -> Values.isTrue(args.any(2)) ? args.any(0) : args.any(1));
+    functions.add(
         "fail",
         1,
         1,
-        a -> {
-          throw new TemplateFailure(a.line(), a.text(0));
+        args -> {
+          throw new TemplateFailure(args.line(), args.text(0));
         });
-    all.add("kindOf", 1, 1, a -> kind(a.any(0)));
-    all.add("kindIs", 2, 2, a -> a.text(0).equals(kind(a.any(1))));
-    all.add("typeOf", 1, 1, a -> type(a.any(0)));
-    all.add("typeIs typeIsLike", 2, 2, a -> a.text(0).equals(type(a.any(1))));
-    all.add("deepEqual", 2, 2, a -> Objects.equals(plain(a.any(0)), plain(a.any(1))));
+    functions.addShallow("kindOf", 1, 1, args -> kind(args.any(0)));
+    functions.addShallow("kindIs", 2, 2, args -> args.text(0).equals(kind(args.any(1))));
+    functions.addShallow("typeOf", 1, 1, args -> type(args.any(0)));
+    functions.addShallow("typeIs typeIsLike", 2, 2, args -> args.text(0).equals(type(args.any(1))));
+    functions.add(
+        "deepEqual",
+        2,
+        2,
+        args -> Objects.equals(widenNumber(args.any(0)), widenNumber(args.any(1))));
   }
 
-  private static Object equalsAny(Arguments a) {
-    for (int i = 1; i < a.size(); i++) {
-      if (same(a, i)) {
+  private static Object equalsAny(Arguments args) {
+    for (int i = 1; i < args.size(); i++) {
+      if (equalsFirst(args, i)) {
         return true;
       }
     }
     return false;
   }
 
-  /** What is absent equals only what is absent; a number is no text. */
-  private static boolean same(Arguments a, int i) {
-    Object one = a.any(0);
-    Object other = a.any(i);
-    if (one == null || other == null) {
-      return one == other;
+  /** An absent value equals only an absent value. A number cannot be compared with a text. */
+  private static boolean equalsFirst(Arguments args, int i) {
+    Object first = args.any(0);
+    Object other = args.any(i);
+    if (first == null || other == null) {
+      return first == other;
     }
-    if (one instanceof Number left && other instanceof Number right) {
+    if (first instanceof Number left && other instanceof Number right) {
       return Double.compare(left.doubleValue(), right.doubleValue()) == 0;
     }
-    if (!one.getClass().equals(other.getClass()) || one instanceof List || one instanceof Map) {
-      throw a.failure(
-          "cannot compare " + Values.described(one) + " with " + Values.described(other));
+    if (!first.getClass().equals(other.getClass())
+        || first instanceof List
+        || first instanceof Map) {
+      throw args.failure(
+          "cannot compare " + Values.describe(first) + " with " + Values.describe(other));
     }
-    return one.equals(other);
+    return first.equals(other);
   }
 
-  private static int order(Arguments a) {
-    if (a.any(0) instanceof Number left && a.any(1) instanceof Number right) {
+  private static int compare(Arguments args) {
+    if (args.any(0) instanceof Number left && args.any(1) instanceof Number right) {
       return Double.compare(left.doubleValue(), right.doubleValue());
     }
-    if (a.any(0) instanceof String left && a.any(1) instanceof String right) {
+    if (args.any(0) instanceof String left && args.any(1) instanceof String right) {
       return left.compareTo(right);
     }
-    throw a.failure(
-        "cannot compare " + Values.described(a.any(0)) + " with " + Values.described(a.any(1)));
+    throw args.failure(
+        "cannot compare " + Values.describe(args.any(0)) + " with " + Values.describe(args.any(1)));
   }
 
-  private static Object plain(Object value) {
+  private static Object widenNumber(Object value) {
     return value instanceof Long number ? (Object) number.doubleValue() : value;
   }
 

@@ -1,82 +1,92 @@
 package io.clusterapi.topology.template;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Maps. */
+/** Functions for maps. */
 final class MapFunctions {
   private MapFunctions() {}
 
-  static void define(Functions.Definitions all) {
-    all.add("dict", 0, -1, MapFunctions::dict);
-    all.add("get", 2, 2, a -> a.map(0).getOrDefault(a.text(1), ""));
-    all.add(
+  static void define(Functions.Definitions functions) {
+    functions.add("dict", 0, -1, MapFunctions::dict);
+    functions.addShallow("get", 2, 2, args -> args.map(0).getOrDefault(args.text(1), ""));
+    functions.addShallow(
         "set",
         3,
         3,
-        a -> {
-          a.map(0).put(a.text(1), a.any(2));
-          return a.map(0);
+        args -> {
+          args.map(0).put(args.text(1), args.any(2));
+          return args.map(0);
         });
-    all.add(
+    functions.addShallow(
         "unset",
         2,
         2,
-        a -> {
-          a.map(0).remove(a.text(1));
-          return a.map(0);
+        args -> {
+          args.map(0).remove(args.text(1));
+          return args.map(0);
         });
-    all.add("hasKey", 2, 2, a -> a.map(0).containsKey(a.text(1)));
-    all.add("keys", 0, -1, a -> collected(a, true));
-    all.add("values", 1, 1, a -> collected(a, false));
-    all.add("pluck", 1, -1, MapFunctions::pluck);
-    all.add("pick", 1, -1, a -> chosen(a, true));
-    all.add("omit", 1, -1, a -> chosen(a, false));
-    all.add("merge mustMerge", 1, -1, a -> merged(a, false));
-    all.add("mergeOverwrite mustMergeOverwrite", 1, -1, a -> merged(a, true));
-    all.add("deepCopy mustDeepCopy", 1, 1, a -> copy(a.any(0)));
-    all.add("dig", 3, -1, MapFunctions::dig);
+    functions.addShallow("hasKey", 2, 2, args -> args.map(0).containsKey(args.text(1)));
+    functions.add("keys", 0, -1, args -> collect(args, true));
+    functions.add("values", 1, 1, args -> collect(args, false));
+    functions.add("pluck", 1, -1, MapFunctions::pluck);
+    functions.add("pick", 1, -1, args -> selectKeys(args, true));
+    functions.add("omit", 1, -1, args -> selectKeys(args, false));
+    functions.add("merge mustMerge", 1, -1, args -> mergeAll(args, false));
+    functions.add("mergeOverwrite mustMergeOverwrite", 1, -1, args -> mergeAll(args, true));
+    functions.add("deepCopy mustDeepCopy", 1, 1, args -> copy(args.any(0)));
+    functions.addShallow("dig", 3, -1, MapFunctions::dig);
   }
 
-  private static Object dict(Arguments a) {
+  private static Object dict(Arguments args) {
     Map<String, Object> map = new TreeMap<>();
-    for (int i = 0; i < a.size(); i += 2) {
-      map.put(Values.text(a.any(i)), i + 1 < a.size() ? a.any(i + 1) : "");
+    for (int i = 0; i < args.size(); i += 2) {
+      map.put(Values.text(args.any(i)), i + 1 < args.size() ? args.any(i + 1) : "");
     }
     return map;
   }
 
-  private static List<Object> collected(Arguments a, boolean keys) {
+  private static List<Object> collect(Arguments args, boolean keys) {
     List<Object> all = new ArrayList<>();
-    for (int i = 0; i < a.size(); i++) {
-      all.addAll(keys ? a.map(i).keySet() : a.map(i).values());
+    for (int i = 0; i < args.size(); i++) {
+      all.addAll(keys ? args.map(i).keySet() : args.map(i).values());
     }
     return all;
   }
 
-  private static Object pluck(Arguments a) {
+  private static Object pluck(Arguments args) {
     List<Object> found = new ArrayList<>();
-    for (int i = 1; i < a.size(); i++) {
-      if (a.map(i).containsKey(a.text(0))) {
-        found.add(a.map(i).get(a.text(0)));
+    for (int i = 1; i < args.size(); i++) {
+      if (args.map(i).containsKey(args.text(0))) {
+        found.add(args.map(i).get(args.text(0)));
       }
     }
     return found;
   }
 
-  private static Object chosen(Arguments a, boolean keep) {
-    Map<String, Object> map = new TreeMap<>(a.map(0));
-    map.keySet().removeIf(key -> a.from(1).contains(key) != keep);
+  private static Object selectKeys(Arguments args, boolean keep) {
+    Map<String, Object> map = new TreeMap<>(args.map(0));
+    Set<Object> keys = new HashSet<>(args.from(1));
+    map.keySet().removeIf(key -> keys.contains(key) != keep);
     return map;
   }
 
-  private static Object merged(Arguments a, boolean overwrite) {
-    for (int i = 1; i < a.size(); i++) {
-      merge(a.map(0), a.map(i), overwrite);
+  private static Object mergeAll(Arguments args, boolean overwrite) {
+    // Copied first, because a source may be part of the target.
+    Arguments sources =
+        new Arguments(
+            args.function(),
+            args.values().stream().map(MapFunctions::copy).toList(),
+            args.line(),
+            args.budget());
+    for (int i = 1; i < args.size(); i++) {
+      merge(args.map(0), sources.map(i), overwrite);
     }
-    return a.map(0);
+    return args.map(0);
   }
 
   @SuppressWarnings("unchecked")
@@ -87,7 +97,7 @@ final class MapFunctions {
           if (present instanceof Map && value instanceof Map) {
             merge((Map<String, Object>) present, (Map<String, Object>) value, overwrite);
           } else if (overwrite || !Values.isTrue(present)) {
-            into.put(key, copy(value));
+            into.put(key, value);
           }
         });
   }
@@ -97,13 +107,13 @@ final class MapFunctions {
   }
 
   /** {@code dig "a" "b" default map}. */
-  private static Object dig(Arguments a) {
-    Object value = a.last();
-    for (int i = 0; i < a.size() - 2; i++) {
-      if (!(value instanceof Map<?, ?> map) || !map.containsKey(a.text(i))) {
-        return a.any(a.size() - 2);
+  private static Object dig(Arguments args) {
+    Object value = args.last();
+    for (int i = 0; i < args.size() - 2; i++) {
+      if (!(value instanceof Map<?, ?> map) || !map.containsKey(args.text(i))) {
+        return args.any(args.size() - 2);
       }
-      value = map.get(a.text(i));
+      value = map.get(args.text(i));
     }
     return value;
   }

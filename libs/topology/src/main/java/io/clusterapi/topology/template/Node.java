@@ -2,7 +2,7 @@ package io.clusterapi.topology.template;
 
 import java.util.List;
 
-/** A template as it was read. */
+/** A node of a parsed template. */
 sealed interface Node {
   record Text(String text) implements Node {}
 
@@ -11,12 +11,12 @@ sealed interface Node {
 
   record If(Pipe condition, List<Node> then, List<Node> otherwise) implements Node {}
 
-  /** As if, with the value as the dot. */
+  /** Like {@link If}, with the value as the dot. */
   record With(Pipe value, List<Node> then, List<Node> otherwise) implements Node {}
 
   /**
-   * @param index variable for index or key; empty if there is none
-   * @param element variable for the element; empty if there is none
+   * @param index the variable for the index or key; may be empty
+   * @param element the variable for the element; may be empty
    */
   record Range(String index, String element, Pipe list, List<Node> then, List<Node> otherwise)
       implements Node {}
@@ -29,10 +29,10 @@ sealed interface Node {
   record Continue() implements Node {}
 
   /**
-   * Commands of which each hands its value to the next as last argument.
+   * A chain of commands. Each passes its value to the next as the last argument.
    *
-   * @param variable set to the value; empty if there is none
-   * @param declares whether the variable is a new one
+   * @param variable the variable that receives the value; may be empty
+   * @param declares whether the variable is new
    */
   record Pipe(int line, String variable, boolean declares, List<Command> commands) {}
 

@@ -1,6 +1,8 @@
 package io.clusterapi.topology.template;
 
+import io.clusterapi.topology.limit.Budget;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,101 +12,119 @@ import java.util.stream.IntStream;
 
 /** Whole numbers, decimal numbers and versions. */
 final class NumberFunctions {
-  private static final int LONGEST = 10_000;
+  private static final int MAX_STEPS = 10_000;
 
   private NumberFunctions() {}
 
-  static void define(Functions.Definitions all) {
-    all.add("int int64", 1, 1, a -> a.integer(0));
-    all.add(
-        "atoi", 1, 1, a -> a.text(0).matches("[+-]?[0-9]{1,18}") ? Long.parseLong(a.text(0)) : 0L);
-    all.add("float64", 1, 1, a -> a.number(0));
-    all.add("toDecimal", 1, 1, NumberFunctions::octal);
-    all.add("add", 1, -1, a -> folded(a, Long::sum));
-    all.add("add1", 1, 1, a -> a.integer(0) + 1);
-    all.add("sub", 2, 2, a -> a.integer(0) - a.integer(1));
-    all.add("mul", 2, -1, a -> folded(a, (x, y) -> x * y));
-    all.add("div", 2, 2, a -> a.integer(0) / divisor(a));
-    all.add("mod", 2, 2, a -> a.integer(0) % divisor(a));
-    all.add("max biggest", 1, -1, a -> folded(a, Math::max));
-    all.add("min", 1, -1, a -> folded(a, Math::min));
-    all.add("addf", 1, -1, a -> decimal(a, BigDecimal::add));
-    all.add("add1f", 1, 1, a -> a.number(0) + 1);
-    all.add("subf", 1, -1, a -> decimal(a, BigDecimal::subtract));
-    all.add("mulf", 1, -1, a -> decimal(a, BigDecimal::multiply));
-    all.add("divf", 1, -1, a -> decimal(a, (x, y) -> x.divide(y, 16, RoundingMode.HALF_UP)));
-    all.add("maxf", 1, -1, a -> decimal(a, BigDecimal::max));
-    all.add("minf", 1, -1, a -> decimal(a, BigDecimal::min));
-    all.add("seq", 1, 3, NumberFunctions::sequence);
-    all.add("floor", 1, 1, a -> Math.floor(a.number(0)));
-    all.add("ceil", 1, 1, a -> Math.ceil(a.number(0)));
-    all.add("round", 2, 3, NumberFunctions::rounded);
-    all.add("until", 1, 1, a -> steps(a, 0, a.integer(0), a.integer(0) < 0 ? -1 : 1));
-    all.add("untilStep", 3, 3, a -> steps(a, a.integer(0), a.integer(1), a.integer(2)));
-    all.add("semver", 1, 1, a -> VersionRange.fields(a));
-    all.add("semverCompare", 2, 2, a -> VersionRange.holds(a));
+  static void define(Functions.Definitions functions) {
+    functions.add("int int64", 1, 1, args -> args.integer(0));
+    functions.add(
+        "atoi",
+        1,
+        1,
+        args -> args.text(0).matches("[+-]?[0-9]{1,18}") ? Long.parseLong(args.text(0)) : 0L);
+    functions.add("float64", 1, 1, args -> args.number(0));
+    functions.add("toDecimal", 1, 1, NumberFunctions::octal);
+    functions.add("add", 1, -1, args -> fold(args, Long::sum));
+    functions.add("add1", 1, 1, args -> args.integer(0) + 1);
+    functions.add("sub", 2, 2, args -> args.integer(0) - args.integer(1));
+    functions.add("mul", 2, -1, args -> fold(args, (x, y) -> x * y));
+    functions.add("div", 2, 2, args -> args.integer(0) / divisor(args));
+    functions.add("mod", 2, 2, args -> args.integer(0) % divisor(args));
+    functions.add("max biggest", 1, -1, args -> fold(args, Math::max));
+    functions.add("min", 1, -1, args -> fold(args, Math::min));
+    functions.add("addf", 1, -1, args -> decimal(args, BigDecimal::add));
+    functions.add("add1f", 1, 1, args -> args.number(0) + 1);
+    functions.add("subf", 1, -1, args -> decimal(args, BigDecimal::subtract));
+    functions.add("mulf", 1, -1, args -> decimal(args, BigDecimal::multiply));
+    functions.add(
+        "divf", 1, -1, args -> decimal(args, (x, y) -> x.divide(y, 16, RoundingMode.HALF_UP)));
+    functions.add("maxf", 1, -1, args -> decimal(args, BigDecimal::max));
+    functions.add("minf", 1, -1, args -> decimal(args, BigDecimal::min));
+    functions.add("seq", 1, 3, NumberFunctions::sequence);
+    functions.add("floor", 1, 1, args -> Math.floor(args.number(0)));
+    functions.add("ceil", 1, 1, args -> Math.ceil(args.number(0)));
+    functions.add("round", 2, 3, NumberFunctions::round);
+    functions.add(
+        "until", 1, 1, args -> steps(args, 0, args.integer(0), args.integer(0) < 0 ? -1 : 1));
+    functions.add(
+        "untilStep", 3, 3, args -> steps(args, args.integer(0), args.integer(1), args.integer(2)));
+    functions.add("semver", 1, 1, args -> VersionRange.parse(args));
+    functions.add("semverCompare", 2, 2, args -> VersionRange.matches(args));
   }
 
-  private static Object octal(Arguments a) {
+  private static Object octal(Arguments args) {
     try {
-      return Long.parseLong(Values.text(a.any(0)), 8);
+      return Long.parseLong(Values.text(args.any(0)), 8);
     } catch (NumberFormatException e) {
       return 0L;
     }
   }
 
-  private static Object folded(Arguments a, LongBinaryOperator operator) {
-    long result = a.integer(0);
-    for (int i = 1; i < a.size(); i++) {
-      result = operator.applyAsLong(result, a.integer(i));
+  private static Object fold(Arguments args, LongBinaryOperator operator) {
+    long result = args.integer(0);
+    for (int i = 1; i < args.size(); i++) {
+      result = operator.applyAsLong(result, args.integer(i));
     }
     return result;
   }
 
   /** Sprig computes in decimal digits: 0.1 and 0.2 make 0.3. */
-  private static Object decimal(Arguments a, BinaryOperator<BigDecimal> operator) {
+  private static Object decimal(Arguments args, BinaryOperator<BigDecimal> operator) {
+    args.budget().spend(10L * Budget.STEP * args.size());
     try {
-      return IntStream.range(0, a.size())
-          .mapToObj(i -> BigDecimal.valueOf(a.number(i)))
-          .reduce(operator)
+      return IntStream.range(0, args.size())
+          .mapToObj(i -> BigDecimal.valueOf(args.number(i)))
+          .reduce((left, right) -> requireFinite(operator.apply(left, right)))
           .orElseThrow()
           .doubleValue();
     } catch (ArithmeticException | NumberFormatException e) {
-      throw a.failure("gives no finite number");
+      throw args.failure("gives no finite number");
     }
   }
 
-  private static Object sequence(Arguments a) {
-    long first = a.size() == 1 ? 1 : a.integer(0);
-    long last = a.integer(a.size() - 1);
+  /** Rounds a result, so that a long chain of operations cannot grow its digits without end. */
+  private static BigDecimal requireFinite(BigDecimal number) {
+    if (!Double.isFinite(number.doubleValue())) {
+      throw new ArithmeticException();
+    }
+    return number.doubleValue() == 0 ? BigDecimal.ZERO : number.round(MathContext.DECIMAL128);
+  }
+
+  private static Object sequence(Arguments args) {
+    long first = args.size() == 1 ? 1 : args.integer(0);
+    long last = args.integer(args.size() - 1);
     long direction = last < first ? -1 : 1;
     return String.join(
         " ",
         TextFunctions.texts(
-            steps(a, first, last + direction, a.size() == 3 ? a.integer(1) : direction)));
+            steps(args, first, last + direction, args.size() == 3 ? args.integer(1) : direction)));
   }
 
-  private static long divisor(Arguments a) {
-    if (a.integer(1) == 0) {
-      throw a.failure("cannot divide by 0");
+  private static long divisor(Arguments args) {
+    if (args.integer(1) == 0) {
+      throw args.failure("cannot divide by 0");
     }
-    return a.integer(1);
+    return args.integer(1);
   }
 
-  private static Object rounded(Arguments a) {
-    double factor = Math.pow(10, a.integer(1));
-    double up = a.size() > 2 ? a.number(2) : 0.5;
-    double scaled = a.number(0) * factor;
+  private static Object round(Arguments args) {
+    double factor = Math.pow(10, args.integer(1));
+    double up = args.size() > 2 ? args.number(2) : 0.5;
+    double scaled = args.number(0) * factor;
     double whole = Math.floor(scaled);
     return (scaled - whole >= up ? whole + 1 : whole) / factor;
   }
 
-  private static List<Object> steps(Arguments a, long start, long stop, long step) {
+  private static List<Object> steps(Arguments args, long start, long stop, long step) {
     List<Object> list = new ArrayList<>();
-    if (step == 0 || (stop - start) / step > LONGEST) {
-      throw a.failure("wants steps that end, at most " + LONGEST);
+    if (step == 0) {
+      throw args.failure("wants a step other than 0");
     }
     for (long i = start; step > 0 ? i < stop : i > stop; i += step) {
+      if (list.size() == MAX_STEPS) {
+        throw args.failure("exceeds the limit of " + MAX_STEPS + " numbers");
+      }
       list.add(i);
     }
     return list;

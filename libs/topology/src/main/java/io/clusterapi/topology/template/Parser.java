@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the tokens of a template. */
+/** Builds the nodes of a template from its tokens. */
 final class Parser {
   private static final Set<String> ENDS = Set.of("end", "else");
 
-  /** Deeper than people write; the evaluation is recursive. */
-  private static final int DEEPEST = 200;
+  /** Limits the recursion of the evaluation. Real templates are far less deep. */
+  private static final int MAX_DEPTH = 200;
 
   private final List<Token> tokens;
   private final Map<String, List<Node>> defined;
@@ -33,7 +33,7 @@ final class Parser {
    */
   static List<Node> parse(String text, Map<String, List<Node>> defined) {
     Parser parser = new Parser(Lexer.tokens(text), defined);
-    List<Node> nodes = parser.nodes();
+    List<Node> nodes = parser.readNodes();
     if (parser.at < parser.tokens.size()) {
       throw new TemplateFailure(
           parser.peek().line(),
@@ -42,8 +42,8 @@ final class Parser {
     return nodes;
   }
 
-  /** Up to the end, or to an action that ends or divides a block. */
-  private List<Node> nodes() {
+  /** Reads nodes up to the end of the text, or up to an action that ends or divides a block. */
+  private List<Node> readNodes() {
     List<Node> nodes = new ArrayList<>();
     while (at < tokens.size()) {
       Token token = tokens.get(at);
@@ -55,51 +55,52 @@ final class Parser {
         return nodes;
       } else {
         at++;
-        nodes.add(action());
+        nodes.add(readAction());
       }
     }
     return nodes;
   }
 
-  private Node action() {
+  private Node readAction() {
     Token first = peek();
     if (first.kind() == Kind.WORD) {
       switch (first.text()) {
         case "if", "with", "range":
           at++;
-          return block(first);
+          return readBlock(first);
         case "define", "template", "block":
           at++;
-          return named(first);
+          return readNamedTemplate(first);
         case "break", "continue":
           if (loops == 0) {
             throw new TemplateFailure(first.line(), first.text() + " is outside of a range");
           }
           at++;
-          close(first);
+          expectClose(first);
           return first.isWord("break") ? new Node.Break() : new Node.Continue();
         default:
           break;
       }
     }
-    Pipe pipe = pipe();
-    close(first);
+    Pipe pipe = readPipe();
+    expectClose(first);
     return new Node.Write(pipe);
   }
 
-  private Node named(Token keyword) {
+  private Node readNamedTemplate(Token keyword) {
     Token name = next();
     int line = keyword.line();
     if (name.kind() != Kind.STRING) {
       throw new TemplateFailure(line, keyword.text() + " wants a name in quotes");
     }
     Command nothing = new Command(line, List.of(new Value.Literal(null)));
-    Pipe value = peek().kind() == Kind.CLOSE ? new Pipe(line, "", false, List.of(nothing)) : pipe();
-    close(keyword);
+    Pipe value =
+        peek().kind() == Kind.CLOSE ? new Pipe(line, "", false, List.of(nothing)) : readPipe();
+    expectClose(keyword);
     if (!keyword.isWord("template")) {
-      deeper(keyword);
-      defined.put(name.text(), nodes());
-      if (!otherwise(keyword).isEmpty()) {
+      descend(keyword);
+      defined.put(name.text(), readNodes());
+      if (!readElse(keyword).isEmpty()) {
         throw new TemplateFailure(line, keyword.text() + " takes no {{ else }}");
       }
       depth--;
@@ -107,34 +108,34 @@ final class Parser {
     return keyword.isWord("define") ? new Node.Text("") : new Node.Include(name.text(), value);
   }
 
-  private Node block(Token keyword) {
-    deeper(keyword);
+  private Node readBlock(Token keyword) {
+    descend(keyword);
     String index = "";
     String element = "";
     Pipe pipe;
     if (keyword.text().equals("range") && peek().kind() == Kind.VARIABLE) {
       int start = at;
-      String one = next().text();
-      String two = "";
+      String first = next().text();
+      String second = "";
       if (peek().is(",")) {
         at++;
-        two = next().text();
+        second = next().text();
       }
       if (peek().is(":=")) {
         at++;
-        index = two.isEmpty() ? "" : one;
-        element = two.isEmpty() ? one : two;
+        index = second.isEmpty() ? "" : first;
+        element = second.isEmpty() ? first : second;
       } else {
         at = start;
       }
     }
-    pipe = pipe();
-    close(keyword);
+    pipe = readPipe();
+    expectClose(keyword);
     int outer = loops;
     loops += keyword.isWord("range") ? 1 : 0;
-    List<Node> then = nodes();
+    List<Node> then = readNodes();
     loops = outer;
-    List<Node> otherwise = otherwise(keyword);
+    List<Node> otherwise = readElse(keyword);
     depth--;
     return switch (keyword.text()) {
       case "if" -> new Node.If(pipe, then, otherwise);
@@ -143,37 +144,37 @@ final class Parser {
     };
   }
 
-  private List<Node> otherwise(Token keyword) {
+  private List<Node> readElse(Token keyword) {
     if (at >= tokens.size()) {
       throw new TemplateFailure(keyword.line(), "{{ " + keyword.text() + " }} has no {{ end }}");
     }
     at++;
     Token word = next();
     if (word.text().equals("end")) {
-      close(word);
+      expectClose(word);
       return List.of();
     }
     if (peek().isWord("if") || peek().isWord("with")) {
-      // "else if" is an if within the else that shares its end.
-      return List.of(block(next()));
+      // "else if" is an if inside the else. Both share one end.
+      return List.of(readBlock(next()));
     }
-    close(word);
-    List<Node> nodes = nodes();
+    expectClose(word);
+    List<Node> nodes = readNodes();
     if (at >= tokens.size() || !tokens.get(at + 1).isWord("end")) {
       throw new TemplateFailure(word.line(), "{{ else }} has no {{ end }}");
     }
     at += 2;
-    close(word);
+    expectClose(word);
     return nodes;
   }
 
-  private void deeper(Token where) {
-    if (++depth > DEEPEST) {
-      throw new TemplateFailure(where.line(), "is nested deeper than " + DEEPEST + " levels");
+  private void descend(Token where) {
+    if (++depth > MAX_DEPTH) {
+      throw new TemplateFailure(where.line(), "is nested deeper than " + MAX_DEPTH + " levels");
     }
   }
 
-  private Pipe pipe() {
+  private Pipe readPipe() {
     Token first = peek();
     String variable = "";
     boolean declares = false;
@@ -184,19 +185,19 @@ final class Parser {
       at += 2;
     }
     List<Command> commands = new ArrayList<>();
-    commands.add(command());
+    commands.add(readCommand());
     while (peek().is("|")) {
       at++;
-      commands.add(command());
+      commands.add(readCommand());
     }
     return new Pipe(first.line(), variable, declares, commands);
   }
 
-  private Command command() {
+  private Command readCommand() {
     int line = peek().line();
     List<Value> values = new ArrayList<>();
     while (peek().kind() != Kind.CLOSE && !peek().is("|") && !peek().is(")")) {
-      values.add(value());
+      values.add(readValue());
     }
     if (values.isEmpty()) {
       throw new TemplateFailure(line, "a value or function is missing");
@@ -204,7 +205,7 @@ final class Parser {
     return new Command(line, values);
   }
 
-  private Value value() {
+  private Value readValue() {
     Token token = next();
     return switch (token.kind()) {
       case STRING -> new Value.Literal(token.text());
@@ -212,35 +213,35 @@ final class Parser {
       case DOT -> new Value.Path(".", List.of());
       case FIELD -> {
         List<String> fields = new ArrayList<>(List.of(token.text()));
-        fields.addAll(fields());
+        fields.addAll(readFields());
         yield new Value.Path(".", fields);
       }
-      case VARIABLE -> new Value.Path(token.text(), fields());
+      case VARIABLE -> new Value.Path(token.text(), readFields());
       case WORD ->
           switch (token.text()) {
             case "true" -> new Value.Literal(true);
             case "false" -> new Value.Literal(false);
             case "nil" -> new Value.Literal(null);
-            default -> new Value.Function(Functions.known(token.text(), token.line()));
+            default -> new Value.Function(Functions.requireKnown(token.text(), token.line()));
           };
       case SIGN -> {
         if (!token.is("(")) {
           throw new TemplateFailure(token.line(), "'" + token.text() + "' has no meaning here");
         }
-        deeper(token);
-        Pipe inner = pipe();
+        descend(token);
+        Pipe inner = readPipe();
         if (!next().is(")")) {
           throw new TemplateFailure(token.line(), "'(' is not closed");
         }
         depth--;
-        yield new Value.Inner(inner, fields());
+        yield new Value.Inner(inner, readFields());
       }
       default -> throw new TemplateFailure(token.line(), "a value is missing");
     };
   }
 
-  /** Fields without a space before them belong to the value before. */
-  private List<String> fields() {
+  /** A field without a space before it belongs to the preceding value. */
+  private List<String> readFields() {
     List<String> fields = new ArrayList<>();
     while (peek().kind() == Kind.FIELD && !peek().spaced()) {
       fields.add(next().text());
@@ -256,9 +257,9 @@ final class Parser {
     }
   }
 
-  private void close(Token action) {
+  private void expectClose(Token action) {
     if (next().kind() != Kind.CLOSE) {
-      throw new TemplateFailure(action.line(), "something is left over before }}");
+      throw new TemplateFailure(action.line(), "unexpected text before }}");
     }
   }
 

@@ -6,7 +6,7 @@ import io.clusterapi.topology.template.Node.Value;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the variables a template reads. Within range and with, the dot is something else. */
+/** Finds the variables that a template reads. Inside range and with, the dot is not the root. */
 final class References {
   private final Map<String, Integer> names;
 
@@ -17,30 +17,30 @@ final class References {
   void collect(List<Node> nodes, boolean dotIsRoot) {
     for (Node node : nodes) {
       if (node instanceof Node.Write write) {
-        pipe(write.pipe(), dotIsRoot);
+        collect(write.pipe(), dotIsRoot);
       } else if (node instanceof Node.Include include) {
-        pipe(include.value(), dotIsRoot);
+        collect(include.value(), dotIsRoot);
       } else if (node instanceof Node.If condition) {
-        pipe(condition.condition(), dotIsRoot);
+        collect(condition.condition(), dotIsRoot);
         collect(condition.then(), dotIsRoot);
         collect(condition.otherwise(), dotIsRoot);
       } else if (node instanceof Node.With with) {
-        pipe(with.value(), dotIsRoot);
+        collect(with.value(), dotIsRoot);
         collect(with.then(), false);
         collect(with.otherwise(), dotIsRoot);
       } else if (node instanceof Node.Range range) {
-        pipe(range.list(), dotIsRoot);
+        collect(range.list(), dotIsRoot);
         collect(range.then(), false);
         collect(range.otherwise(), dotIsRoot);
       }
     }
   }
 
-  private void pipe(Pipe pipe, boolean dotIsRoot) {
+  private void collect(Pipe pipe, boolean dotIsRoot) {
     for (Command command : pipe.commands()) {
       for (Value value : command.values()) {
         if (value instanceof Value.Inner inner) {
-          pipe(inner.pipe(), dotIsRoot);
+          collect(inner.pipe(), dotIsRoot);
         } else if (value instanceof Value.Path path
             && !path.fields().isEmpty()
             && (path.start().equals("$") || (path.start().equals(".") && dotIsRoot))) {

@@ -1,14 +1,14 @@
 package io.clusterapi.topology.template;
 
-/** A template that cannot be read or has no result. */
+/** A template cannot be parsed or rendered. */
 public final class TemplateFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int line;
 
   /**
-   * @param line of the template, from 1; 0 if it is not known yet
-   * @param problem what was wanted and what was found; without values of variables, which may be
+   * @param line the line of the template, from 1
+   * @param problem names the expected and the actual type, but no value of a variable, which may be
    *     secret
    */
   public TemplateFailure(int line, String problem) {
@@ -18,9 +18,5 @@ public final class TemplateFailure extends RuntimeException {
 
   public int line() {
     return line;
-  }
-
-  TemplateFailure at(int known) {
-    return line > 0 ? this : new TemplateFailure(known, getMessage());
   }
 }

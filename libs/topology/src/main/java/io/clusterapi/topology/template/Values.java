@@ -7,16 +7,23 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
- * Values of templates: null, Boolean, Long, Double, String, List, and Map with text keys in their
- * order.
+ * The values of templates: null, Boolean, Long, Double, String, List, and Map with sorted text
+ * keys.
  */
 final class Values {
+  /** Parsing takes quadratic time, and no number of Go has more significant digits. */
+  private static final int MAX_NUMBER_LENGTH = 400;
+
   private Values() {}
 
   static Object of(JsonNode node) {
@@ -66,7 +73,7 @@ final class Values {
     return value == null ? json.nullNode() : json.textNode(text(value));
   }
 
-  /** Go's notion: what is absent, false, zero or empty is not true. */
+  /** Go's truth: an absent, false, zero or empty value is not true. */
   static boolean isTrue(Object value) {
     if (value instanceof Boolean flag) {
       return flag;
@@ -83,7 +90,7 @@ final class Values {
     return value instanceof Map<?, ?> map ? !map.isEmpty() : value != null;
   }
 
-  /** As Go writes a value with {@code %v}. */
+  /** Formats a value as Go's {@code %v} does. */
   static String text(Object value) {
     if (value instanceof Double number) {
       return isWhole(number) ? Long.toString(number.longValue()) : decimal(number);
@@ -116,11 +123,14 @@ final class Values {
   }
 
   /**
-   * A number as Go writes it: {@code 010} is octal.
+   * Parses a number as Go does: {@code 010} is octal.
    *
-   * @throws NumberFormatException if it is none
+   * @throws NumberFormatException if the text is no number
    */
   static Number number(String literal) {
+    if (literal.length() > MAX_NUMBER_LENGTH) {
+      throw new NumberFormatException();
+    }
     String text = literal.replace("_", "").toLowerCase(Locale.ROOT);
     if (text.matches("[+-]?0b[01]+")) {
       return Long.parseLong(text.replace("0b", ""), 2);
@@ -135,28 +145,34 @@ final class Values {
     return number == Math.rint(number) && Math.abs(number) < 1e15;
   }
 
-  /** What range goes through, with index or key. */
-  static List<Map.Entry<Object, Object>> elements(Object value, int line) {
-    List<Map.Entry<Object, Object>> elements = new ArrayList<>();
+  /** The elements that {@code range} visits, each with its index or key. */
+  static Iterator<Map.Entry<Object, Object>> elements(Object value, int line) {
     if (value instanceof List<?> list) {
-      for (Object element : list) {
-        elements.add(new SimpleEntry<>((long) elements.size(), element));
-      }
-    } else if (value instanceof Map<?, ?> map) {
-      map.forEach((key, field) -> elements.add(new SimpleEntry<>(key, field)));
-    } else if (value instanceof Long number) {
-      for (long i = 0; i < Math.min(number, 100_000); i++) {
-        elements.add(new SimpleEntry<>(i, i));
-      }
-    } else if (value != null) {
-      throw new TemplateFailure(
-          line, "range goes through lists and maps, found " + described(value));
+      return IntStream.range(0, list.size()).mapToObj(i -> entry((long) i, list.get(i))).iterator();
     }
-    return elements;
+    if (value instanceof Map<?, ?> map) {
+      // A copy, because the loop may change the map.
+      return map.entrySet().stream()
+          .map(field -> entry(field.getKey(), field.getValue()))
+          .toList()
+          .iterator();
+    }
+    if (value instanceof Long count) {
+      return LongStream.range(0, count).mapToObj(i -> entry(i, i)).iterator();
+    }
+    if (value != null) {
+      throw new TemplateFailure(
+          line, "range goes through lists and maps, found " + describe(value));
+    }
+    return Collections.emptyIterator();
   }
 
-  /** The type in words: values may be secret. */
-  static String described(Object value) {
+  private static Map.Entry<Object, Object> entry(Object key, Object value) {
+    return new SimpleEntry<>(key, value);
+  }
+
+  /** Names the type of a value. Messages never show the value, which may be secret. */
+  static String describe(Object value) {
     if (value == null) {
       return "nothing";
     }

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.template;
 
+import io.clusterapi.topology.limit.Budget;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -7,39 +8,43 @@ import java.util.regex.Pattern;
 import org.semver4j.Semver;
 
 /**
- * {@code semverCompare}: conditions joined by commas or spaces all have to hold, of groups joined
- * by {@code ||} one. A pre-release fits only a group that names one, such as {@code >= 1.33.0-0}.
+ * {@code semverCompare}. A range has groups joined by {@code ||}, and at least one group must
+ * match. A group has conditions joined by commas or spaces, and all must hold. A pre-release
+ * matches only a group that names a pre-release, such as {@code >= 1.33.0-0}.
  */
 final class VersionRange {
   private static final String VERSION =
-      "v?([0-9]+|[xX*])(?:\\.([0-9]+|[xX*]))?(?:\\.([0-9]+|[xX*]))?(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?";
+      "v?([0-9]{1,9}|[xX*])(?:\\.([0-9]{1,9}|[xX*]))?(?:\\.([0-9]{1,9}|[xX*]))?(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?";
   private static final Pattern CONDITION =
       Pattern.compile("\\s*(=|==|!=|>|<|>=|=>|<=|=<|~|~>|\\^)?\\s*" + VERSION + "\\s*,?");
   private static final Pattern HYPHEN =
       Pattern.compile("(" + VERSION + ")\\s+-\\s+(" + VERSION + ")");
 
+  private static final int MAX_LENGTH = 256;
+
   private VersionRange() {}
 
-  /** What {@code semver} gives. */
+  /** The result of {@code semver}. */
   record Version(String text, Map<String, Object> fields) {}
 
-  static Version fields(Arguments a) {
-    Semver version = version(a, 0);
+  static Version parse(Arguments args) {
+    Semver version = version(args, 0);
     Map<String, Object> fields = new TreeMap<>();
     fields.put("Major", (long) version.getMajor());
     fields.put("Minor", (long) version.getMinor());
     fields.put("Patch", (long) version.getPatch());
     fields.put("Prerelease", String.join(".", version.getPreRelease()));
     fields.put("Metadata", String.join(".", version.getBuild()));
-    fields.put("Original", a.text(0));
+    fields.put("Original", args.text(0));
     fields.put("String", version.getVersion());
     return new Version(version.getVersion(), fields);
   }
 
-  static boolean holds(Arguments a) {
-    Semver version = version(a, 1).withClearedBuild();
-    for (String group : a.text(0).split("\\|\\|")) {
-      if (all(a, HYPHEN.matcher(group).replaceAll(VersionRange::bounds), version)) {
+  static boolean matches(Arguments args) {
+    spendOnParsing(args, 0);
+    Semver version = version(args, 1).withClearedBuild();
+    for (String group : args.text(0).split("\\|\\|")) {
+      if (matchesGroup(args, HYPHEN.matcher(group).replaceAll(VersionRange::bounds), version)) {
         return true;
       }
     }
@@ -50,24 +55,33 @@ final class VersionRange {
     return ">=" + range.group(1) + ", <=" + range.group(6);
   }
 
-  private static Semver version(Arguments a, int i) {
-    Semver version = a.text(i).matches(VERSION) ? Semver.coerce(a.text(i)) : null;
-    Semver exact = Semver.parse(a.text(i).replaceFirst("^v", ""));
+  /** Java's regular expressions recurse for each part of a version. */
+  private static void spendOnParsing(Arguments args, int i) {
+    if (args.text(i).length() > MAX_LENGTH) {
+      throw args.wrong(i, "at most " + MAX_LENGTH + " characters");
+    }
+    args.budget().spend(5L * Budget.STEP * (10 + args.text(i).length()));
+  }
+
+  private static Semver version(Arguments args, int i) {
+    spendOnParsing(args, i);
+    Semver version = args.text(i).matches(VERSION) ? Semver.coerce(args.text(i)) : null;
+    Semver exact = Semver.parse(args.text(i).replaceFirst("^v", ""));
     if (exact == null && version == null) {
-      throw a.failure("wants a version such as v1.33.1 as argument " + (i + 1));
+      throw args.failure("wants a version such as v1.33.1 as argument " + (i + 1));
     }
     return exact != null ? exact : version;
   }
 
-  private static boolean all(Arguments a, String group, Semver version) {
+  private static boolean matchesGroup(Arguments args, String group, Semver version) {
     Matcher condition = CONDITION.matcher(group);
     int end = 0;
     boolean holds = true;
     boolean considered = version.getPreRelease().isEmpty();
     while (end < group.length()) {
       if (!condition.find(end) || condition.start() != end) {
-        throw a.failure(
-            "wants conditions such as \">= 1.33.0, < 1.35\", found \"" + a.text(0) + '"');
+        throw args.failure(
+            "wants conditions such as \">= 1.33.0, < 1.35\", found \"" + args.text(0) + '"');
       }
       holds &= holds(condition, version);
       considered |= condition.group(5) != null;
@@ -85,40 +99,42 @@ final class VersionRange {
     if (major == null) {
       return !operator.equals("!=");
     }
-    Semver low = new Semver(major + "." + or0(minor) + "." + or0(patch) + pre);
-    // The first version beyond those that the given parts name.
+    Semver low = new Semver(major + "." + orZero(minor) + "." + orZero(patch) + pre);
+    // The first version above all versions that the given parts match.
     Semver next =
         minor == null
             ? new Semver(major + 1 + ".0.0-0")
-            : patch == null ? after(major, minor) : low;
+            : patch == null ? nextMinor(major, minor) : low;
     boolean partial = patch == null;
     return switch (operator) {
-      case "", "=", "==" -> partial ? within(version, low, next) : version.isEqualTo(low);
-      case "!=" -> !(partial ? within(version, low, next) : version.isEqualTo(low));
+      case "", "=", "==" -> partial ? isWithin(version, low, next) : version.isEqualTo(low);
+      case "!=" -> !(partial ? isWithin(version, low, next) : version.isEqualTo(low));
       case ">" -> partial ? !version.isLowerThan(next) : version.isGreaterThan(low);
       case ">=", "=>" -> !version.isLowerThan(low);
       case "<" -> version.isLowerThan(low);
       case "<=", "=<" -> partial ? version.isLowerThan(next) : !version.isGreaterThan(low);
       case "~", "~>" ->
-          within(
-              version, low, minor == null ? new Semver(major + 1 + ".0.0-0") : after(major, minor));
-      default -> within(version, low, caret(major, minor, patch));
+          isWithin(
+              version,
+              low,
+              minor == null ? new Semver(major + 1 + ".0.0-0") : nextMinor(major, minor));
+      default -> isWithin(version, low, caret(major, minor, patch));
     };
   }
 
-  /** Up to the first part that is not 0. */
+  /** The upper bound of {@code ^}: the first part that is not 0 must stay the same. */
   private static Semver caret(int major, Integer minor, Integer patch) {
     if (major > 0 || minor == null) {
       return new Semver(major + 1 + ".0.0-0");
     }
-    return minor > 0 || patch == null ? after(0, minor) : new Semver("0.0." + (patch + 1));
+    return minor > 0 || patch == null ? nextMinor(0, minor) : new Semver("0.0." + (patch + 1));
   }
 
-  private static Semver after(int major, int minor) {
+  private static Semver nextMinor(int major, int minor) {
     return new Semver(major + "." + (minor + 1) + ".0-0");
   }
 
-  private static boolean within(Semver version, Semver low, Semver next) {
+  private static boolean isWithin(Semver version, Semver low, Semver next) {
     return !version.isLowerThan(low) && version.isLowerThan(next);
   }
 
@@ -126,7 +142,7 @@ final class VersionRange {
     return text == null || text.matches("[xX*]") ? null : Integer.valueOf(text);
   }
 
-  private static int or0(Integer part) {
+  private static int orZero(Integer part) {
     return part == null ? 0 : part;
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.template;
 
+import io.clusterapi.topology.limit.Budget;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -12,42 +13,64 @@ import java.util.regex.Pattern;
 final class WordFunctions {
   private WordFunctions() {}
 
-  static void define(Functions.Definitions all) {
-    all.add("title", 1, 1, a -> each(a.text(0), "(?<![\\pL\\d_])\\pL", WordFunctions::upper));
-    all.add("untitle", 1, 1, a -> each(a.text(0), "(?<!\\S)\\pL", WordFunctions::lower));
-    all.add(
+  static void define(Functions.Definitions functions) {
+    addCaseFunction(
+        functions,
+        "title",
+        args -> replaceEach(args.text(0), "(?<![\\pL\\d_])\\pL", WordFunctions::upper));
+    addCaseFunction(
+        functions,
+        "untitle",
+        args -> replaceEach(args.text(0), "(?<!\\S)\\pL", WordFunctions::lower));
+    addCaseFunction(
+        functions,
         "swapcase",
-        1,
-        1,
-        a -> each(a.text(0), "\\pL", c -> c.equals(upper(c)) ? lower(c) : upper(c)));
-    all.add("initials", 1, 1, a -> a.text(0).strip().replaceAll("(\\S)\\S*\\s*", "$1"));
-    all.add("snakecase", 1, 1, a -> separated(a.text(0), "_"));
-    all.add("kebabcase", 1, 1, a -> separated(a.text(0), "-"));
-    all.add(
+        args -> replaceEach(args.text(0), "\\pL", c -> c.equals(upper(c)) ? lower(c) : upper(c)));
+    addCaseFunction(
+        functions, "initials", args -> args.text(0).strip().replaceAll("(\\S)\\S*\\s*", "$1"));
+    addCaseFunction(functions, "snakecase", args -> separateWords(args.text(0), "_"));
+    addCaseFunction(functions, "kebabcase", args -> separateWords(args.text(0), "-"));
+    addCaseFunction(
+        functions,
         "camelcase",
-        1,
-        1,
-        a ->
-            each(
-                each(a.text(0), "(?<=\\p{Lu})\\p{Lu}", WordFunctions::lower),
+        args ->
+            replaceEach(
+                replaceEach(args.text(0), "(?<=\\p{Lu})\\p{Lu}", WordFunctions::lower),
                 "(^|[\\s_-])[\\pL\\d]",
                 start -> upper(start.substring(start.length() - 1))));
-    all.add(
+    functions.add(
         "abbrev",
         2,
         2,
-        a ->
-            a.integer(0) < 4 || a.text(1).length() <= a.integer(0)
-                ? a.text(1)
-                : a.text(1).substring(0, (int) a.integer(0) - 3) + "...");
-    all.add("base osBase", 1, 1, a -> base(a.text(0)));
-    all.add("dir osDir", 1, 1, a -> clean(a.text(0).substring(0, a.text(0).lastIndexOf('/') + 1)));
-    all.add("ext osExt", 1, 1, a -> extension(a.text(0)));
-    all.add("clean osClean", 1, 1, a -> clean(a.text(0)));
-    all.add("isAbs osIsAbs", 1, 1, a -> a.text(0).startsWith("/"));
+        args ->
+            args.integer(0) < 4 || args.text(1).length() <= args.integer(0)
+                ? args.text(1)
+                : args.text(1).substring(0, (int) args.integer(0) - 3) + "...");
+    functions.add("base osBase", 1, 1, args -> base(args.text(0)));
+    functions.add(
+        "dir osDir",
+        1,
+        1,
+        args -> clean(args.text(0).substring(0, args.text(0).lastIndexOf('/') + 1)));
+    functions.add("ext osExt", 1, 1, args -> extension(args.text(0)));
+    functions.add("clean osClean", 1, 1, args -> clean(args.text(0)));
+    functions.add("isAbs osIsAbs", 1, 1, args -> args.text(0).startsWith("/"));
   }
 
-  private static String each(String text, String expression, UnaryOperator<String> change) {
+  /** These functions run regular expressions over each character of their text. */
+  private static void addCaseFunction(
+      Functions.Definitions functions, String name, Functions.Body body) {
+    functions.add(
+        name,
+        1,
+        1,
+        args -> {
+          args.budget().spend(2L * Budget.STEP * args.text(0).length());
+          return body.apply(args);
+        });
+  }
+
+  private static String replaceEach(String text, String expression, UnaryOperator<String> change) {
     return Pattern.compile(expression)
         .matcher(text)
         .replaceAll(found -> Matcher.quoteReplacement(change.apply(found.group())));
@@ -61,7 +84,7 @@ final class WordFunctions {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  private static String separated(String text, String separator) {
+  private static String separateWords(String text, String separator) {
     return lower(
         text.replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[\\s_-]", separator));
   }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import io.clusterapi.model.admission.Cidrs;
 import io.clusterapi.model.schema.TextRule;
+import io.clusterapi.topology.limit.BoundedPattern;
+import io.clusterapi.topology.limit.Budget;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.LocalDate;
@@ -12,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Patterns as Go reads them, and the formats of Kubernetes. An unknown format allows any text. */
+/**
+ * Checks texts against Go's regular expressions and the formats of Kubernetes. An unknown format
+ * allows any text.
+ */
 final class TextRules {
   private static final String LABEL = "[\\pL0-9]([-\\pL0-9]{0,61}[\\pL0-9])?";
   private static final Map<String, Predicate<String>> FORMATS =
@@ -28,33 +33,35 @@ final class TextRules {
           "date",
           TextRules::isDate,
           "hostname",
-          like(LABEL + "(\\." + LABEL + ")*"),
+          matching(LABEL + "(\\." + LABEL + ")*"),
           "email",
-          like("[^@]+@[^@\\s]+"),
+          matching("[^@]+@[^@\\s]+"),
           "uuid",
-          like("(?i)[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}"),
+          matching("(?i)[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}"),
           "mac",
-          like("(?i)[0-9a-f]{2}([:-][0-9a-f]{2}){5,19}|[0-9a-f]{4}(\\.[0-9a-f]{4}){2,9}"),
+          matching("(?i)[0-9a-f]{2}([:-][0-9a-f]{2}){5,19}|[0-9a-f]{4}(\\.[0-9a-f]{4}){2,9}"),
           "duration",
-          like("0|[-+]?([0-9.]+ *[nuµmshdw][a-z]* *)+"));
+          matching("0|[-+]?([0-9.]+ *[nuµmshdw][a-z]* *)+"));
 
   private TextRules() {}
 
-  static TextRule of(JsonNode schema) {
-    Pattern pattern =
-        schema.has("pattern") ? Pattern.compile(schema.get("pattern").asText()) : null;
+  static TextRule of(JsonNode schema, Budget budget) {
+    String expression = schema.path("pattern").asText("");
+    BoundedPattern pattern =
+        expression.isEmpty() ? null : BoundedPattern.compile(expression, budget);
     String format = schema.path("format").asText("");
     return text -> {
       if (pattern != null && !pattern.matcher(text).find()) {
-        return Optional.of("must match '" + pattern + "'");
+        return Optional.of("must match '" + expression + "'");
       }
+      budget.spend(FORMATS.containsKey(format) ? (long) Budget.STEP * text.length() : 0);
       return FORMATS.getOrDefault(format, any -> true).test(text)
           ? Optional.empty()
           : Optional.of("must have the format " + format);
     };
   }
 
-  private static Predicate<String> like(String expression) {
+  private static Predicate<String> matching(String expression) {
     Pattern pattern = Pattern.compile(expression);
     return text -> pattern.matcher(text).matches();
   }

@@ -14,7 +14,7 @@ public final class VariablePath {
 
   private VariablePath() {}
 
-  /** The name of the variable that a path begins with; empty if it is no path. */
+  /** The name of the variable that a path begins with; empty if the path is malformed. */
   public static Optional<String> variable(String path) {
     for (String segment : path.split("\\.", -1)) {
       if (!SEGMENT.matcher(segment).matches()) {
@@ -25,7 +25,7 @@ public final class VariablePath {
     return first.matches() ? Optional.of(first.group(1)) : Optional.empty();
   }
 
-  /** The value at a path, if there is one. */
+  /** The value at a path; empty if it is absent. */
   public static Optional<JsonNode> value(JsonNode variables, String path) {
     JsonNode value = variables;
     for (String segment : path.split("\\.", -1)) {

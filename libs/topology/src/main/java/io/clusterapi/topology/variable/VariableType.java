@@ -6,76 +6,98 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.ObjectSchema;
+import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
-/** What a ClusterClass says of one of its variables. */
+/**
+ * The definition of one variable of a ClusterClass. Its methods may throw {@link LimitExceeded}.
+ */
 public final class VariableType {
-  /** Values of any type are checked as a field of an object: that is what schemas are for. */
+  /** {@link ObjectSchema} checks objects only, so a value of any type is wrapped in this field. */
   private static final String FIELD = "value";
 
-  private final String name;
-  private final boolean required;
   private final JsonNode document;
   private final ObjectSchema schema;
-  private final CelRules rules;
+  private final long repeatedNodes;
+  private final Budget budget;
 
-  private VariableType(ClusterClassSpec.Variable variable) {
-    name = variable.name;
-    required = Boolean.TRUE.equals(variable.required);
-    document = variable.schema.openAPIV3Schema;
+  VariableType(JsonNode openApiSchema, Budget budget) {
+    this.budget = budget;
+    budget.spendOnCopy(openApiSchema);
+    document = openApiSchema.deepCopy();
+    SchemaCheck.removeUnknownKeywords(document);
+    repeatedNodes = SchemaCheck.countRepeatedNodes(document);
     ObjectNode holder = JsonNodeFactory.instance.objectNode().put("type", "object");
     holder.putObject("properties").set(FIELD, document);
-    schema = ObjectSchema.of(holder, TextRules::of);
-    rules = CelRules.of(document);
+    schema = ObjectSchema.of(holder, nested -> TextRules.of(nested, budget));
   }
 
-  /** A variable of a class that was admitted. */
-  public static VariableType of(ClusterClassSpec.Variable variable) {
-    return new VariableType(variable);
-  }
-
-  /** What is wrong with the definition of a variable. */
-  public static List<FieldError> problems(ClusterClassSpec.Variable variable, String path) {
+  /** Checks the definition of a variable. Reports an exceeded limit as an error. */
+  public static List<FieldError> problems(
+      ClusterClassSpec.Variable variable, String path, Budget budget) {
     String at = path + ".schema.openAPIV3Schema";
     JsonNode document = variable.schema.openAPIV3Schema;
-    List<FieldError> errors = new ArrayList<>(SchemaCheck.problems(document, at));
+    List<FieldError> errors = new ArrayList<>(SchemaCheck.problems(document, at, budget));
     if (variable.name.equals("builtin")) {
-      errors.add(
-          FieldError.invalid(path + ".name", variable.name, "is the name of what the system says"));
+      errors.add(FieldError.invalid(path + ".name", variable.name, "is reserved"));
     } else if (variable.name.contains(".")) {
       errors.add(FieldError.invalid(path + ".name", variable.name, "must not contain a dot"));
     }
-    if (errors.isEmpty()) {
-      errors.addAll(CelRules.problems(document, at));
+    try {
+      if (errors.isEmpty()) {
+        visitSchemas(
+            document,
+            at,
+            (nested, place) -> errors.addAll(CelRules.compile(nested, place, budget)));
+      }
+      if (errors.isEmpty()) {
+        visitSchemas(
+            document, at, (nested, place) -> errors.addAll(checkOwnValues(nested, place, budget)));
+      }
+    } catch (LimitExceeded e) {
+      errors.add(FieldError.forbidden(at, e.getMessage()));
     }
-    if (!errors.isEmpty()) {
-      return errors;
-    }
-    VariableType type = new VariableType(variable);
-    type.defaulted(Optional.empty())
-        .ifPresent(value -> errors.addAll(type.validate(value, Optional.empty(), at + ".default")));
+
     return errors;
   }
 
-  public String name() {
-    return name;
+  private static void visitSchemas(
+      JsonNode schema, String path, BiConsumer<JsonNode, String> visitor) {
+    visitor.accept(schema, path);
+    SchemaCheck.children(schema)
+        .forEach((place, child) -> visitSchemas(child, path + place, visitor));
   }
 
-  public boolean required() {
-    return required;
+  /** Checks the default and the enum of a schema against that schema. */
+  private static List<FieldError> checkOwnValues(JsonNode schema, String path, Budget budget) {
+    if (!schema.has("default") && !schema.has("enum")) {
+      return List.of();
+    }
+    VariableType type = new VariableType(schema, budget);
+    List<FieldError> errors = new ArrayList<>();
+    type.withDefaults(Optional.empty())
+        .ifPresent(
+            value -> errors.addAll(type.validate(value, Optional.empty(), path + ".default")));
+    for (int i = 0; i < schema.path("enum").size(); i++) {
+      errors.addAll(type.validateSchema(schema.get("enum").get(i), path + ".enum[" + i + "]"));
+    }
+    return errors;
   }
 
   /**
-   * The value with defaults filled in.
-   *
-   * @return empty if there is neither a value nor a default
+   * A copy of the value with defaults filled in; empty if there is neither a value nor a default.
    */
-  public Optional<JsonNode> defaulted(Optional<JsonNode> value) {
-    if (value.isEmpty() && !document.has("default")) {
+  Optional<JsonNode> withDefaults(Optional<JsonNode> value) {
+    Optional<JsonNode> start = value.or(() -> Optional.ofNullable(document.get("default")));
+    if (start.isEmpty()) {
       return Optional.empty();
     }
+    budget.spendOnResult(start.get());
+    budget.spend(Budget.NODE * repeatedNodes * Budget.countNodes(start.get()));
     ObjectNode holder = JsonNodeFactory.instance.objectNode();
     value.ifPresent(given -> holder.set(FIELD, given.deepCopy()));
     schema.applyDefaults(holder);
@@ -83,22 +105,25 @@ public final class VariableType {
   }
 
   /**
-   * What is wrong with a value, unknown fields included.
+   * Checks a value against the schema and then against its CEL rules.
    *
-   * @param old the value before, for rules about changes
+   * @param old the previous value, for rules that read {@code oldSelf}
    */
-  public List<FieldError> validate(JsonNode value, Optional<JsonNode> old, String path) {
+  List<FieldError> validate(JsonNode value, Optional<JsonNode> old, String path) {
+    List<FieldError> errors = validateSchema(value, path);
+    return errors.isEmpty() ? CelRules.validate(value, old, document, path, budget) : errors;
+  }
+
+  /** Checks a value without the CEL rules. An unknown field is an error. */
+  private List<FieldError> validateSchema(JsonNode value, String path) {
     ObjectNode holder = JsonNodeFactory.instance.objectNode();
     holder.set(FIELD, value.deepCopy());
     List<FieldError> errors = new ArrayList<>(schema.prune(holder));
     if (errors.isEmpty()) {
       errors.addAll(schema.validate(holder));
     }
-    if (!errors.isEmpty()) {
-      return errors.stream()
-          .map(error -> error.at(path + error.path().substring(FIELD.length())))
-          .toList();
-    }
-    return rules.validate(value, old, path);
+    return errors.stream()
+        .map(error -> error.at(path + error.path().substring(FIELD.length())))
+        .toList();
   }
 }

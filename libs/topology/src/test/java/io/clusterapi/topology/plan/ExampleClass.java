@@ -8,12 +8,13 @@ import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
-import io.clusterapi.model.core.MachineHealthCheck;
-import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.topology.TopologyCheck;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,10 +59,49 @@ final class ExampleClass {
         }
       }
     }
+    if (cluster != null) {
+      link();
+    }
+  }
+
+  private void link() {
     cluster.getMetadata().setUid("uid-shop");
-    cluster.getSpec().infrastructureRef =
-        TopologyNames.infrastructure(cluster, clusterClass.getSpec());
-    cluster.getSpec().controlPlaneRef = TopologyNames.controlPlane(cluster, clusterClass.getSpec());
+    TopologyNames.setReferences(cluster, clusterClass.getSpec());
+  }
+
+  /** Replaces the Cluster by the one in a manifest. */
+  void applyCluster(String manifest) {
+    ObjectNode tree = Manifests.read(manifest, Limits.DEFAULT).get(0).tree();
+    tree.withObject("/metadata").put("namespace", "default");
+    cluster = Mapper.fromTree(admitted(tree, Optional.empty()), Cluster.class);
+    link();
+  }
+
+  /** The errors of the Cluster's admission against its class. */
+  List<FieldError> checkCluster() {
+    return TopologyCheck.complete(
+        Mapper.toTree(cluster), Optional.empty(), clusterClass.getSpec(), List.of());
+  }
+
+  /** Creates the objects and lets all Machines come up. */
+  void run() {
+    apply();
+    controlPlaneIsReady();
+    workersAreReady();
+  }
+
+  static Machine controlPlaneMachine(String version, boolean joined) {
+    ObjectNode machine =
+        Mapper.json()
+            .createObjectNode()
+            .put("apiVersion", "cluster.x-k8s.io/v1beta2")
+            .put("kind", "Machine");
+    machine.putObject("metadata").put("name", "cp-" + version);
+    machine.putObject("spec").put("version", version);
+    if (joined) {
+      machine.withObject("/status/nodeRef").put("name", "node");
+    }
+    return Mapper.fromTree(machine, Machine.class);
   }
 
   private static ObjectNode admitted(ObjectNode object, Optional<ObjectNode> existing) {
@@ -87,16 +127,7 @@ final class ExampleClass {
         cluster,
         clusterClass.getSpec(),
         templates,
-        new CurrentTopology(
-            all(KubeadmControlPlane.class).stream().findFirst(),
-            all(MachineDeployment.class),
-            all(MachineSet.class),
-            stored.values().stream()
-                .filter(one -> one.path("kind").asText().endsWith("Template"))
-                .toList(),
-            all(MachineHealthCheck.class).stream()
-                .map(one -> one.getMetadata().getName())
-                .toList()));
+        CurrentTopology.of(List.copyOf(stored.values())));
   }
 
   /** Plans, and stores what is applied and deleted. Answers the names of what is new or changed. */
@@ -167,5 +198,14 @@ final class ExampleClass {
     set.putObject("spec").put("clusterName", "shop").put("replicas", 1).set("template", template);
     set.putObject("status").put("replicas", 1);
     stored.put(id("MachineSet", name), set);
+  }
+
+  String controlPlaneInstanceType() {
+    String name =
+        all(KubeadmControlPlane.class).get(0).getSpec().machineTemplate.spec.infrastructureRef.name;
+    return stored
+        .get(id("AWSMachineTemplate", name))
+        .at("/spec/template/spec/instanceType")
+        .asText();
   }
 }

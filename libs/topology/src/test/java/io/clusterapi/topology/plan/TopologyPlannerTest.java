@@ -10,10 +10,13 @@ import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.TemplateMetadata;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -233,11 +236,12 @@ class TopologyPlannerTest {
     workers.metadata = new TemplateMetadata();
     workers.metadata.annotations =
         Map.of("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size", "9");
-    assertThat(TopologyCheck.complete(Mapper.toTree(world.cluster), Optional.empty(), spec))
+    assertThat(
+            TopologyCheck.complete(Mapper.toTree(world.cluster), Optional.empty(), spec, List.of()))
         .singleElement()
         .asString()
         .contains("machineDeployments[0].replicas: Forbidden");
-    assertThat(TopologyCheck.missing(spec, List.of(world.cluster)))
+    assertThat(TopologyCheck.checkUsers(spec, List.of(world.cluster)))
         .singleElement()
         .asString()
         .contains("Cluster shop sets replicas of md-0");
@@ -265,6 +269,65 @@ class TopologyPlannerTest {
     spec.workers.machineDeployments.get(0).minReadySeconds = 5;
     assertThat(Mapper.valueToTree(ClassInUse.of(world.cluster, spec))).isEqualTo(before);
     assertThat(TemplateKey.all(ClassInUse.of(world.cluster, spec))).hasSize(3);
+  }
+
+  @Test
+  void aCorrectedVariableReachesTheControlPlaneBetweenTwoMinorVersions() {
+    world.cluster.getSpec().topology.version = "v1.33.9";
+    running();
+    world.cluster.getSpec().topology.version = "v1.35.3";
+    machineType("m5.lrage");
+    world.apply();
+    machineType("m5.large");
+    world.apply();
+
+    assertThat(versions()).containsExactly("v1.34.6", "v1.33.9");
+    assertThat(world.controlPlaneInstanceType()).isEqualTo("m5.large");
+  }
+
+  @Test
+  void aMistypedVersionIsCorrectedOrTakenBack() {
+    world.cluster.getSpec().topology.version = "v1.33.9";
+    running();
+    for (String version : List.of("v1.34.66", "v1.34.6", "v1.33.9")) {
+      world.cluster.getSpec().topology.version = version;
+      world.apply();
+      assertThat(versions()).containsExactly(version, "v1.33.9");
+    }
+    assertThat(world.plan().upgrade().reason()).isEmpty();
+  }
+
+  @Test
+  void healthChecksChangeWhileTheUpgradeIsDeferred() {
+    running();
+    worker("md-0").metadata = new TemplateMetadata();
+    worker("md-0").metadata.annotations = Map.of(TopologyLabels.DEFER_UPGRADE, "");
+    world.cluster.getSpec().topology.version = "v1.35.3";
+    world.apply();
+    world.controlPlaneIsReady();
+    ObjectNode topology = Mapper.valueToTree(world.cluster.getSpec().topology);
+    topology
+        .withObject("/workers/machineDeployments/0/healthCheck/checks")
+        .put("nodeStartupTimeoutSeconds", 60);
+    world.cluster.getSpec().topology = Mapper.value(topology, ClusterTopology.class);
+
+    assertThat(world.apply()).singleElement().asString().startsWith("MachineHealthCheck/");
+    assertThat(
+            world.all(MachineHealthCheck.class).get(0).getSpec().checks.nodeStartupTimeoutSeconds)
+        .isEqualTo(60);
+  }
+
+  @Test
+  void theNameOfWorkersMustFitIntoObjectNames() throws IOException {
+    String example = Files.readString(Path.of("../../examples/aws-topology.yaml"));
+
+    assertThatThrownBy(() -> new ExampleClass(example.replace("name: md-0", "name: Pool_A.1")))
+        .hasMessageContaining("machineDeployments[0].name");
+  }
+
+  private void machineType(String type) {
+    world.cluster.getSpec().topology.variables =
+        new ArrayList<>(List.of(value("region", "eu-central-1"), value("machineType", type)));
   }
 
   private void running() {

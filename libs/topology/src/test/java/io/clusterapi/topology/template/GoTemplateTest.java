@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.topology.limit.Budget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,8 @@ class GoTemplateTest {
   @MethodSource("cases")
   void givesWhatGoGives(String line) {
     String[] halves = line.replace('⏎', '\n').split(" => ", 2);
-    assertThat(GoTemplate.parse(halves[0]).render(VARIABLES)).isEqualTo(halves[1]);
+    assertThat(GoTemplate.parse(halves[0]).render(VARIABLES, new Budget()).text())
+        .isEqualTo(halves[1]);
   }
 
   @ParameterizedTest
@@ -54,8 +56,6 @@ class GoTemplateTest {
       delimiter = '|',
       quoteCharacter = '§',
       value = {
-        "{{ .missing }}|1|.missing has no value",
-        "{{ .missing.x }}|1|.missing.x has no value",
         "{{ .name.x }}|1|.name is a text, so it has no field x",
         "{{ upper .count }}|1|upper wants a text as argument 1, found a number (reading .count)",
         "{{ eq .name 1 }}|1|eq cannot compare a text with a number (reading .name)",
@@ -66,7 +66,7 @@ class GoTemplateTest {
         "{{ index .zones 7 }}|1|index finds no element 7 in a list of 3 (reading .zones)",
       })
   void tellsTheLineAndTheVariable(String template, int line, String problem) {
-    assertThatThrownBy(() -> GoTemplate.parse(template).render(VARIABLES))
+    assertThatThrownBy(() -> GoTemplate.parse(template).render(VARIABLES, new Budget()).text())
         .isInstanceOfSatisfying(
             TemplateFailure.class,
             failure -> {
@@ -95,9 +95,24 @@ class GoTemplateTest {
   }
 
   @Test
+  void anAbsentValueIsWrittenAsGoWritesItAndReported() {
+    GoTemplate.Rendered rendered =
+        GoTemplate.parse("{{ .a }}\n{{ printf `%s` .b }}").render(VARIABLES, new Budget());
+
+    assertThat(rendered.text()).isEqualTo("<no value>\n%!s(<nil>)");
+    assertThat(rendered.absent())
+        .containsExactly(
+            new GoTemplate.AbsentValue(1, ".a"),
+            new GoTemplate.AbsentValue(2, "an argument of printf (reading .b)"));
+  }
+
+  @Test
   void countsTheLinesOfALongTemplate() {
     assertThatThrownBy(
-            () -> GoTemplate.parse("a\nb: {{ .name }}\n\nc: {{ .missing }}\n").render(VARIABLES))
+            () ->
+                GoTemplate.parse("a\nb: {{ .name }}\n\nc: {{ .name.x }}\n")
+                    .render(VARIABLES, new Budget())
+                    .text())
         .isInstanceOfSatisfying(
             TemplateFailure.class, failure -> assertThat(failure.line()).isEqualTo(4));
   }

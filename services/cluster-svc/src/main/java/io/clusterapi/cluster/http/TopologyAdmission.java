@@ -2,6 +2,8 @@ package io.clusterapi.cluster.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.cluster.operation.TopologyThreads;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.apply.TypeShape;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.serving.ModelRules;
@@ -17,19 +19,22 @@ import io.clusterapi.model.admission.Admitted;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.plan.ClassInUse;
+import io.clusterapi.topology.plan.CurrentTopology;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Admission of Clusters and ClusterClasses, which depend on each other: variables get the defaults
- * of the class, and a class keeps what its Clusters use. A Cluster may come before its class.
+ * Admits Clusters and ClusterClasses, which depend on each other. Variables get the defaults of the
+ * class, and a class must keep the parts that its Clusters use. A Cluster may come before its
+ * class.
  */
 @ApplicationScoped
 class TopologyAdmission implements ObjectRules {
@@ -39,8 +44,13 @@ class TopologyAdmission implements ObjectRules {
   private final ResourceStore store;
   private final ObjectRules model = new ModelRules();
 
-  TopologyAdmission(ResourceStore store) {
+  private final ServiceClient objects;
+  private final TopologyThreads threads;
+
+  TopologyAdmission(ResourceStore store, ServiceClient objects, TopologyThreads threads) {
     this.store = store;
+    this.objects = objects;
+    this.threads = threads;
   }
 
   @Override
@@ -66,18 +76,18 @@ class TopologyAdmission implements ObjectRules {
 
   @Override
   public Uni<ObjectNode> completed(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
-    boolean about =
+    boolean concernsTopology =
         kind.equals(CLASS)
             || (kind.equals(CLUSTER) && object.path("spec").path("topology").isObject());
-    boolean leaving =
+    boolean deleting =
         existing.map(old -> old.path("metadata").has("deletionTimestamp")).orElse(false);
-    if (!about || leaving || !isAdmitted(kind, object, existing)) {
+    if (!concernsTopology || deleting || !isAdmitted(kind, object, existing)) {
       return Uni.createFrom().item(object);
     }
-    return kind.equals(CLASS) ? ofClass(object, existing) : ofCluster(object, existing);
+    return kind.equals(CLASS) ? checkClass(object, existing) : completeCluster(object, existing);
   }
 
-  /** What is wrong by itself is told by the admission that follows. */
+  /** The admission that follows reports the errors that the object has by itself. */
   private boolean isAdmitted(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     try {
       return admit(kind, object, existing, FieldValidation.IGNORE) != null;
@@ -86,38 +96,77 @@ class TopologyAdmission implements ObjectRules {
     }
   }
 
-  private Uni<ObjectNode> ofCluster(ObjectNode cluster, Optional<ObjectNode> existing) {
+  private Uni<ObjectNode> completeCluster(ObjectNode cluster, Optional<ObjectNode> existing) {
     JsonNode reference = cluster.path("spec").path("topology").path("classRef");
     return store
         .find(
             CLASS,
             reference.path("namespace").asText(namespace(cluster)),
             reference.path("name").asText())
-        .map(
+        .chain(
             found -> {
               if (found.isEmpty() || !ClassInUse.refersTo(cluster, found.get().object())) {
-                return cluster;
+                return Uni.createFrom().item(cluster);
               }
-              ObjectNode completed = cluster.deepCopy();
-              refuse(
-                  CLUSTER,
-                  cluster,
-                  TopologyCheck.complete(completed, existing, spec(found.get().object())));
-              return completed;
+              return readControlPlaneMachines(cluster, existing)
+                  .chain(
+                      machines ->
+                          threads.run(
+                              namespace(cluster),
+                              () -> {
+                                ObjectNode completed = cluster.deepCopy();
+                                refuseIfAny(
+                                    CLUSTER,
+                                    cluster,
+                                    TopologyCheck.complete(
+                                        completed, existing, spec(found.get().object()), machines));
+                                return completed;
+                              }));
             });
   }
 
-  private Uni<ObjectNode> ofClass(ObjectNode found, Optional<ObjectNode> existing) {
-    refuse(CLASS, found, ClassCheck.problems(spec(found)));
-    if (existing.isEmpty() || existing.get().path("spec").equals(found.path("spec"))) {
-      return Uni.createFrom().item(found);
+  /** Only the correction of a version calls machine-svc. Other edits work while it is down. */
+  private Uni<List<Machine>> readControlPlaneMachines(
+      ObjectNode cluster, Optional<ObjectNode> existing) {
+    if (!TopologyCheck.mayCorrectVersion(cluster, existing)) {
+      return Uni.createFrom().item(List.of());
     }
-    return users(found)
+    return objects
+        .list(
+            Kinds.of(Machine.class),
+            namespace(cluster),
+            CurrentTopology.controlPlaneSelector(cluster.at("/metadata/name").asText()))
         .map(
-            clusters -> {
-              refuse(CLASS, found, TopologyCheck.missing(spec(found), clusters));
-              return found;
-            });
+            machines ->
+                machines.stream().map(machine -> Mapper.fromTree(machine, Machine.class)).toList())
+        .onFailure()
+        .transform(
+            failure ->
+                ApiFailure.unavailable(
+                    1,
+                    "cannot check spec.topology.version, because the control plane's Machines cannot be read; try again"));
+  }
+
+  /**
+   * An unchanged spec is not checked again: an older release may have admitted it by looser rules.
+   */
+  private Uni<ObjectNode> checkClass(ObjectNode clusterClass, Optional<ObjectNode> existing) {
+    if (existing.isPresent() && existing.get().path("spec").equals(clusterClass.path("spec"))) {
+      return Uni.createFrom().item(clusterClass);
+    }
+    return threads
+        .run(namespace(clusterClass), () -> ClassCheck.problems(spec(clusterClass)))
+        .invoke(errors -> refuseIfAny(CLASS, clusterClass, errors))
+        .chain(
+            () ->
+                existing.isEmpty()
+                    ? Uni.createFrom().item(List.<Cluster>of())
+                    : listUsers(clusterClass))
+        .invoke(
+            clusters ->
+                refuseIfAny(
+                    CLASS, clusterClass, TopologyCheck.checkUsers(spec(clusterClass), clusters)))
+        .replaceWith(clusterClass);
   }
 
   @Override
@@ -125,17 +174,17 @@ class TopologyAdmission implements ObjectRules {
     if (!kind.equals(CLASS)) {
       return Uni.createFrom().voidItem();
     }
-    return users(object)
+    return listUsers(object)
         .invoke(
             clusters -> {
               if (!clusters.isEmpty()) {
                 List<String> names =
                     clusters.stream()
                         .map(
-                            one ->
-                                one.getMetadata().getNamespace()
+                            cluster ->
+                                cluster.getMetadata().getNamespace()
                                     + "/"
-                                    + one.getMetadata().getName())
+                                    + cluster.getMetadata().getName())
                         .toList();
                 throw ApiFailure.forbidden(
                     CLASS.group(),
@@ -149,17 +198,17 @@ class TopologyAdmission implements ObjectRules {
         .replaceWithVoid();
   }
 
-  /** Without those that are being deleted: a deletion needs no class. */
-  private Uni<List<Cluster>> users(ObjectNode clusterClass) {
+  /** The Clusters of a class, except Clusters that are being deleted: a deletion needs no class. */
+  private Uni<List<Cluster>> listUsers(ObjectNode clusterClass) {
     return store
         .list(new ResourceQuery(CLUSTER, Optional.empty(), 0, Optional.empty()))
         .map(
             page ->
                 page.items().stream()
                     .map(StoredResource::object)
-                    .filter(one -> ClassInUse.refersTo(one, clusterClass))
-                    .filter(one -> !one.path("metadata").has("deletionTimestamp"))
-                    .map(one -> Mapper.fromTree(one, Cluster.class))
+                    .filter(cluster -> ClassInUse.refersTo(cluster, clusterClass))
+                    .filter(cluster -> !cluster.path("metadata").has("deletionTimestamp"))
+                    .map(cluster -> Mapper.fromTree(cluster, Cluster.class))
                     .toList());
   }
 
@@ -171,7 +220,7 @@ class TopologyAdmission implements ObjectRules {
     return Mapper.value(clusterClass.path("spec"), ClusterClassSpec.class);
   }
 
-  private static void refuse(Kind kind, ObjectNode object, List<FieldError> errors) {
+  private static void refuseIfAny(Kind kind, ObjectNode object, List<FieldError> errors) {
     if (!errors.isEmpty()) {
       throw new AdmissionRefused(
           kind,

@@ -38,18 +38,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Brings the objects of a Cluster's topology to what its class asks for: reads what there is,
- * plans, and applies. Each try reads anew, so it repeats nothing.
+ * Applies a Cluster's topology: reads the stored objects, plans, and applies the plan. Each try
+ * reads again, so it repeats no change.
  */
 @ApplicationScoped
 class ApplyTopology implements OperationHandler {
+  private static final int MAX_WARNINGS = 5;
+
   private final ResourceStore store;
   private final ServiceClient objects;
+  private final TopologyThreads threads;
   private final Counter plans;
 
-  ApplyTopology(ResourceStore store, ServiceClient services, MeterRegistry metrics) {
+  ApplyTopology(
+      ResourceStore store, ServiceClient services, TopologyThreads threads, MeterRegistry metrics) {
+    this.threads = threads;
     this.plans =
         Counter.builder("capi.topology.plans")
             .description("Times that the topology of a Cluster was planned")
@@ -65,8 +72,8 @@ class ApplyTopology implements OperationHandler {
 
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
-    TopologyRequest request = request(attempt);
-    return own(Cluster.class, request.namespace(), request.cluster())
+    TopologyRequest request = readRequest(attempt);
+    return findOwn(Cluster.class, request.namespace(), request.cluster())
         .chain(
             cluster -> {
               if (cluster.isEmpty()
@@ -75,7 +82,7 @@ class ApplyTopology implements OperationHandler {
                 return Uni.createFrom()
                     .item(result(request, Optional.empty(), List.of(), List.of()));
               }
-              return own(
+              return findOwn(
                       ClusterClass.class,
                       ClassInUse.namespace(cluster.get()),
                       cluster.get().getSpec().topology.classRef.name)
@@ -83,8 +90,9 @@ class ApplyTopology implements OperationHandler {
                       found ->
                           found
                               .filter(
-                                  one ->
-                                      ClassInUse.isOpenTo(one.getMetadata(), request.namespace()))
+                                  clusterClass ->
+                                      ClassInUse.isOpenTo(
+                                          clusterClass.getMetadata(), request.namespace()))
                               .orElseThrow(
                                   () ->
                                       OperationFailure.terminal(
@@ -93,11 +101,11 @@ class ApplyTopology implements OperationHandler {
             });
   }
 
-  private <T extends HasMetadata> Uni<Optional<T>> own(
+  private <T extends HasMetadata> Uni<Optional<T>> findOwn(
       Class<T> type, String namespace, String name) {
     return store
         .find(Kinds.of(type), namespace, name)
-        .map(found -> found.map(one -> Mapper.fromTree(one.object(), type)));
+        .map(found -> found.map(stored -> Mapper.fromTree(stored.object(), type)));
   }
 
   private Uni<OperationResult> apply(
@@ -105,15 +113,30 @@ class ApplyTopology implements OperationHandler {
     return Uni.createFrom()
         .deferred(
             () ->
-                Uni.combine().all().unis(templates(cluster, spec), stored(cluster, spec)).asTuple())
+                Uni.combine()
+                    .all()
+                    .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
+                    .asTuple())
         .chain(
             read -> {
               plans.increment();
               List<ObjectNode> before = read.getItem2();
-              TopologyPlan plan =
-                  TopologyPlanner.plan(cluster, spec, read.getItem1(), CurrentTopology.of(before));
-              return apply(plan, request.namespace())
-                  .map(after -> result(request, Optional.of(plan), before, after));
+              String namespace = request.namespace();
+              return threads
+                  .run(
+                      namespace,
+                      () ->
+                          TopologyPlanner.plan(
+                              cluster, spec, read.getItem1(), CurrentTopology.of(before)))
+                  .chain(
+                      plan ->
+                          applyPlan(plan, namespace)
+                              .chain(
+                                  after ->
+                                      threads.run(
+                                          namespace,
+                                          () ->
+                                              result(request, Optional.of(plan), before, after))));
             })
         .onFailure(TopologyFailure.class)
         .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()))
@@ -129,7 +152,7 @@ class ApplyTopology implements OperationHandler {
         : OperationFailure.transientProblem(reason, failure.getMessage(), failure.getCause());
   }
 
-  private Uni<Map<TemplateKey, ObjectNode>> templates(Cluster cluster, ClusterClassSpec spec) {
+  private Uni<Map<TemplateKey, ObjectNode>> readTemplates(Cluster cluster, ClusterClassSpec spec) {
     Map<TemplateKey, ObjectNode> templates = new ConcurrentHashMap<>();
     List<Uni<Optional<ObjectNode>>> all = new ArrayList<>();
     for (TemplateKey key : TemplateKey.all(ClassInUse.of(cluster, spec))) {
@@ -141,12 +164,12 @@ class ApplyTopology implements OperationHandler {
                   version,
                   ClassInUse.namespace(cluster),
                   key.name())
-              .invoke(found -> found.ifPresent(one -> templates.put(key, one))));
+              .invoke(found -> found.ifPresent(template -> templates.put(key, template))));
     }
-    return joined(all).replaceWith(templates);
+    return joinAll(all).replaceWith(templates);
   }
 
-  private Uni<List<ObjectNode>> stored(Cluster cluster, ClusterClassSpec spec) {
+  private Uni<List<ObjectNode>> readStoredObjects(Cluster cluster, ClusterClassSpec spec) {
     String namespace = cluster.getMetadata().getNamespace();
     List<Uni<List<ObjectNode>>> reads = new ArrayList<>();
     for (var reference :
@@ -157,48 +180,61 @@ class ApplyTopology implements OperationHandler {
               .find(kind, kind.storageVersion(), namespace, reference.name)
               .map(found -> found.stream().toList()));
     }
-    for (Kind kind : CurrentTopology.listed(spec)) {
-      reads.add(objects.list(kind, namespace, CurrentTopology.selector(cluster)));
-    }
-    return joined(reads).map(lists -> lists.stream().flatMap(List::stream).toList());
+    CurrentTopology.queries(cluster, spec)
+        .forEach((kind, selector) -> reads.add(objects.list(kind, namespace, selector)));
+    return joinAll(reads).map(lists -> lists.stream().flatMap(List::stream).toList());
   }
 
-  private static <T> Uni<List<T>> joined(List<Uni<T>> all) {
+  private static <T> Uni<List<T>> joinAll(List<Uni<T>> all) {
     return all.isEmpty() ? Uni.createFrom().item(List.of()) : Uni.join().all(all).andFailFast();
   }
 
   /**
-   * Templates and infrastructure, the control plane, the workers, and last what is not wanted. When
-   * an owner refuses an object, nothing after it changes.
+   * Applies in stages: templates and infrastructure, the control plane, the workers, and last the
+   * deletions. When an owner refuses an object, no later stage runs.
    *
    * @return the applied objects as their owners store them
    */
-  private Uni<List<ObjectNode>> apply(TopologyPlan plan, String namespace) {
+  private Uni<List<ObjectNode>> applyPlan(TopologyPlan plan, String namespace) {
     Map<Integer, List<Uni<ObjectNode>>> stages = new TreeMap<>();
-    for (ObjectNode one : plan.apply()) {
-      String kind = one.path("kind").asText();
+    for (ObjectNode object : plan.apply()) {
+      String kind = object.path("kind").asText();
       stages
-          .computeIfAbsent(stage(kind), n -> new ArrayList<>())
-          .add(objects.apply(CurrentTopology.kind(kind), one, TopologyLabels.MANAGER));
+          .computeIfAbsent(stage(object), stage -> new ArrayList<>())
+          .add(objects.apply(CurrentTopology.kind(kind), object, TopologyLabels.MANAGER));
     }
     List<ObjectNode> applied = new ArrayList<>();
     Uni<Void> last = Uni.createFrom().voidItem();
     for (List<Uni<ObjectNode>> stage : stages.values()) {
-      last = last.chain(() -> joined(stage)).invoke(applied::addAll).replaceWithVoid();
+      last = last.chain(() -> joinAll(stage)).invoke(applied::addAll).replaceWithVoid();
     }
     List<Uni<Void>> deletions =
         plan.delete().stream()
-            .map(one -> objects.delete(CurrentTopology.kind(one.kind()), namespace, one.name()))
+            .map(
+                unwanted ->
+                    objects.delete(
+                        CurrentTopology.kind(unwanted.kind()), namespace, unwanted.name()))
             .toList();
-    return last.chain(() -> joined(deletions)).replaceWith(applied);
+    return last.chain(() -> joinAll(deletions)).replaceWith(applied);
   }
 
-  private static int stage(String kind) {
-    return switch (kind) {
-      case "KubeadmControlPlane" -> 1;
+  private static int stage(ObjectNode object) {
+    if (CurrentTopology.isControlPlane(object)) {
+      return 1;
+    }
+    return switch (object.path("kind").asText()) {
       case "MachineDeployment", "MachineHealthCheck" -> 2;
       default -> 0;
     };
+  }
+
+  /** The message of the condition TopologyReconciled: the upgrade's progress, then the warnings. */
+  private static String message(TopologyPlan plan) {
+    return Stream.concat(
+            Stream.of(plan.upgrade().message()),
+            plan.warnings().stream().limit(MAX_WARNINGS).map(warning -> "Warning: " + warning))
+        .filter(line -> !line.isEmpty())
+        .collect(Collectors.joining("\n"));
   }
 
   private static OperationResult result(
@@ -207,10 +243,10 @@ class ApplyTopology implements OperationHandler {
       List<ObjectNode> before,
       List<ObjectNode> after) {
     Map<String, Long> generations = new TreeMap<>();
-    for (ObjectNode one : after) {
-      String kind = one.path("kind").asText();
+    for (ObjectNode object : after) {
+      String kind = object.path("kind").asText();
       if (!kind.endsWith("Template")) {
-        JsonNode metadata = one.path("metadata");
+        JsonNode metadata = object.path("metadata");
         generations.put(
             TopologyState.key(kind, metadata.path("name").asText(), metadata.path("uid").asText()),
             metadata.path("generation").asLong());
@@ -218,28 +254,28 @@ class ApplyTopology implements OperationHandler {
     }
     List<String> changes =
         plan.stream()
-            .flatMap(one -> TopologyChange.of(one, before, after).stream())
-            .map(TopologyChange::told)
+            .flatMap(applied -> TopologyChange.of(applied, before, after).stream())
+            .map(TopologyChange::describe)
             .toList();
     TopologyOutcome outcome =
         new TopologyOutcome(
             request.state(),
             request.generation(),
             plan.map(TopologyPlan::waits).orElse(false),
-            plan.map(one -> one.upgrade().reason()).orElse(""),
-            plan.map(one -> one.upgrade().message()).orElse(""),
+            plan.map(applied -> applied.upgrade().reason()).orElse(""),
+            plan.map(ApplyTopology::message).orElse(""),
             generations,
-            plan.map(one -> one.upgrade().plans().controlPlane()).orElse(List.of()),
-            plan.map(one -> one.upgrade().plans().workers()).orElse(List.of()),
+            plan.map(applied -> applied.upgrade().plans().controlPlane()).orElse(List.of()),
+            plan.map(applied -> applied.upgrade().plans().workers()).orElse(List.of()),
             changes);
     try {
       return OperationResult.of(Mapper.json().writeValueAsString(outcome));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a record is always written", e);
+      throw new IllegalStateException("cannot write the outcome as JSON", e);
     }
   }
 
-  private static TopologyRequest request(OperationTry attempt) {
+  private static TopologyRequest readRequest(OperationTry attempt) {
     try {
       return Mapper.json().readValue(attempt.intent().request(), TopologyRequest.class);
     } catch (JsonProcessingException e) {

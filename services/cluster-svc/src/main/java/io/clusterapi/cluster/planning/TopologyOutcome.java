@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of applying a Cluster's topology; remembered with the Cluster.
+ * The outcome of applying a Cluster's topology. It is stored in the Cluster's memory.
  *
- * @param state what it was planned from
+ * @param state the inputs of the plan
  * @param generation of the Cluster
- * @param waits whether a later plan may ask for more though nobody changes the topology
- * @param reason of the condition TopologyReconciled while an upgrade is under way; empty if none is
- * @param message the same
- * @param generations of its objects, by {@link TopologyState#key}: a later one is somebody's change
- * @param controlPlanePlan versions still to come
- * @param workersPlan versions still to come
- * @param changes what was created, changed and deleted, and why
+ * @param waits whether a later plan may hold more changes without an edit of the topology
+ * @param reason of the condition TopologyReconciled while an upgrade is under way; otherwise empty
+ * @param message of the same condition: the upgrade's progress and the warnings of patches
+ * @param generations of the objects, by {@link TopologyState#key}; a higher generation is an
+ *     outside change
+ * @param controlPlanePlan the versions that are still to come
+ * @param workersPlan the versions that are still to come
+ * @param changes one sentence for each created, changed or deleted object
  */
 public record TopologyOutcome(
     TopologyState state,
@@ -27,8 +28,11 @@ public record TopologyOutcome(
     List<String> workersPlan,
     List<String> changes) {
 
-  /** What is remembered: no changes, and the objects that this service has heard of by now. */
-  TopologyOutcome heardOf(Map<String, Long> objects) {
+  /**
+   * The outcome to remember: without the changes, and with the objects that this service knows by
+   * now.
+   */
+  TopologyOutcome withObjects(Map<String, Long> objects) {
     return new TopologyOutcome(
         new TopologyState(state.declared(), state.surroundings(), objects),
         generation,

@@ -1,11 +1,12 @@
 package io.clusterapi.cluster.planning;
 
 /**
- * What the operation for a Cluster's topology is asked. It reads everything else when it runs.
+ * The request of the operation that applies a Cluster's topology. The operation reads all objects
+ * when it runs.
  *
- * @param state what the topology was planned from; another one asks for another operation
+ * @param state the inputs of the plan; a different state needs a new operation
  * @param generation of the Cluster
- * @param because why it is applied, for the event stream
+ * @param because the reason, for the event stream
  */
 public record TopologyRequest(
     String namespace, String cluster, TopologyState state, long generation, String because) {}

@@ -26,13 +26,13 @@ import java.util.TreeSet;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
- * What a Cluster's topology depends on. It holds hashes, so that no content is stored with an
+ * The inputs of a Cluster's topology. They are hashes, so that no content is stored with an
  * operation.
  *
- * @param declared Cluster, class and templates, by the names that users know them by
- * @param surroundings how far others are; counts only while the topology waits for them
- * @param objects generations of the topology's objects that this service has heard of, by {@link
- *     #key}
+ * @param declared the Cluster, the class and the templates, by the names that users know
+ * @param surroundings the progress of the control plane and the workers; counts only while the
+ *     topology waits
+ * @param objects the generations of the topology's objects that this service knows, by {@link #key}
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TopologyState(
@@ -49,7 +49,7 @@ public record TopologyState(
     objects = new TreeMap<>(objects == null ? Map.of() : objects);
   }
 
-  /** Names an object, and tells it from an earlier one of the same name. */
+  /** Identifies an object. The UID distinguishes it from an earlier object of the same name. */
   public static String key(String kind, String name, String uid) {
     return kind + " " + name + "/" + uid;
   }
@@ -61,13 +61,14 @@ public record TopologyState(
         objectsOf(snapshot));
   }
 
-  /** Why the topology has to be applied again; empty if it need not. */
-  Optional<String> since(TopologyOutcome last) {
+  /** The reason to apply the topology again; empty if there is no need. */
+  Optional<String> reasonToApply(TopologyOutcome last) {
     Set<String> changed = new TreeSet<>(declared.keySet());
     changed.addAll(last.state().declared.keySet());
     changed.removeIf(part -> Objects.equals(declared.get(part), last.state().declared.get(part)));
     if (!changed.isEmpty()) {
-      // Another class or other workers bring other templates; those have not changed themselves.
+      // A new class or new workers bring other templates. Those templates have not changed
+      // themselves.
       changed.removeIf(
           part ->
               !part.startsWith("spec.")
@@ -78,23 +79,23 @@ public record TopologyState(
       return Optional.of(last.reason().isEmpty() ? "old Machines are gone" : "the upgrade goes on");
     }
     for (Map.Entry<String, Long> object : objects.entrySet()) {
-      // An object that waits for its upgrade was looked at, but not applied.
+      // An object that waits for its upgrade was read, but not applied.
       long known =
           Math.max(
               last.generations().getOrDefault(object.getKey(), 0L),
               last.state().objects.getOrDefault(object.getKey(), 0L));
       if (object.getValue() > known) {
-        return Optional.of(shown(object.getKey()) + " was changed outside the topology");
+        return Optional.of(withoutUid(object.getKey()) + " was changed outside the topology");
       }
     }
     // Workers and health checks come back. A new control plane or network would be a new cluster.
     return last.state().objects.keySet().stream()
         .filter(key -> key.startsWith("Machine") && !objects.containsKey(key))
         .findFirst()
-        .map(key -> shown(key) + " is gone");
+        .map(key -> withoutUid(key) + " is gone");
   }
 
-  private static String shown(String key) {
+  private static String withoutUid(String key) {
     return key.substring(0, key.indexOf('/'));
   }
 
@@ -120,29 +121,34 @@ public record TopologyState(
                   ResourceChanged.class,
                   template.kind(),
                   template.name())
-              .map(one -> hash(List.of(one.getDigest(), sorted(one.getMeta().getLabels()))))
+              .map(view -> hash(List.of(view.getDigest(), sorted(view.getMeta().getLabels()))))
               .orElse("none"));
     }
     return parts;
   }
 
-  /** A hash over what an upgrade, a rollout or a deletion waits for. */
+  /** A hash of the facts that an upgrade, a rollout or a deletion waits for. */
   private static String surroundingsOf(Cluster cluster, ClusterSnapshot snapshot) {
     ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
     List<String> parts = new ArrayList<>();
     summary
         .controlPlane()
-        .ifPresent(one -> parts.add(one.getInitialized() + one.getVersion() + one.getCounts()));
+        .ifPresent(
+            controlPlane ->
+                parts.add(
+                    controlPlane.getInitialized()
+                        + controlPlane.getVersion()
+                        + controlPlane.getCounts()));
     summary
         .workers()
         .ifPresent(
-            one ->
+            workers ->
                 parts.add(
-                    one.getWorkers()
+                    workers.getWorkers()
                         + " "
-                        + new TreeMap<>(one.getVersions())
-                        + one.getRemainingWorkers()
-                        + one.getRemainingWorkerCount()));
+                        + new TreeMap<>(workers.getVersions())
+                        + workers.getRemainingWorkers()
+                        + workers.getRemainingWorkerCount()));
     return hash(parts);
   }
 
@@ -151,7 +157,7 @@ public record TopologyState(
     for (Class<? extends SpecificRecord> type : RECORDS) {
       for (SpecificRecord view : snapshot.views(type)) {
         Meta meta = (Meta) view.get(0);
-        // Others, such as the Secrets of Machines, only inherit the label.
+        // Other objects, such as the Secrets of Machines, only inherit the label.
         boolean applied =
             type != ResourceChanged.class || meta.getKind().equals("MachineHealthCheck");
         if (applied && meta.getLabels().containsKey(TopologyLabels.OWNED)) {

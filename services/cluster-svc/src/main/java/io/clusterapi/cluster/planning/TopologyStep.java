@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A Cluster with {@code spec.topology}: refers to infrastructure and control plane by names that
- * follow from its UID, and has an operation apply what the class makes of it whenever something
- * changes that this depends on.
+ * Plans a Cluster with {@code spec.topology}. It sets the Cluster's references, whose names follow
+ * from its UID. It begins an operation that applies the topology whenever an input of the topology
+ * changes.
  */
 public final class TopologyStep {
   static final String CONDITION = "TopologyReconciled";
@@ -39,7 +39,7 @@ public final class TopologyStep {
   private final ClusterSnapshot snapshot;
   private final ResourcePlan.Builder<Cluster> plan;
   private final Optional<ClusterClass> clusterClass;
-  private TopologyOutcome known;
+  private TopologyOutcome lastOutcome;
 
   private TopologyStep(
       Cluster cluster,
@@ -49,7 +49,7 @@ public final class TopologyStep {
     this.cluster = cluster;
     this.snapshot = snapshot;
     this.plan = plan;
-    this.known = memory.topology();
+    this.lastOutcome = memory.topology();
     this.clusterClass =
         snapshot
             .sharedIn(
@@ -59,7 +59,7 @@ public final class TopologyStep {
             .filter(found -> ClassInUse.isOpenTo(found.getMetadata(), snapshot.namespace()));
   }
 
-  /** Answers what is to be remembered. */
+  /** Returns the new memory of the Cluster. */
   static ClusterMemory plan(
       Cluster cluster,
       ClusterSnapshot snapshot,
@@ -70,12 +70,12 @@ public final class TopologyStep {
     }
     TopologyStep step = new TopologyStep(cluster, snapshot, memory, plan);
     step.plan();
-    return memory.topology(step.known);
+    return memory.topology(step.lastOutcome);
   }
 
   /**
-   * Whether objects may still be applied for a Cluster: its deletion waits, or they would outlive
-   * it.
+   * Whether an operation may still apply objects. The deletion of the Cluster waits for it, or
+   * those objects would outlive the Cluster.
    */
   static boolean isBusy(Cluster cluster, ClusterSnapshot snapshot) {
     return operations(cluster, snapshot).stream().anyMatch(OperationState::inFlight);
@@ -89,14 +89,20 @@ public final class TopologyStep {
 
   private void plan() {
     List<OperationState> operations = operations(cluster, snapshot);
-    operations.stream().filter(one -> one.phase() == Phase.SUCCEEDED).forEach(this::take);
+    operations.stream()
+        .filter(operation -> operation.phase() == Phase.SUCCEEDED)
+        .forEach(this::recordOutcome);
     if (cluster.getMetadata().getDeletionTimestamp() != null) {
-      operations.stream().filter(one -> one.phase() == Phase.FAILED).forEach(this::forget);
+      operations.stream()
+          .filter(operation -> operation.phase() == Phase.FAILED)
+          .forEach(this::forget);
       return;
     }
     if (clusterClass.isEmpty() || isHeldBack(clusterClass.get())) {
-      operations.stream().filter(one -> one.phase() == Phase.FAILED).forEach(this::forget);
-      say(
+      operations.stream()
+          .filter(operation -> operation.phase() == Phase.FAILED)
+          .forEach(this::forget);
+      setCondition(
           false,
           ClusterReason.ClusterClassNotReconciled.name(),
           clusterClass
@@ -105,23 +111,25 @@ public final class TopologyStep {
                       "ClusterClass "
                           + found.getMetadata().getName()
                           + " was changed while it is paused")
-              .orElseGet(() -> ClassInUse.missing(cluster)),
+              .orElseGet(() -> ClassInUse.describeMissing(cluster)),
           cluster.getMetadata().getGeneration());
       return;
     }
-    TopologyNames.refer(cluster, clusterClass.get().getSpec());
+    TopologyNames.setReferences(cluster, clusterClass.get().getSpec());
     TopologyState state = TopologyState.of(cluster, clusterClass.get(), snapshot);
     Optional<OperationState> current =
-        operations.stream().filter(one -> one.phase() != Phase.SUCCEEDED).findFirst();
-    Optional<String> due = known == null ? Optional.of("the Cluster is new") : state.since(known);
+        operations.stream().filter(operation -> operation.phase() != Phase.SUCCEEDED).findFirst();
+    Optional<String> due =
+        lastOutcome == null ? Optional.of("the Cluster is new") : state.reasonToApply(lastOutcome);
     if (current.isEmpty()) {
-      due.ifPresentOrElse(this::begin, () -> known = known.heardOf(state.objects()));
+      due.ifPresentOrElse(
+          this::begin, () -> lastOutcome = lastOutcome.withObjects(state.objects()));
     } else if (current.get().phase() == Phase.FAILED
         && !request(current.get()).state().equals(state)) {
       forget(current.get());
       begin(due.orElse("a change that failed was taken back"));
     }
-    condition(current, state);
+    updateCondition(current, state);
   }
 
   /** Changes of a paused class reach its Clusters when it is resumed. */
@@ -133,25 +141,27 @@ public final class TopologyStep {
             || !found.getMetadata().getGeneration().equals(found.getStatus().observedGeneration));
   }
 
-  private void take(OperationState operation) {
-    known = read(operation.result().orElseThrow(), TopologyOutcome.class);
-    if (!known.changes().isEmpty()) {
+  private void recordOutcome(OperationState operation) {
+    lastOutcome = read(operation.result().orElseThrow(), TopologyOutcome.class);
+    if (!lastOutcome.changes().isEmpty()) {
       plan.because(
           Note.of(
               ClusterReason.TopologyChanged,
               "revision %d: %s",
-              nextRevision(),
+              incrementRevision(),
               request(operation).because()));
-      known
+      lastOutcome
           .changes()
           .forEach(change -> plan.because(new Note(ClusterReason.TopologyApplied, change)));
     }
-    known = known.heardOf(known.state().objects());
+    lastOutcome = lastOutcome.withObjects(lastOutcome.state().objects());
     forget(operation);
   }
 
-  /** Reasons travel with a state of the Cluster, so each applied plan gives it a new one. */
-  private long nextRevision() {
+  /**
+   * Notes are published with a state of the Cluster, so each applied plan must change the Cluster.
+   */
+  private long incrementRevision() {
     Map<String, String> annotations = new TreeMap<>();
     if (cluster.getMetadata().getAnnotations() != null) {
       annotations.putAll(cluster.getMetadata().getAnnotations());
@@ -167,17 +177,17 @@ public final class TopologyStep {
     plan.effect(new Effect.Forget(operation.id()));
   }
 
-  /** A Cluster keeps the defaults that it began with, also if it came before its class. */
-  private void keepDefaults(ClusterClassSpec spec) {
+  /** Stores the defaults, so that a Cluster keeps them even if it came before its class. */
+  private void storeDefaults(ClusterClassSpec spec) {
     ObjectNode topology = Mapper.valueToTree(cluster.getSpec().topology);
-    // The operation reports values that do not fit.
-    if (Variables.of(spec).complete(topology, Optional.empty()).isEmpty()) {
+    // The operation checks the values, because rules must not run on the planners' threads.
+    if (Variables.fillDefaults(spec, topology)) {
       cluster.getSpec().topology = Mapper.value(topology, ClusterTopology.class);
     }
   }
 
   private void begin(String because) {
-    keepDefaults(clusterClass.orElseThrow().getSpec());
+    storeDefaults(clusterClass.orElseThrow().getSpec());
     TopologyState state = TopologyState.of(cluster, clusterClass.orElseThrow(), snapshot);
     String uid = cluster.getMetadata().getUid();
     TopologyRequest request =
@@ -195,32 +205,32 @@ public final class TopologyStep {
             new Note(ClusterReason.TopologyChanged, because)));
   }
 
-  // ---------------------------------------------------------------- what it says
+  // ---------------------------------------------------------------- status
 
-  private void condition(Optional<OperationState> current, TopologyState state) {
+  private void updateCondition(Optional<OperationState> current, TopologyState state) {
     Optional<String> problem =
         current.flatMap(OperationState::problem).map(OperationState.Problem::message);
     if (problem.isPresent()) {
-      say(
+      setCondition(
           false,
           ClusterReason.ReconcileFailed.name(),
           problem.get(),
           cluster.getMetadata().getGeneration());
-    } else if (known != null) {
-      boolean reconciled = known.reason().isEmpty();
-      boolean ofNow = known.state().declared().equals(state.declared());
-      say(
+    } else if (lastOutcome != null) {
+      boolean reconciled = lastOutcome.reason().isEmpty();
+      boolean isCurrent = lastOutcome.state().declared().equals(state.declared());
+      setCondition(
           reconciled,
-          reconciled ? ClusterReason.ReconcileSucceeded.name() : known.reason(),
-          known.message(),
-          ofNow ? cluster.getMetadata().getGeneration() : known.generation());
+          reconciled ? ClusterReason.ReconcileSucceeded.name() : lastOutcome.reason(),
+          lastOutcome.message(),
+          isCurrent ? cluster.getMetadata().getGeneration() : lastOutcome.generation());
     }
   }
 
   /**
-   * @param generation of the Cluster that this is true of
+   * @param generation the generation of the Cluster that the condition describes
    */
-  private void say(boolean reconciled, String reason, String message, long generation) {
+  private void setCondition(boolean reconciled, String reason, String message, long generation) {
     cluster.getStatus().conditions =
         Conditions.set(
             cluster.getStatus().conditions,
@@ -229,17 +239,17 @@ public final class TopologyStep {
             snapshot.now());
   }
 
-  /** Versions that are still to come. */
+  /** Writes the versions that are still to come into the status. */
   static void upgradePlans(Cluster cluster, ClusterMemory memory) {
-    TopologyOutcome known = memory.topology();
-    if (known == null) {
+    TopologyOutcome lastOutcome = memory.topology();
+    if (lastOutcome == null) {
       return;
     }
     if (cluster.getStatus().controlPlane != null) {
-      cluster.getStatus().controlPlane.upgradePlan = versions(known.controlPlanePlan());
+      cluster.getStatus().controlPlane.upgradePlan = versions(lastOutcome.controlPlanePlan());
     }
     if (cluster.getStatus().workers != null) {
-      cluster.getStatus().workers.upgradePlan = versions(known.workersPlan());
+      cluster.getStatus().workers.upgradePlan = versions(lastOutcome.workersPlan());
     }
   }
 
@@ -250,9 +260,9 @@ public final class TopologyStep {
     return versions.stream()
         .map(
             version -> {
-              ClusterStatus.UpgradePlanVersion one = new ClusterStatus.UpgradePlanVersion();
-              one.version = version;
-              return one;
+              ClusterStatus.UpgradePlanVersion entry = new ClusterStatus.UpgradePlanVersion();
+              entry.version = version;
+              return entry;
             })
         .toList();
   }
@@ -273,7 +283,7 @@ public final class TopologyStep {
     try {
       return Mapper.json().writeValueAsString(value);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a value is always written", e);
+      throw new IllegalStateException("cannot write a value as JSON", e);
     }
   }
 }

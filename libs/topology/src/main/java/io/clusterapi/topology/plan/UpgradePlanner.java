@@ -1,0 +1,186 @@
+package io.clusterapi.topology.plan;
+
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
+import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneStep;
+import io.clusterapi.topology.plan.UpgradeSteps.Step;
+import io.clusterapi.topology.plan.UpgradeSteps.WorkersState;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the {@link UpgradeSteps} of a cluster whose control plane exists. The states follow from
+ * the stored objects alone.
+ *
+ * @param target {@code spec.topology.version}
+ * @param classVersions {@code spec.kubernetesVersions} of the class
+ * @param concurrency how many MachineDeployments may upgrade at once
+ */
+record UpgradePlanner(
+    String target,
+    List<String> classVersions,
+    int concurrency,
+    ControlPlaneFacts controlPlane,
+    List<WorkersFacts> workers) {
+
+  static UpgradeSteps plan(
+      Cluster cluster, ClusterClassSpec spec, List<WorkersFacts> workers, CurrentTopology current) {
+    String target = cluster.getSpec().topology.version;
+    if (current.controlPlane().isEmpty()) {
+      Map<String, Step> steps = new LinkedHashMap<>();
+      workers.forEach(
+          entry -> steps.put(entry.topologyName(), new Step(WorkersState.UP_TO_DATE, target)));
+      return new UpgradeSteps(
+          new ControlPlaneStep(ControlPlaneState.UP_TO_DATE, target),
+          steps,
+          UpgradePlans.NONE,
+          "",
+          "");
+    }
+    Map<String, String> annotations =
+        cluster.getMetadata().getAnnotations() == null
+            ? Map.of()
+            : cluster.getMetadata().getAnnotations();
+    if (!annotations.containsKey(TopologyLabels.SKIP_VERSION_CHECK)) {
+      refuseDowngrade(target, current);
+    }
+    String concurrency = annotations.getOrDefault(TopologyLabels.CONCURRENCY, "");
+    return new UpgradePlanner(
+            target,
+            spec.kubernetesVersions == null ? List.of() : spec.kubernetesVersions,
+            concurrency.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(concurrency) : 1,
+            current.controlPlane().get(),
+            workers)
+        .steps();
+  }
+
+  /** A Machine of the newer version may have joined after admission accepted the way back. */
+  private static void refuseDowngrade(String target, CurrentTopology current) {
+    if (UpgradeVersions.minor(target)
+        < UpgradeVersions.minor(current.controlPlane().orElseThrow().version())) {
+      VersionCorrection.findDowngrade(target, current.controlPlaneMachines())
+          .ifPresent(
+              problem -> {
+                throw new TopologyFailure("spec.topology.version: " + problem);
+              });
+    }
+  }
+
+  private UpgradeSteps steps() {
+    Optional<String> correction = findCorrection();
+    UpgradePlans plans =
+        UpgradeVersions.plans(
+            target,
+            correction.orElse(controlPlane.version()),
+            workers.stream().filter(WorkersFacts::exists).map(WorkersFacts::version).toList(),
+            classVersions);
+    ControlPlaneState state =
+        correction.isPresent() ? ControlPlaneState.CORRECTING : controlPlaneState(plans);
+    String version =
+        switch (state) {
+          case STARTING_STEP -> plans.controlPlane().get(0);
+          case CORRECTING -> correction.orElseThrow();
+          case UP_TO_DATE,
+              PROVISIONING,
+              UPGRADING,
+              WAITING_FOR_WORKERS_TO_START,
+              WAITING_FOR_WORKERS_TO_FINISH ->
+              controlPlane.version();
+        };
+    ControlPlaneStep step = new ControlPlaneStep(state, version);
+    Map<String, Step> workerSteps = workerSteps(state, plans);
+    UpgradeReport report =
+        new UpgradeReport(target, controlPlane.kind(), step, workers, workerSteps, plans);
+    return new UpgradeSteps(step, workerSteps, plans, report.reason(), report.message());
+  }
+
+  /** The version that replaces the version of an unfinished step, if the user has edited it. */
+  private Optional<String> findCorrection() {
+    int stepMinor = UpgradeVersions.minor(controlPlane.version());
+    int targetMinor = UpgradeVersions.minor(target);
+    if (controlPlane.version().equals(target)) {
+      return Optional.empty();
+    }
+    if (!controlPlane.initialized()) {
+      return Optional.of(target).filter(version -> targetMinor == stepMinor);
+    }
+    if (!controlPlane.isUpgrading()) {
+      return Optional.empty();
+    }
+    if (targetMinor <= stepMinor) {
+      return Optional.of(target);
+    }
+    // The step is an intermediate version. The user corrects it in the class.
+    return classVersions.contains(controlPlane.version())
+        ? Optional.empty()
+        : classVersions.stream()
+            .filter(listed -> UpgradeVersions.minor(listed) == stepMinor)
+            .reduce((older, newer) -> newer);
+  }
+
+  private ControlPlaneState controlPlaneState(UpgradePlans plans) {
+    if (controlPlane.isUpgrading()) {
+      return ControlPlaneState.UPGRADING;
+    }
+    if (controlPlane.version().equals(target)) {
+      return ControlPlaneState.UP_TO_DATE;
+    }
+    if (!controlPlane.initialized()) {
+      return ControlPlaneState.PROVISIONING;
+    }
+    if (!plans.workers().isEmpty() && plans.workers().get(0).equals(controlPlane.version())) {
+      return ControlPlaneState.WAITING_FOR_WORKERS_TO_START;
+    }
+    return workers.stream().anyMatch(WorkersFacts::upgrading)
+        ? ControlPlaneState.WAITING_FOR_WORKERS_TO_FINISH
+        : ControlPlaneState.STARTING_STEP;
+  }
+
+  private Map<String, Step> workerSteps(ControlPlaneState controlPlaneState, UpgradePlans plans) {
+    String next = plans.workers().isEmpty() ? target : plans.workers().get(0);
+    boolean mayStart =
+        controlPlane.initialized()
+            && (controlPlaneState == ControlPlaneState.UP_TO_DATE
+                || controlPlaneState == ControlPlaneState.WAITING_FOR_WORKERS_TO_START);
+    long freeSlots =
+        mayStart ? concurrency - workers.stream().filter(WorkersFacts::upgrading).count() : 0;
+    Map<String, Step> steps = new LinkedHashMap<>();
+    for (WorkersFacts entry : workers) {
+      WorkersState state =
+          workersState(entry, controlPlaneState, freeSlots > 0 && !next.equals(entry.version()));
+      String version =
+          switch (state) {
+            case UP_TO_DATE, CREATION_DEFERRED -> target;
+            case STARTING_STEP -> next;
+            case PENDING, DEFERRED, UPGRADING -> entry.version();
+          };
+      steps.put(entry.topologyName(), new Step(state, version));
+      if (state == WorkersState.STARTING_STEP) {
+        freeSlots--;
+      }
+    }
+    return steps;
+  }
+
+  private WorkersState workersState(
+      WorkersFacts entry, ControlPlaneState controlPlaneState, boolean mayStart) {
+    if (!entry.exists()) {
+      return controlPlaneState == ControlPlaneState.UP_TO_DATE
+          ? WorkersState.UP_TO_DATE
+          : WorkersState.CREATION_DEFERRED;
+    }
+    if (entry.version().equals(target)) {
+      return entry.upgrading() ? WorkersState.UPGRADING : WorkersState.UP_TO_DATE;
+    }
+    if (entry.deferred()) {
+      return WorkersState.DEFERRED;
+    }
+    if (mayStart) {
+      return WorkersState.STARTING_STEP;
+    }
+    return entry.upgrading() ? WorkersState.UPGRADING : WorkersState.PENDING;
+  }
+}

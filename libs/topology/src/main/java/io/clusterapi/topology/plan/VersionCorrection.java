@@ -1,0 +1,55 @@
+package io.clusterapi.topology.plan;
+
+import io.clusterapi.model.core.Machine;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether a new {@code spec.topology.version} corrects an upgrade that the control plane
+ * has not finished. Such an edit may also go back. It may not go below the minor version of a
+ * Machine that has joined, because etcd and the stored objects have no way back from there.
+ */
+public final class VersionCorrection {
+  private VersionCorrection() {}
+
+  /**
+   * @param stored the version before the edit
+   * @param machines the Machines of the control plane
+   */
+  public static boolean isAllowed(String stored, String wanted, List<Machine> machines) {
+    if (machines.isEmpty() || UpgradeVersions.minor(wanted) > UpgradeVersions.minor(stored)) {
+      return false;
+    }
+    List<String> joined = joinedVersions(machines);
+    if (joined.isEmpty()) {
+      // The first Machine may be writing its data, so the minor version must stay.
+      return UpgradeVersions.minor(wanted) == UpgradeVersions.minor(stored);
+    }
+    String oldest = joined.get(0);
+    return !oldest.equals(stored)
+        && !UpgradeVersions.parse(wanted).isLowerThan(UpgradeVersions.parse(oldest))
+        && findDowngrade(wanted, machines).isEmpty();
+  }
+
+  /** The refusal if a Machine of a newer minor version has joined the control plane. */
+  public static Optional<String> findDowngrade(String wanted, List<Machine> machines) {
+    return joinedVersions(machines).stream()
+        .filter(version -> UpgradeVersions.minor(version) > UpgradeVersions.minor(wanted))
+        .reduce((older, newer) -> newer)
+        .map(
+            newest ->
+                "cannot go back to %s: a control-plane Machine runs %s; set that version or a newer one"
+                    .formatted(wanted, newest));
+  }
+
+  /** The versions of the Machines that have a Node, oldest first. */
+  private static List<String> joinedVersions(List<Machine> machines) {
+    return machines.stream()
+        .filter(machine -> machine.getStatus() != null && machine.getStatus().nodeRef != null)
+        .map(machine -> machine.getSpec().version)
+        .filter(version -> version != null)
+        .sorted(Comparator.comparing(UpgradeVersions::parse))
+        .toList();
+  }
+}

@@ -1,0 +1,143 @@
+package io.clusterapi.topology.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.ClusterSpec;
+import io.clusterapi.model.core.ClusterTopology;
+import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
+import io.clusterapi.topology.plan.UpgradeSteps.WorkersState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UpgradePlannerTest {
+  private static final List<String> CLASS_VERSIONS =
+      List.of("v1.30.1", "v1.31.1", "v1.32.1", "v1.33.1", "v1.34.1", "v1.35.1");
+
+  /** The control plane is of a kind that has no Machines and is not kubeadm's. */
+  @ParameterizedTest
+  @CsvSource({
+    // target, control plane: spec, status; workers: template, upgrading; the expected steps
+    "v1.34.1, v1.34.1, v1.34.1, v1.34.1, false, UP_TO_DATE, v1.34.1, UP_TO_DATE, v1.34.1",
+    "v1.35.1, v1.33.1, v1.33.1, v1.33.1, false, STARTING_STEP, v1.34.1, PENDING, v1.33.1",
+    "v1.35.1, v1.34.1, v1.33.1, v1.33.1, false, UPGRADING, v1.34.1, PENDING, v1.33.1",
+    "v1.35.1, v1.35.1, v1.35.1, v1.33.1, false, UP_TO_DATE, v1.35.1, STARTING_STEP, v1.35.1",
+    "v1.35.1, v1.33.1, v1.33.1, v1.30.1, false, WAITING_FOR_WORKERS_TO_START, v1.33.1, STARTING_STEP, v1.33.1",
+    "v1.35.1, v1.33.1, v1.33.1, v1.33.1, true, WAITING_FOR_WORKERS_TO_FINISH, v1.33.1, UPGRADING, v1.33.1",
+    "v1.34.1, v1.34.11, v1.33.1, v1.33.1, false, CORRECTING, v1.34.1, PENDING, v1.33.1",
+    "v1.35.1, v1.34.11, v1.33.1, v1.33.1, false, CORRECTING, v1.34.1, PENDING, v1.33.1",
+    "v1.33.1, v1.34.1, v1.33.1, v1.33.1, false, CORRECTING, v1.33.1, UP_TO_DATE, v1.33.1",
+    "v1.34.1, v1.34.11, '', v1.34.11, false, CORRECTING, v1.34.1, PENDING, v1.34.11",
+    "v1.35.1, v1.34.1, '', v1.34.1, false, PROVISIONING, v1.34.1, PENDING, v1.34.1",
+  })
+  void eachPartHasOneState(
+      String target,
+      String spec,
+      String running,
+      String workers,
+      boolean upgrading,
+      ControlPlaneState state,
+      String version,
+      WorkersState workersState,
+      String workersVersion) {
+    UpgradeSteps steps =
+        plan(
+            target,
+            List.of(controlPlane(spec, running)),
+            new WorkersFacts("md", "c-md", workers, upgrading, false));
+
+    assertThat(steps.controlPlane()).isEqualTo(new UpgradeSteps.ControlPlaneStep(state, version));
+    assertThat(steps.workers().get("md"))
+        .isEqualTo(new UpgradeSteps.Step(workersState, workersVersion));
+  }
+
+  @Test
+  void theControlPlaneDoesNotGoBackBelowAMachineThatHasJoined() {
+    List<ObjectNode> objects =
+        List.of(
+            controlPlane("v1.34.1", "v1.33.1"),
+            Mapper.toTree(ExampleClass.controlPlaneMachine("v1.34.1", true)));
+
+    assertThatThrownBy(() -> plan("v1.33.1", objects))
+        .hasMessageContaining("a control-plane Machine runs v1.34.1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v1.34.66, v1.34.6, v1.33.9, ''",
+    "v1.34.66, v1.33.9, v1.33.9, ''",
+    "v1.34.0, v1.34.6, v1.33.9, ''",
+    "v1.34.66, v1.34.6, '', ''",
+    "v1.35.3, v1.34.6, v1.33.9 v1.34.6, ''",
+    "v1.34.66, v1.33.9, '', cannot go back from v1.34.66",
+    "v1.34.66, v1.33.1, v1.33.9, cannot go back from v1.34.66",
+    "v1.34.6, v1.34.2, v1.34.6, cannot go back from v1.34.6",
+    "v1.35.3, v1.33.9, v1.33.9 v1.34.6, a control-plane Machine runs v1.34.6",
+    "v1.34.6, v1.35.3, v1.33.9, cannot change while the upgrade to v1.34.6 is under way",
+  })
+  void admissionAcceptsOnlySafeCorrections(
+      String stored, String wanted, String joined, String refusal) throws IOException {
+    ExampleClass world = new ExampleClass();
+    world.clusterClass.getSpec().kubernetesVersions = null;
+    ObjectNode before = Mapper.toTree(world.cluster);
+    before.withObject("/spec/topology").put("version", stored);
+    before
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "TopologyReconciled")
+        .put("reason", "ClusterUpgrading");
+    ObjectNode after = before.deepCopy();
+    after.withObject("/spec/topology").put("version", wanted);
+    List<Machine> machines =
+        new ArrayList<>(List.of(ExampleClass.controlPlaneMachine(stored, false)));
+    Stream.of(joined.split(" "))
+        .filter(version -> !version.isEmpty())
+        .forEach(version -> machines.add(ExampleClass.controlPlaneMachine(version, true)));
+
+    List<FieldError> errors =
+        TopologyCheck.complete(after, Optional.of(before), world.clusterClass.getSpec(), machines);
+
+    assertThat(errors)
+        .hasSize(refusal.isEmpty() ? 0 : 1)
+        .allMatch(error -> error.detail().contains(refusal));
+  }
+
+  private static UpgradeSteps plan(
+      String target, List<ObjectNode> objects, WorkersFacts... workers) {
+    Cluster cluster = new Cluster();
+    cluster.setSpec(new ClusterSpec());
+    cluster.getSpec().topology = new ClusterTopology();
+    cluster.getSpec().topology.version = target;
+    ClusterClassSpec spec = new ClusterClassSpec();
+    spec.kubernetesVersions = CLASS_VERSIONS;
+    return UpgradePlanner.plan(cluster, spec, List.of(workers), CurrentTopology.of(objects));
+  }
+
+  private static ObjectNode controlPlane(String spec, String running) {
+    ObjectNode object =
+        Mapper.json()
+            .createObjectNode()
+            .put("apiVersion", "controlplane.cluster.x-k8s.io/v1beta2")
+            .put("kind", "ManagedControlPlane");
+    object.putObject("spec").put("version", spec);
+    object
+        .putObject("status")
+        .put("version", running)
+        .putObject("initialization")
+        .put("controlPlaneInitialized", !running.isEmpty());
+    return object;
+  }
+}
