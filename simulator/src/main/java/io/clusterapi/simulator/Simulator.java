@@ -5,7 +5,7 @@ import io.clusterapi.simulator.azure.AzureCloud;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.Ledger;
 import io.clusterapi.simulator.cloud.Scheduler;
-import io.clusterapi.simulator.cloud.SimulatedCloud;
+import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.docker.EngineApi;
 import io.clusterapi.simulator.http.CloudApi;

@@ -3,7 +3,7 @@ package io.clusterapi.simulator.maas;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.LoopbackAddresses;
 import io.clusterapi.simulator.cloud.Scheduler;
-import io.clusterapi.simulator.cloud.SimulatedCloud;
+import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.http.CloudApi;
 import io.clusterapi.simulator.machine.Endpoints;

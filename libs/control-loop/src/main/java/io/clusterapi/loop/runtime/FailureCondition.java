@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Column;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.schema.Schemas;
+import io.clusterapi.model.Schemas;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
-import io.clusterapi.model.schema.Schemas;
+import io.clusterapi.model.Schemas;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

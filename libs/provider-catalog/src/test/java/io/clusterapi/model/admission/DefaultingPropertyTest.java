@@ -10,7 +10,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.model.schema.SchemaSample;
-import io.clusterapi.model.schema.Schemas;
+import io.clusterapi.model.Schemas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

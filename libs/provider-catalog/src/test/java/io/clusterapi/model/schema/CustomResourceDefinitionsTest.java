@@ -2,6 +2,7 @@ package io.clusterapi.model.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.Schemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;

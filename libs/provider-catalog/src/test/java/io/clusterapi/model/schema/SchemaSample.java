@@ -1,5 +1,6 @@
 package io.clusterapi.model.schema;
 
+import io.clusterapi.model.Schemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;

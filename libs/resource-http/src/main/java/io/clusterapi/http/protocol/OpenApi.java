@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.schema.Schemas;
+import io.clusterapi.model.Schemas;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

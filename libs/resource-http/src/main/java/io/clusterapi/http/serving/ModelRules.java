@@ -7,7 +7,7 @@ import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.admission.Admitted;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.schema.FieldValidation;
-import io.clusterapi.model.schema.Schemas;
+import io.clusterapi.model.Schemas;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

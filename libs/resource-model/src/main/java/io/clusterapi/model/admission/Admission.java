@@ -7,7 +7,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
-import io.clusterapi.model.schema.Schemas;
+import io.clusterapi.model.Schemas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

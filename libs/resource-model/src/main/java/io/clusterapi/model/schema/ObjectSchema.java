@@ -13,7 +13,7 @@ public final class ObjectSchema {
   private final Schema schema;
   private final ObjectNode document;
 
-  ObjectSchema(ObjectNode document) {
+  public ObjectSchema(ObjectNode document) {
     this(document, Schema.read(document));
   }
 

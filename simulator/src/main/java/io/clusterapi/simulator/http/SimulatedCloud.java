@@ -1,6 +1,5 @@
-package io.clusterapi.simulator.cloud;
+package io.clusterapi.simulator.http;
 
-import io.clusterapi.simulator.http.CloudApi;
 import io.clusterapi.simulator.machine.Endpoints;
 
 /** One of the clouds behind the simulator's port. */
