@@ -1,10 +1,10 @@
 package io.clusterapi.model;
 
-import io.clusterapi.model.schema.ObjectSchema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.clusterapi.model.schema.ObjectSchema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

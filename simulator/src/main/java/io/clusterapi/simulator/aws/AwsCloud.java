@@ -3,8 +3,8 @@ package io.clusterapi.simulator.aws;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.LoopbackAddresses;
 import io.clusterapi.simulator.cloud.Scheduler;
-import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.cloud.World;
+import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.MachineRegistry;
 

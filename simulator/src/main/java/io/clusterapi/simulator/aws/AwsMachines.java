@@ -35,7 +35,7 @@ final class AwsMachines {
   }
 
   String consoleLog(String id) {
-    return registry.consoleLog(id).orElse("");
+    return registry.serialConsole(id);
   }
 
   boolean listens(String id, int port) {

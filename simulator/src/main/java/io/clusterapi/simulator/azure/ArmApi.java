@@ -43,24 +43,31 @@ public final class ArmApi implements CloudApi {
   private final ArmStore store;
   private final Registrations registrations;
   private final TokenEndpoint tokens;
+  private final BootDiagnostics diagnostics;
 
   ArmApi(
       World world,
       Faults faults,
       Scheduler scheduler,
       ArmStore store,
-      Registrations registrations) {
+      Registrations registrations,
+      BootDiagnostics diagnostics) {
     this.world = world;
     this.faults = faults;
     this.scheduler = scheduler;
     this.store = store;
+    this.diagnostics = diagnostics;
     this.registrations = registrations;
     this.tokens = new TokenEndpoint(world.clock());
   }
 
   @Override
   public boolean serves(CloudRequest request) {
-    return request.path().startsWith("/subscriptions/") || isToken(request);
+    return request.path().startsWith("/subscriptions/") || isToken(request) || isBlob(request);
+  }
+
+  private static boolean isBlob(CloudRequest request) {
+    return BootDiagnostics.BLOB.matcher(request.path()).matches();
   }
 
   private static boolean isToken(CloudRequest request) {
@@ -83,6 +90,12 @@ public final class ArmApi implements CloudApi {
   private static String action(CloudRequest request) {
     if (isToken(request)) {
       return "login:" + request.method() + " token";
+    }
+    if (isBlob(request)) {
+      return "storage:GET blob";
+    }
+    if (request.path().endsWith(BootDiagnostics.ACTION)) {
+      return "compute:POST virtualMachines" + BootDiagnostics.ACTION;
     }
     if (OPERATION.matcher(request.path()).matches()) {
       return "operations:GET operation";
@@ -109,6 +122,8 @@ public final class ArmApi implements CloudApi {
     try {
       if (isToken(request)) {
         response = json(200, tokens.issue(request), Map.of());
+      } else if (isBlob(request)) {
+        response = diagnostics.blob(request);
       } else {
         tokens.check(request.header("Authorization"));
         response = resource(request, verdict);
@@ -158,6 +173,10 @@ public final class ArmApi implements CloudApi {
     if (request.method().equals("POST")) {
       int last = request.path().lastIndexOf('/');
       ArmId id = ArmId.parse(request.path().substring(0, last));
+      if (request.path().endsWith(BootDiagnostics.ACTION)) {
+        Resource machine = world.read(view -> ArmStore.existing(call(request, id, body, view)));
+        return new ArmAnswer(200, diagnostics.addresses(machine, request.header("Host")), "");
+      }
       return world.write(
           view -> store.post(call(request, id, body, view), request.path().substring(last + 1)));
     }

@@ -47,7 +47,7 @@ final class ArmStore {
     return ArmAnswer.ok(shown(call, existing(call)));
   }
 
-  private static Resource existing(ArmCall call) {
+  static Resource existing(ArmCall call) {
     if (!call.id().is(ArmId.GROUPS)) {
       group(call);
     }

@@ -3,8 +3,8 @@ package io.clusterapi.simulator.azure;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.LoopbackAddresses;
 import io.clusterapi.simulator.cloud.Scheduler;
-import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.cloud.World;
+import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.MachineRegistry;
 
@@ -30,7 +30,12 @@ public final class AzureCloud implements SimulatedCloud {
     ArmStore store = new ArmStore(new NetworkShapes(addresses), operations, machines, faults);
     api =
         new ArmApi(
-            world, faults, scheduler, store, new Registrations(world, settings.networkDelay()));
+            world,
+            faults,
+            scheduler,
+            store,
+            new Registrations(world, settings.networkDelay()),
+            new BootDiagnostics(registry));
   }
 
   @Override

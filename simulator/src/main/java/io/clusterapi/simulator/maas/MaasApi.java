@@ -43,6 +43,7 @@ final class MaasApi implements CloudApi {
   private final Machines machines;
   private final Allocation allocation;
   private final DnsResources names;
+  private final Events events;
 
   MaasApi(
       World world,
@@ -50,13 +51,15 @@ final class MaasApi implements CloudApi {
       Scheduler scheduler,
       Machines machines,
       Allocation allocation,
-      DnsResources names) {
+      DnsResources names,
+      Events events) {
     this.world = world;
     this.faults = faults;
     this.scheduler = scheduler;
     this.machines = machines;
     this.allocation = allocation;
     this.names = names;
+    this.events = events;
   }
 
   @Override
@@ -140,6 +143,7 @@ final class MaasApi implements CloudApi {
       case "PUT dnsresources/" -> write("UpdateDnsResource", 200, names::update);
       case "DELETE dnsresources/" -> write("DeleteDnsResource", 204, names::delete);
       case "POST dnsresourcerecords" -> write("CreateDnsResourceRecord", 200, names::createRecord);
+      case "GET events query" -> read("ListEvents", events::query);
       case "GET zones" -> read("ListZones", call -> named(Inventory.ZONES));
       case "GET resourcepools" -> read("ListResourcePools", call -> named(Inventory.POOLS));
       case "GET domains" -> read("ListDomains", call -> named(Inventory.DOMAINS));

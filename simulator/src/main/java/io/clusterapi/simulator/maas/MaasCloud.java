@@ -3,9 +3,9 @@ package io.clusterapi.simulator.maas;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.LoopbackAddresses;
 import io.clusterapi.simulator.cloud.Scheduler;
-import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.http.CloudApi;
+import io.clusterapi.simulator.http.SimulatedCloud;
 import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.MachineRegistry;
 import io.netty.channel.EventLoopGroup;
@@ -48,7 +48,8 @@ public final class MaasCloud implements SimulatedCloud {
             scheduler,
             new Machines(life),
             new Allocation(faults),
-            new DnsResources(addresses, faults));
+            new DnsResources(addresses, faults),
+            new Events(registry));
   }
 
   @Override

@@ -16,6 +16,10 @@ final class CloudInit {
   /** There once the boot is over, so that a machine switched on again does not boot anew. */
   static final String FINISHED = "/var/lib/cloud/instance/boot-finished";
 
+  /** cloud-init runs all of runcmd as one script, so only the last command decides its result. */
+  static final String RUNCMD_FAILED =
+      "cc_scripts_user.py[WARNING]: Failed to run module scripts_user (scripts in /var/lib/cloud/instance/scripts)";
+
   private static final int NESTING = 10;
 
   private final Machine machine;
@@ -64,8 +68,12 @@ final class CloudInit {
     for (CloudConfig config : configs) {
       steps.add(() -> writeFiles(config));
     }
-    for (CloudConfig config : configs) {
-      config.runCommands().forEach(command -> steps.add(() -> run("runcmd", command)));
+    List<?> commands = configs.stream().flatMap(config -> config.runCommands().stream()).toList();
+    for (int i = 0; i < commands.size(); i++) {
+      Object command = commands.get(i);
+      boolean last = i == commands.size() - 1;
+      steps.add(
+          () -> run("runcmd", command).thenApply(result -> last ? endRuncmd(result) : result));
     }
     for (String script : scripts) {
       steps.add(() -> run("script", script));
@@ -78,6 +86,13 @@ final class CloudInit {
                 machine.files().write(FINISHED, failed ? "with errors\n" : "\n");
               }
             });
+  }
+
+  private CommandResult endRuncmd(CommandResult last) {
+    if (!last.succeeded()) {
+      log.accept(RUNCMD_FAILED);
+    }
+    return last;
   }
 
   private interface Step {

@@ -201,6 +201,16 @@ public final class MachineRegistry implements Machines {
     }
   }
 
+  /** The console log in the form of a serial console, where cloud-init marks its lines. */
+  public String serialConsole(String id) {
+    return consoleLog(id).orElse("").replaceAll("(?m)^\\d{4}-\\S+Z ", "cloud-init[1]: ");
+  }
+
+  /** Whether the last command of the machine's {@code runcmd} has failed. */
+  public boolean bootFailed(String id) {
+    return consoleLog(id).orElse("").contains(CloudInit.RUNCMD_FAILED);
+  }
+
   private Path logFile(String id) {
     return folder.resolve(id).resolve("console.log");
   }

@@ -133,7 +133,8 @@ class AwsMachineTest {
         .containsExactly("on " + id, "kubeadm init --config /run/kubeadm/kubeadm.yaml on " + id);
     String console = aws.ec2.getConsoleOutput(r -> r.instanceId(id)).output();
     assertThat(new String(Base64.getDecoder().decode(console), StandardCharsets.UTF_8))
-        .isEqualTo(log);
+        .hasLineCount((int) log.lines().count())
+        .contains("cloud-init[1]: + kubeadm init --config /run/kubeadm/kubeadm.yaml\n");
   }
 
   @Test

@@ -2,12 +2,12 @@ package io.clusterapi.model.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.Schemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Schemas;
 import io.clusterapi.model.Yaml;
 import io.clusterapi.model.schema.generation.CustomResourceDefinitions;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;

@@ -1,10 +1,10 @@
 package io.clusterapi.model.schema;
 
-import io.clusterapi.model.Schemas;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Schemas;
 import java.util.function.Predicate;
 
 /** Creates objects from a schema, so that tests cover every field of every kind. */

@@ -52,6 +52,14 @@ public final class BootLog {
     return shown(lines, lines.size());
   }
 
+  /** The step for which a module of cloud-init stands; older versions write hyphens. */
+  public static String stepOfModule(String module) {
+    String name = module.replace('-', '_');
+    return name.equals("scripts_user")
+        ? "A command of cloud-init's runcmd"
+        : "cloud-init's module " + name;
+  }
+
   private static Optional<BootFailure> kubeadmFailure(List<String> lines) {
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
@@ -86,13 +94,8 @@ public final class BootLog {
       }
       Matcher module = MODULE.matcher(lines.get(i));
       if (module.find()) {
-        String name =
-            (module.group(1) == null ? module.group(2) : module.group(1)).replace('-', '_');
-        String step =
-            name.equals("scripts_user")
-                ? "A command of cloud-init's runcmd"
-                : "cloud-init's module " + name;
-        return Optional.of(new BootFailure(step, shown(lines, i + 1)));
+        String name = module.group(1) == null ? module.group(2) : module.group(1);
+        return Optional.of(new BootFailure(stepOfModule(name), shown(lines, i + 1)));
       }
     }
     return Optional.empty();

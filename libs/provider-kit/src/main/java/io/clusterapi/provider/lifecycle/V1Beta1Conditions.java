@@ -1,6 +1,9 @@
 package io.clusterapi.provider.lifecycle;
 
 import io.clusterapi.model.core.V1Beta1Condition;
+import io.clusterapi.provider.boot.BootFailure;
+import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.part.Parts;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,6 +38,13 @@ public final class V1Beta1Conditions {
 
   public V1Beta1Conditions isFalse(String type, Severity severity, String reason, String message) {
     return set(type, "False", severity.name(), reason, message);
+  }
+
+  /** Shows why the host's boot failed, for as long as the parts have such a reading. */
+  public V1Beta1Conditions reportBoot(Parts parts) {
+    return BootWatch.failure(parts)
+        .map(message -> isFalse(BootWatch.CONDITION, Severity.Error, BootFailure.REASON, message))
+        .orElseGet(() -> remove(BootWatch.CONDITION));
   }
 
   public V1Beta1Conditions remove(String type) {

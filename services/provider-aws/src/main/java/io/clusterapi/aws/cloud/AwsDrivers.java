@@ -36,6 +36,7 @@ public final class AwsDrivers {
         new ImageDriver(calls),
         new UserDataDriver(calls, bootstrap),
         new InstanceDriver(calls, bootstrap, clock),
+        new ConsoleDriver(calls),
         new TargetDriver(calls));
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.provider.boot.BootWatch;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,7 +38,8 @@ final class AwsConditions {
   static final String MACHINE_SECURITY_GROUPS = "SecurityGroupsReady";
   static final String ELB_ATTACHED = "ELBAttached";
 
-  static final List<String> OF_MACHINES = List.of(INSTANCE, MACHINE_SECURITY_GROUPS, ELB_ATTACHED);
+  static final List<String> OF_MACHINES =
+      List.of(INSTANCE, BootWatch.CONDITION, MACHINE_SECURITY_GROUPS, ELB_ATTACHED);
 
   static final String DELETING = "Deleting";
   static final String DELETION_FAILED = "DeletionFailed";

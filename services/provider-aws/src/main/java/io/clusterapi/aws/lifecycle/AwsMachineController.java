@@ -9,6 +9,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineStatus;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
+import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
@@ -19,6 +20,7 @@ import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,11 @@ public final class AwsMachineController
   }
 
   @Override
+  protected Optional<BootWatch> bootWatch() {
+    return Optional.of(new BootWatch(PartKinds.KEY_INSTANCE, Duration.ofMinutes(4)));
+  }
+
+  @Override
   protected void reportWaiting(
       AWSMachine object, String reason, String message, ClusterSnapshot snapshot) {
     AWSMachineStatus status = status(object);
@@ -89,7 +96,8 @@ public final class AwsMachineController
     if (context.request().controlPlane()) {
       attached(conditions, plan.parts().part(PartKinds.KEY_TARGET));
     }
-    status.conditions = conditions.summarize(AwsConditions.OF_MACHINES).list();
+    status.conditions =
+        conditions.reportBoot(plan.parts()).summarize(AwsConditions.OF_MACHINES).list();
   }
 
   private static void observations(AWSMachine object, PartState instance) {

@@ -3,6 +3,7 @@ package io.clusterapi.aws.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.driver.PartDriver;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +14,12 @@ class AwsDriversTest {
   /** Kinds that are not observed. */
   private static final Set<String> UNSEEN =
       Set.of(
-          PartKinds.ZONES, PartKinds.SERVICES, PartKinds.DNS, PartKinds.IMAGE, PartKinds.USER_DATA);
+          PartKinds.ZONES,
+          PartKinds.SERVICES,
+          PartKinds.DNS,
+          PartKinds.IMAGE,
+          PartKinds.USER_DATA,
+          BootWatch.KIND);
 
   @Test
   void networksAreObservedAtEveryTenthIntervalAndInstancesAtEach() {

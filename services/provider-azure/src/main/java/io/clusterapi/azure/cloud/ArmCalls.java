@@ -102,6 +102,31 @@ public final class ArmCalls {
             new ArrayList<>()));
   }
 
+  /**
+   * The end of a virtual machine's serial log; empty while there is none. Resource Manager gives a
+   * signed address of the log, which no message may contain.
+   */
+  Uni<String> serialLog(Account account, String machine, int mostBytes) {
+    String uri =
+        path(machine + "/retrieveBootDiagnosticsData", ArmType.MACHINE)
+            + "&sasUriExpirationTimeInMinutes=5";
+    return send(
+            account,
+            READ,
+            "POST",
+            uri,
+            Map.of(),
+            null,
+            "Asking for the serial log of " + name(machine))
+        .map(answer -> answer.body().path("serialConsoleLogBlobUri").asText(""))
+        .flatMap(
+            blob ->
+                blob.startsWith("https://")
+                        || blob.startsWith(settings.manager(environment(account)) + "/")
+                    ? http.readEnd(blob, mostBytes)
+                    : Uni.createFrom().item(""));
+  }
+
   private <R> Uni<R> registered(Account account, Uni<R> call) {
     return call.onFailure(Registration::missing)
         .recoverWithUni(

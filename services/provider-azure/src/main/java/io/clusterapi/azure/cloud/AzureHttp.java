@@ -87,6 +87,44 @@ public final class AzureHttp implements AutoCloseable {
                 WholeAnswer.of(client, options, content).map(AzureHttp::read).toCompletionStage());
   }
 
+  /** Reads the end of a blob at a signed address. Its failures do not contain the address. */
+  Uni<String> readEnd(String blob, int mostBytes) {
+    return readRange(blob, 0, 0)
+        .map(
+            first ->
+                Long.parseLong(first.response().getHeader("Content-Range").replaceFirst(".*/", "")))
+        .flatMap(size -> readRange(blob, Math.max(0, size - mostBytes), size - 1))
+        .map(end -> end.body().toString(StandardCharsets.UTF_8))
+        .onFailure(failure -> !(failure instanceof ArmFailure))
+        .transform(
+            failure ->
+                new IllegalStateException(
+                    "The storage account cannot be read: " + failure.getClass().getSimpleName()));
+  }
+
+  private Uni<WholeAnswer> readRange(String blob, long first, long last) {
+    return Uni.createFrom()
+        .completionStage(
+            () -> {
+              RequestOptions options =
+                  new RequestOptions()
+                      .setAbsoluteURI(blob)
+                      .setTimeout(timeout.toMillis())
+                      .putHeader("Range", "bytes=" + first + "-" + last);
+              proxies
+                  .proxyFor(URI.create(blob))
+                  .map(Proxy::toVertx)
+                  .ifPresent(options::setProxyOptions);
+              return WholeAnswer.of(client, options, null).toCompletionStage();
+            })
+        .invoke(
+            answer -> {
+              if (answer.code() != 206) {
+                throw refusal(answer, Mapper.json().createObjectNode());
+              }
+            });
+  }
+
   private static ArmAnswer read(WholeAnswer answer) {
     ObjectNode body = tree(answer.body());
     if (answer.code() >= 400) {

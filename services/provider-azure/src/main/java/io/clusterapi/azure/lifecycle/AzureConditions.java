@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.provider.boot.BootWatch;
 import java.util.List;
 
 /** Condition types and reasons of the Azure provider, as upstream names them. */
@@ -33,7 +34,7 @@ final class AzureConditions {
   static final String DISKS = "DisksReady";
 
   static final List<String> OF_MACHINES =
-      List.of(VM, INTERFACES, NAT_RULES, AVAILABILITY_SET, DISKS);
+      List.of(VM, BootWatch.CONDITION, INTERFACES, NAT_RULES, AVAILABILITY_SET, DISKS);
 
   static final String CREATING = "Creating";
   static final String UPDATING = "Updating";

@@ -10,6 +10,7 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineStatus;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
+import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
@@ -20,6 +21,7 @@ import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,11 @@ public final class AzureMachineController
   }
 
   @Override
+  protected Optional<BootWatch> bootWatch() {
+    return Optional.of(new BootWatch(PartKeys.KEY_MACHINE, Duration.ofMinutes(5)));
+  }
+
+  @Override
   protected void reportWaiting(
       AzureMachine object, String reason, String message, ClusterSnapshot snapshot) {
     AzureMachineStatus status = status(object);
@@ -97,7 +104,8 @@ public final class AzureMachineController
         conditions,
         AzureConditions.AVAILABILITY_SET,
         plan.parts().part(PartKeys.KEY_AVAILABILITY_SET));
-    status.conditions = conditions.summarize(AzureConditions.OF_MACHINES).list();
+    status.conditions =
+        conditions.reportBoot(plan.parts()).summarize(AzureConditions.OF_MACHINES).list();
   }
 
   private static void part(

@@ -21,6 +21,7 @@ public final class MaasDrivers {
     return List.of(
         new DnsNameDriver(maas),
         new MachineDriver(maas, bootstrap, markBroken, clock),
+        new EventsDriver(maas),
         new NodeDriver(nodes));
   }
 }

@@ -1,10 +1,14 @@
 package io.clusterapi.maas.lifecycle;
 
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.provider.boot.BootFailure;
+import io.clusterapi.provider.boot.BootWatch;
+import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Conditions of the MAAS provider, as upstream names them. They have Kubernetes' own form, without
@@ -23,7 +27,7 @@ final class MaasConditions {
 
   static final String DEPLOYED = "MachineDeployed";
   static final String DNS_ATTACHED = "DNSAttached";
-  static final List<String> OF_MACHINES = List.of(DEPLOYED, DNS_ATTACHED);
+  static final List<String> OF_MACHINES = List.of(DEPLOYED, BootWatch.CONDITION, DNS_ATTACHED);
 
   static final String DELETING = "Deleting";
   static final String DELETION_FAILED = "DeletionFailed";
@@ -48,6 +52,17 @@ final class MaasConditions {
 
   MaasConditions isFalse(String type, String reason, String message) {
     return set(Conditions.of(type, false, reason, message));
+  }
+
+  /** Shows why the host's boot failed, for as long as the parts have such a reading. */
+  MaasConditions reportBoot(Parts parts) {
+    Optional<String> failure = BootWatch.failure(parts);
+    if (failure.isPresent()) {
+      return isFalse(BootWatch.CONDITION, BootFailure.REASON, failure.get());
+    }
+    conditions =
+        conditions.stream().filter(other -> !other.getType().equals(BootWatch.CONDITION)).toList();
+    return this;
   }
 
   MaasConditions isUnknown(String type, String reason, String message) {

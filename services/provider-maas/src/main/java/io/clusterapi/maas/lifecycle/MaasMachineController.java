@@ -11,6 +11,7 @@ import io.clusterapi.model.infrastructure.maas.MaasMachine;
 import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
 import io.clusterapi.model.infrastructure.maas.MaasMachineStatus;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
+import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -18,6 +19,7 @@ import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +59,12 @@ public final class MaasMachineController
     return MachineParts.desired(object, context);
   }
 
+  /** The time counts from the allocation, so it includes the installation. */
+  @Override
+  protected Optional<BootWatch> bootWatch() {
+    return Optional.of(new BootWatch(PartKinds.KEY_MACHINE, Duration.ofMinutes(10)));
+  }
+
   @Override
   protected void reportWaiting(
       MaasMachine object, String reason, String message, ClusterSnapshot snapshot) {
@@ -78,11 +86,12 @@ public final class MaasMachineController
     MaasConditions conditions = new MaasConditions(status.conditions, object, snapshot.now());
     Optional<PartState> host = plan.parts().part(PartKinds.KEY_MACHINE);
     host.filter(part -> part.id() != null).ifPresent(part -> observations(object, part));
-    host.ifPresent(part -> deployed(object, conditions, part));
+    host.ifPresent(part -> deployed(object, conditions, part, BootWatch.failure(plan.parts())));
     if (context.request().controlPlane()) {
       attached(object, conditions, context);
     }
-    status.conditions = conditions.summarize(MaasConditions.OF_MACHINES).list();
+    status.conditions =
+        conditions.reportBoot(plan.parts()).summarize(MaasConditions.OF_MACHINES).list();
   }
 
   private static void observations(MaasMachine object, PartState host) {
@@ -135,7 +144,8 @@ public final class MaasMachineController
     return address;
   }
 
-  private static void deployed(MaasMachine object, MaasConditions conditions, PartState host) {
+  private static void deployed(
+      MaasMachine object, MaasConditions conditions, PartState host, Optional<String> bootFailure) {
     MaasMachineStatus status = object.getStatus();
     boolean ended = host.phase() == PartPhase.ABSENT && host.incarnation() > 0;
     if (ended) {
@@ -146,7 +156,10 @@ public final class MaasMachineController
     } else if (host.phase() == PartPhase.FAILED) {
       status.failureReason = Boolean.TRUE.equals(status.ready) ? "UpdateError" : "CreateError";
       status.failureMessage = host.message();
-      conditions.isFalse(MaasConditions.DEPLOYED, "MachineDeployFailed", host.message());
+      conditions.isFalse(
+          MaasConditions.DEPLOYED,
+          "MachineDeployFailed",
+          host.message() + bootFailure.map(why -> "\n" + why).orElse(""));
     } else if (host.ready() && host.attribute("power").equals("off")) {
       conditions.isFalse(
           MaasConditions.DEPLOYED,

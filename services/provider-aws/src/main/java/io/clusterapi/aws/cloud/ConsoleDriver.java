@@ -1,0 +1,43 @@
+package io.clusterapi.aws.cloud;
+
+import io.clusterapi.provider.boot.BootFailure;
+import io.clusterapi.provider.boot.BootLog;
+import io.clusterapi.provider.boot.BootLogDriver;
+import io.clusterapi.provider.driver.PartTry;
+import io.smallrye.mutiny.Uni;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+
+/** Reads the serial console of an instance; EC2 keeps its last 64 KB. */
+final class ConsoleDriver extends BootLogDriver {
+  private final AwsCalls calls;
+
+  ConsoleDriver(AwsCalls calls) {
+    this.calls = calls;
+  }
+
+  /** Only Nitro instances have the latest output. Others have a copy that is some minutes old. */
+  @Override
+  protected Uni<Optional<BootFailure>> read(PartTry attempt, String instance) {
+    return output(attempt, instance, true)
+        .onFailure(failure -> String.valueOf(failure.getMessage()).contains("UnsupportedOperation"))
+        .recoverWithUni(() -> output(attempt, instance, false))
+        .map(BootLog::failure);
+  }
+
+  private Uni<String> output(PartTry attempt, String instance, boolean latest) {
+    return calls
+        .ec2(
+            attempt.account(),
+            AwsCalls.READ,
+            "GetConsoleOutput of " + instance,
+            ec2 -> ec2.getConsoleOutput(r -> r.instanceId(instance).latest(latest)))
+        .map(
+            answer ->
+                answer.output() == null
+                    ? ""
+                    : new String(
+                        Base64.getMimeDecoder().decode(answer.output()), StandardCharsets.UTF_8));
+  }
+}
