@@ -62,7 +62,7 @@ public class MachineService implements ServiceDefinition {
         Topics.CLUSTER_OBSERVED,
         Topics.WORKLOAD_OBSERVED,
         Topics.NODE_OBSERVED,
-        // The Machines a control plane owns follow its template, and go with it.
+        // A control plane's Machines follow its template and are deleted with it.
         Topics.CONTROLPLANE_DESIRED,
         Topics.CONTROLPLANE_MACHINES_OBSERVED,
         Topics.BOOTSTRAP_DESIRED,

@@ -22,7 +22,7 @@ import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.schemas.Topics;
 import java.util.List;
 
-/** How machine-svc's kinds appear on the event stream. Pure mappings. */
+/** Maps machine-svc's kinds to their events. The mappings are pure. */
 public final class MachineEvents {
   private static final String CONTROL_PLANE = "cluster.x-k8s.io/control-plane";
 

@@ -7,7 +7,7 @@ import io.clusterapi.machine.planning.MachineDeletion;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Deletes the Node of a Machine whose host is gone. A Node that is gone already is fine. */
+/** Deletes the Node of a Machine whose host is gone. A missing Node counts as deleted. */
 @ApplicationScoped
 class DeleteNode implements OperationHandler {
   private final WorkloadAccess workload;

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waits until Kubernetes has detached the volumes of a Node: a cloud may delete the disks that are
- * attached to a host together with it. While one is attached the try fails for now, and its message
- * names the volume.
+ * Waits until Kubernetes has detached the volumes of a Node, because a cloud may delete attached
+ * disks with their host. While a volume is attached, the try fails with a message that names the
+ * volume, and is repeated.
  */
 @ApplicationScoped
 class DetachVolumes implements OperationHandler {
@@ -37,14 +37,15 @@ class DetachVolumes implements OperationHandler {
 
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
-    return workload.visit(attempt, (connection, request) -> look(connection, request, attempt));
+    return workload.visit(
+        attempt, (connection, request) -> checkVolumes(connection, request, attempt));
   }
 
-  private OperationResult look(
+  private OperationResult checkVolumes(
       WorkloadConnection connection, JsonNode request, OperationTry attempt) {
     String name = request.path("node").asText();
     Optional<NodeObservation> node = connection.nodes().get(name);
-    // Nobody detaches what is attached to a Node that does not answer.
+    // Kubernetes does not detach the volumes of an unreachable Node.
     if (node.isEmpty() || node.get().unreachable()) {
       return OperationResult.done();
     }
@@ -57,7 +58,7 @@ class DetachVolumes implements OperationHandler {
           MachineReason.WaitingForVolumeDetach.name(),
           "Waiting for Node volumes to be detached:\n"
               + DrainNode.line("Volumes still attached", volumes),
-          DrainNode.pause(attempt));
+          DrainNode.retryDelay(attempt));
     }
     return OperationResult.done();
   }

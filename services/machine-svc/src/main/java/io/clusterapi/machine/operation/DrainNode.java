@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cordons and drains a Node, one pass a try. While a Pod remains the try fails for now, and its
- * message says which Pods hold the Node. The result tells whether volumes are to be waited for.
+ * Cordons and drains a Node, with one pass in each try. While a Pod remains, the try fails with a
+ * message that names the Pods, and is repeated. The result says whether volumes are still attached.
  */
 @ApplicationScoped
 class DrainNode implements OperationHandler {
@@ -45,10 +45,11 @@ class DrainNode implements OperationHandler {
 
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
-    return workload.visit(attempt, (connection, request) -> pass(connection, request, attempt));
+    return workload.visit(
+        attempt, (connection, request) -> drainOnce(connection, request, attempt));
   }
 
-  private OperationResult pass(
+  private OperationResult drainOnce(
       WorkloadConnection connection, JsonNode request, OperationTry attempt) {
     String node = request.path("node").asText();
     RequestedDrainRules rules = new RequestedDrainRules(request.path("rules"));
@@ -65,39 +66,39 @@ class DrainNode implements OperationHandler {
     }
     if (!result.complete()) {
       throw OperationFailure.throttled(
-          MachineReason.DrainingNode.name(), message(result), pause(attempt));
+          MachineReason.DrainingNode.name(), message(result), retryDelay(attempt));
     }
     return unreachable || connection.volumes().attachedTo(node, rules, clock.instant()).isEmpty()
         ? OperationResult.of(NodeDrain.DETACHED)
         : OperationResult.done();
   }
 
-  static Duration pause(OperationTry attempt) {
+  static Duration retryDelay(OperationTry attempt) {
     return attempt.attempt() <= QUICK_TRIES ? SOON : LATER;
   }
 
   static String message(DrainResult result) {
     List<String> lines = new ArrayList<>();
-    add(lines, "Pods still terminating", result.terminating());
+    addLine(lines, "Pods still terminating", result.terminating());
     result
         .failed()
-        .forEach((why, pods) -> add(lines, "Pods that cannot be evicted (" + why + ")", pods));
-    add(lines, "Pods waiting to complete", result.waitCompleted());
-    add(lines, "Pods to evict after those", result.later());
-    add(lines, "Pods to wait for after those", result.waitCompletedLater());
+        .forEach((why, pods) -> addLine(lines, "Pods that cannot be evicted (" + why + ")", pods));
+    addLine(lines, "Pods waiting to complete", result.waitCompleted());
+    addLine(lines, "Pods to evict after those", result.later());
+    addLine(lines, "Pods to wait for after those", result.waitCompletedLater());
     return "Drain not completed yet:\n" + String.join("\n", lines);
   }
 
-  private static void add(List<String> lines, String what, List<String> pods) {
+  private static void addLine(List<String> lines, String heading, List<String> pods) {
     if (!pods.isEmpty()) {
-      lines.add(line(what, pods));
+      lines.add(line(heading, pods));
     }
   }
 
   /** At most five names, and how many more there are. */
-  static String line(String what, List<String> all) {
+  static String line(String heading, List<String> all) {
     return "* "
-        + what
+        + heading
         + ": "
         + String.join(", ", all.subList(0, Math.min(5, all.size())))
         + (all.size() > 5 ? ", ... (" + (all.size() - 5) + " more)" : "");

@@ -5,7 +5,7 @@ import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.machine.planning.MachineReason;
-import io.clusterapi.machine.planning.SecondLook;
+import io.clusterapi.machine.planning.NodeInspection;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.Nodes;
@@ -14,7 +14,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Looks at the Node of a Machine that seems sick, in the cluster itself. Changes nothing. */
+/** Reads the Node of a Machine that seems unhealthy, in the cluster itself. Changes nothing. */
 @ApplicationScoped
 class InspectNode implements OperationHandler {
   private final WorkloadAccess workload;
@@ -25,7 +25,7 @@ class InspectNode implements OperationHandler {
 
   @Override
   public String type() {
-    return SecondLook.OPERATION;
+    return NodeInspection.OPERATION;
   }
 
   @Override
@@ -37,13 +37,13 @@ class InspectNode implements OperationHandler {
           return OperationResult.of(
               Mapper.json()
                   .createObjectNode()
-                  .put("sick", isSick(request, node(request, connection.nodes()), now))
+                  .put("sick", isUnhealthy(request, findNode(request, connection.nodes()), now))
                   .put("at", now.toString())
                   .toString());
         });
   }
 
-  private static Optional<NodeObservation> node(JsonNode request, Nodes nodes) {
+  private static Optional<NodeObservation> findNode(JsonNode request, Nodes nodes) {
     String name = request.path("node").asText();
     String providerId = request.path("providerId").asText();
     if (!name.isEmpty()) {
@@ -54,23 +54,23 @@ class InspectNode implements OperationHandler {
         : nodes.list().stream().filter(node -> node.providerId().equals(providerId)).findFirst();
   }
 
-  static boolean isSick(JsonNode request, Optional<NodeObservation> node, Instant now) {
+  static boolean isUnhealthy(JsonNode request, Optional<NodeObservation> node, Instant now) {
     return switch (MachineReason.valueOf(request.path("reason").asText())) {
       case NodeDeleted, NodeStartupTimeout -> node.isEmpty();
-      case UnhealthyNode -> node.isEmpty() || isUnhealthy(request, node.get(), now);
-      default -> true; // not the Node's fault
+      case UnhealthyNode -> node.isEmpty() || matchesRule(request, node.get(), now);
+      default -> true; // the reason does not concern the Node
     };
   }
 
-  private static boolean isUnhealthy(JsonNode request, NodeObservation node, Instant now) {
-    for (JsonNode bad : request.path("conditions")) {
-      NodeObservation.Condition condition = node.conditions().get(bad.path("type").asText());
+  private static boolean matchesRule(JsonNode request, NodeObservation node, Instant now) {
+    for (JsonNode rule : request.path("conditions")) {
+      NodeObservation.Condition condition = node.conditions().get(rule.path("type").asText());
       if (condition != null
-          && condition.status().equals(bad.path("status").asText())
+          && condition.status().equals(rule.path("status").asText())
           && (condition.since().isEmpty()
               || !now.isBefore(
                   Instant.parse(condition.since())
-                      .plusSeconds(bad.path("timeoutSeconds").asLong())))) {
+                      .plusSeconds(rule.path("timeoutSeconds").asLong())))) {
         return true;
       }
     }

@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** The Kubernetes API that serves remediation templates and requests, where there is one. */
+/** The Kubernetes API that serves remediation templates and requests, if it is configured. */
 @ApplicationScoped
 public class RemediationApi {
   private static final Duration LATER = Duration.ofMinutes(1);
@@ -41,22 +41,22 @@ public class RemediationApi {
     this.kubeconfig = kubeconfig;
   }
 
-  /** An act on what is made from the template that a request names. */
-  interface Act {
-    void on(ClonedObjects objects, Template template, JsonNode request);
+  /** An action on the objects that are cloned from the template of a request. */
+  interface Action {
+    void run(ClonedObjects objects, Template template, JsonNode request);
   }
 
-  Uni<OperationResult> call(OperationTry attempt, Act act) {
+  Uni<OperationResult> call(OperationTry attempt, Action action) {
     return Uni.createFrom()
         .item(
             () -> {
-              act(attempt, act);
+              connectAndRun(attempt, action);
               return OperationResult.done();
             })
         .runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
   }
 
-  private void act(OperationTry attempt, Act act) {
+  private void connectAndRun(OperationTry attempt, Action action) {
     try {
       JsonNode request = Mapper.json().readTree(attempt.intent().request());
       Template template =
@@ -74,7 +74,7 @@ public class RemediationApi {
       }
       try (WorkloadConnection connection =
           clients.connect("remediation", Files.readString(Path.of(kubeconfig.get())))) {
-        act.on(connection.clonedObjects(), template, request);
+        action.run(connection.clonedObjects(), template, request);
       }
     } catch (WorkloadException e) {
       throw OperationFailure.transientProblem(

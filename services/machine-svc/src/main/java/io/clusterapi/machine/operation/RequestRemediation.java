@@ -9,7 +9,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 
-/** Makes the object that has an outside controller remediate a Machine. */
+/** Creates the request that asks an outside controller to remediate a Machine. */
 @ApplicationScoped
 class RequestRemediation implements OperationHandler {
   private final RemediationApi api;

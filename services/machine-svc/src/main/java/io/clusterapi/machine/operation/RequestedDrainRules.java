@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.drain.DrainRules;
+import io.clusterapi.workload.drain.DrainRules.Behavior;
+import io.clusterapi.workload.drain.DrainRules.Rule;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.Map;
 import java.util.Optional;
@@ -21,20 +23,20 @@ record RequestedDrainRules(JsonNode rules) implements DrainRules {
   public Optional<Rule> ruleFor(
       Map<String, String> podLabels, Supplier<Map<String, String>> namespaceLabels) {
     return StreamSupport.stream(rules.spliterator(), false)
-        .filter(rule -> isFor(rule, podLabels, namespaceLabels))
+        .filter(rule -> appliesTo(rule, podLabels, namespaceLabels))
         .findFirst()
-        .map(rule -> verdict(rule.path("drain")));
+        .map(rule -> toRule(rule.path("drain")));
   }
 
-  private static boolean isFor(
+  private static boolean appliesTo(
       JsonNode rule, Map<String, String> podLabels, Supplier<Map<String, String>> namespaceLabels) {
     JsonNode pods = rule.path("pods");
     return pods.isMissingNode()
         || StreamSupport.stream(pods.spliterator(), false)
             .anyMatch(
-                one ->
-                    selects(one.path("selector"), () -> podLabels)
-                        && selects(one.path("namespaceSelector"), namespaceLabels));
+                term ->
+                    selects(term.path("selector"), () -> podLabels)
+                        && selects(term.path("namespaceSelector"), namespaceLabels));
   }
 
   private static boolean selects(JsonNode node, Supplier<Map<String, String>> labels) {
@@ -45,7 +47,7 @@ record RequestedDrainRules(JsonNode rules) implements DrainRules {
     return LabelSelectors.isEmpty(selector) || LabelSelectors.matches(selector, labels.get());
   }
 
-  private static Rule verdict(JsonNode drain) {
+  private static Rule toRule(JsonNode drain) {
     return switch (drain.path("behavior").asText()) {
       case "Skip" -> new Rule(Behavior.SKIP, 0);
       case "WaitCompleted" -> new Rule(Behavior.WAIT_COMPLETED, 0);

@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes a Machine's labels, annotations and taints to its Node and removes the uninitialized
- * taint. The Node's own annotations tell what came from the Machine before, so what the Machine no
- * longer has is removed, and everything else stays. Idempotent.
+ * Writes a Machine's labels, annotations and taints to its Node, and removes the uninitialized
+ * taint. The Node's annotations list the keys that came from the Machine. A listed key that the
+ * Machine has lost is removed, and all other keys stay. Idempotent.
  */
 @ApplicationScoped
 class SyncNode implements OperationHandler {
@@ -51,46 +51,48 @@ class SyncNode implements OperationHandler {
 
   private static OperationResult sync(WorkloadConnection connection, JsonNode request) {
     String node = request.path("node").asText();
-    if (connection.nodes().change(node, now -> change(request, now)).isEmpty()) {
+    if (connection.nodes().change(node, observed -> change(request, observed)).isEmpty()) {
       throw OperationFailure.terminal("NodeNotFound", "Node " + node + " does not exist");
     }
     return OperationResult.done();
   }
 
-  static Nodes.Change change(JsonNode request, NodeObservation now) {
+  static Nodes.Change change(JsonNode request, NodeObservation observed) {
     Map<String, String> labels = strings(request.path("labels"));
     Map<String, String> annotations = strings(request.path("annotations"));
     Set<Taint> taints = new LinkedHashSet<>();
     Set<Taint> dropped = new LinkedHashSet<>(List.of(UNINITIALIZED));
     (request.path("outdated").asBoolean() ? taints : dropped).add(OUTDATED);
     annotations.put(
-        NodeSync.TAINTS_FROM_MACHINE, taints(request.path("taints"), now, taints, dropped));
+        NodeSync.TAINTS_FROM_MACHINE,
+        collectTaints(request.path("taints"), observed, taints, dropped));
     return new Nodes.Change(
         labels,
-        gone(now, NodeSync.LABELS_FROM_MACHINE, labels.keySet()),
+        staleKeys(observed, NodeSync.LABELS_FROM_MACHINE, labels.keySet()),
         annotations,
-        gone(now, NodeSync.ANNOTATIONS_FROM_MACHINE, annotations.keySet()),
+        staleKeys(observed, NodeSync.ANNOTATIONS_FROM_MACHINE, annotations.keySet()),
         List.copyOf(taints),
         List.copyOf(dropped));
   }
 
-  /** What came from the Machine before and does no longer. */
-  private static Set<String> gone(NodeObservation now, String tracking, Set<String> wanted) {
-    Set<String> gone = listed(now.annotations().get(tracking));
+  /** The keys that came from the Machine and that the Machine no longer has. */
+  private static Set<String> staleKeys(
+      NodeObservation observed, String tracking, Set<String> wanted) {
+    Set<String> gone = splitKeys(observed.annotations().get(tracking));
     gone.removeAll(wanted);
     return gone;
   }
 
   /**
-   * Sets the Machine's taints. One with propagation OnInitialization is set only on a Node that was
-   * never written to: a user may have removed it since.
+   * Collects the taints to set and to drop. A taint with propagation OnInitialization is set only
+   * at the first write to the Node, because a user may have removed it since.
    *
-   * @return those to keep from now on, as the Node's annotation lists them
+   * @return the taints to keep from now on, as the Node's annotation lists them
    */
-  private static String taints(
-      JsonNode wanted, NodeObservation now, Set<Taint> set, Set<Taint> dropped) {
-    boolean first = !now.annotations().containsKey(NodeSync.TAINTS_FROM_MACHINE);
-    Set<String> before = listed(now.annotations().get(NodeSync.TAINTS_FROM_MACHINE));
+  private static String collectTaints(
+      JsonNode wanted, NodeObservation observed, Set<Taint> set, Set<Taint> dropped) {
+    boolean first = !observed.annotations().containsKey(NodeSync.TAINTS_FROM_MACHINE);
+    Set<String> before = splitKeys(observed.annotations().get(NodeSync.TAINTS_FROM_MACHINE));
     Set<String> kept = new TreeSet<>();
     for (JsonNode taint : wanted) {
       String key = taint.path("key").asText();
@@ -111,7 +113,7 @@ class SyncNode implements OperationHandler {
     return String.join(",", kept);
   }
 
-  private static Set<String> listed(String annotation) {
+  private static Set<String> splitKeys(String annotation) {
     return annotation == null || annotation.isEmpty()
         ? new HashSet<>()
         : new HashSet<>(List.of(annotation.split(",")));

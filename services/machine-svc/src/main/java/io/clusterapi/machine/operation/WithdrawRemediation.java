@@ -7,7 +7,7 @@ import io.clusterapi.machine.planning.ExternalRemediation;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Deletes the object that had an outside controller remediate a Machine. */
+/** Deletes the request that asked an outside controller to remediate a Machine. */
 @ApplicationScoped
 class WithdrawRemediation implements OperationHandler {
   private final RemediationApi api;

@@ -26,8 +26,8 @@ import java.util.function.BiFunction;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Short visits to workload clusters for acts on one Node. The standing link is cluster-svc's; a
- * visit takes the cluster's admin kubeconfig.
+ * Opens short connections to workload clusters, with the admin kubeconfig, to act on one Node. The
+ * permanent link belongs to cluster-svc.
  */
 @ApplicationScoped
 @Startup
@@ -49,12 +49,9 @@ public class WorkloadAccess {
     this.visits = new Visits(clients, Infrastructure.getDefaultWorkerPool());
   }
 
-  /**
-   * Runs an act with the request's Node; failures are classified. Blocking acts run on a worker
-   * thread.
-   */
+  /** Runs a blocking action on a worker thread, and classifies its failure. */
   Uni<OperationResult> visit(
-      OperationTry attempt, BiFunction<WorkloadConnection, JsonNode, OperationResult> act) {
+      OperationTry attempt, BiFunction<WorkloadConnection, JsonNode, OperationResult> action) {
     JsonNode request;
     try {
       request = Mapper.json().readTree(attempt.intent().request());
@@ -83,7 +80,7 @@ public class WorkloadAccess {
                 return visits.visit(
                     namespace + "/" + cluster,
                     kubeconfig,
-                    connection -> act.apply(connection, request));
+                    connection -> action.apply(connection, request));
               } catch (WorkloadException e) {
                 throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
               }

@@ -3,7 +3,7 @@ package io.clusterapi.machine.planning;
 import io.clusterapi.events.Act;
 import io.clusterapi.planning.Reason;
 
-/** Reasons as commands carry them. */
+/** Makes the reason that a command carries. */
 final class Acts {
   private Acts() {}
 

@@ -17,18 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * MachineSets and MachineDeployments take over what matches their selector and has no controller,
- * as upstream does: after a restore from a backup, or after their predecessor was deleted with
+ * MachineSets and MachineDeployments adopt objects that match their selector and have no
+ * controller, as upstream does. Such objects come from a restored backup, or from a deletion with
  * {@code --cascade=orphan}.
  */
 final class Adoption {
   private Adoption() {}
 
   /**
-   * Whether an owner may take over an object. A selector that asks for no more than the Cluster
-   * takes over nothing: it would also match what users declared to stand alone.
+   * Whether an owner may adopt an object. A selector that names only the Cluster adopts nothing,
+   * because it would also match the objects that users declared to stand alone.
    */
-  static boolean isFor(HasMetadata owner, LabelSelector selector, HasMetadata object) {
+  static boolean canAdopt(HasMetadata owner, LabelSelector selector, HasMetadata object) {
     return Objects.controller(object).isEmpty()
         && !Objects.isDeleting(object)
         && !Objects.isDeleting(owner)
@@ -37,27 +37,27 @@ final class Adoption {
             new LabelSelectorBuilder(selector).removeFromMatchLabels(Labels.CLUSTER).build());
   }
 
-  /** A copy of the object that belongs to its new owner, no longer to the Cluster itself. */
-  static <T extends HasMetadata> T adopted(T object, HasMetadata owner, Class<T> type) {
+  /** A copy of the object with the new owner in place of the Cluster. */
+  static <T extends HasMetadata> T adoptedCopy(T object, HasMetadata owner, Class<T> type) {
     T next = Mapper.copy(object, type);
-    handOver(next, Objects.controllerReference(owner));
+    setController(next, Objects.controllerReference(owner));
     return next;
   }
 
   /**
-   * Hands a Machine without a controller to the control plane that reports on it. The hook comes in
-   * the same change, so the host cannot go before its etcd member.
+   * Gives a Machine without a controller to the control plane that reports on it. The same change
+   * adds the hook, so the host cannot be deleted before its etcd member.
    */
-  static void byControlPlane(MachineScope scope) {
+  static void adoptByControlPlane(MachineScope scope) {
     Machine machine = scope.object();
-    if (!standsAlone(machine)) {
+    if (!isOrphanedControlPlane(machine)) {
       return;
     }
-    for (ControlPlaneMachinesObserved told :
+    for (ControlPlaneMachinesObserved report :
         scope.snapshot().views(ControlPlaneMachinesObserved.class)) {
-      Meta owner = told.getMeta();
-      if (ControlPlaneReports.mentions(told, machine) && isActive(owner, scope.snapshot())) {
-        handOver(
+      Meta owner = report.getMeta();
+      if (ControlPlaneReports.mentions(report, machine) && isActive(owner, scope.snapshot())) {
+        setController(
             machine,
             new OwnerReferenceBuilder()
                 .withApiVersion(owner.getApiVersion())
@@ -67,25 +67,28 @@ final class Adoption {
                 .withController(true)
                 .withBlockOwnerDeletion(true)
                 .build());
-        Objects.label(
+        Objects.setLabel(
             machine, Labels.CONTROL_PLANE_NAME, LabelValues.ofControlPlane(owner.getName()));
         if (!Objects.isDeleting(machine)) {
-          Objects.annotation(machine, Labels.KCP_HOOK, "");
+          Objects.setAnnotation(machine, Labels.KCP_HOOK, "");
         }
         scope.because(
             Note.of(
-                MachineReason.Adopted, "%s %s takes it over", owner.getKind(), owner.getName()));
+                MachineReason.Adopted,
+                "%s %s adopts the Machine",
+                owner.getKind(),
+                owner.getName()));
         return;
       }
     }
   }
 
-  /** Whether it is a control-plane Machine without a controller. */
-  static boolean standsAlone(Machine machine) {
+  /** Whether the Machine belongs to the control plane and has no controller. */
+  static boolean isOrphanedControlPlane(Machine machine) {
     return MachineController.isControlPlane(machine) && Objects.controller(machine).isEmpty();
   }
 
-  /** A report outlasts the pause and the deletion of its control plane. */
+  /** A report stays after its control plane is paused or deleted, so check the control plane. */
   private static boolean isActive(Meta controlPlane, ClusterSnapshot snapshot) {
     return snapshot.views(ControlPlaneDesired.class).stream()
         .map(ControlPlaneDesired::getMeta)
@@ -96,12 +99,12 @@ final class Adoption {
                     && !meta.getAnnotations().containsKey(Labels.PAUSED));
   }
 
-  private static void handOver(HasMetadata next, OwnerReference owner) {
+  private static void setController(HasMetadata next, OwnerReference owner) {
     List<OwnerReference> owners =
         next.getMetadata().getOwnerReferences() == null
             ? new ArrayList<>()
             : new ArrayList<>(next.getMetadata().getOwnerReferences());
-    owners.removeIf(one -> one.getKind().equals("Cluster"));
+    owners.removeIf(reference -> reference.getKind().equals("Cluster"));
     owners.add(owner);
     next.getMetadata().setOwnerReferences(owners);
   }

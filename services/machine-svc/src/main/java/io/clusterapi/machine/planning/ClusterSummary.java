@@ -8,14 +8,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
 /**
- * What machines need to know of their Cluster.
+ * The facts about a Cluster that machine-svc's planners need.
  *
- * @param uid UID of the Cluster
- * @param paused nothing is to be done
- * @param deleting its deletion was asked for
- * @param stage how far the deletion is
- * @param infrastructureProvisioned machines can be made
+ * @param paused no service may change the Cluster's objects
+ * @param deleting the Cluster is being deleted
+ * @param stage the progress of the deletion
+ * @param infrastructureProvisioned hosts can be created
  * @param controlPlaneInitialized workers can join
+ * @param hasTopology the Cluster is made from a ClusterClass
  */
 public record ClusterSummary(
     String uid,
@@ -23,7 +23,8 @@ public record ClusterSummary(
     boolean deleting,
     DeletionStage stage,
     boolean infrastructureProvisioned,
-    boolean controlPlaneInitialized) {
+    boolean controlPlaneInitialized,
+    boolean hasTopology) {
 
   /** Empty until the Cluster is known here. */
   public static Optional<ClusterSummary> of(ClusterSnapshot snapshot) {
@@ -42,7 +43,8 @@ public record ClusterSummary(
                       || observed.map(seen -> seen.getMeta().getDeletedAt() != null).orElse(false),
                   observed.map(ClusterObserved::getDeletionStage).orElse(DeletionStage.NONE),
                   observed.map(ClusterObserved::getInfrastructureProvisioned).orElse(false),
-                  observed.map(ClusterObserved::getControlPlaneInitialized).orElse(false));
+                  observed.map(ClusterObserved::getControlPlaneInitialized).orElse(false),
+                  desired.getMeta().getLabels().containsKey(Labels.TOPOLOGY_OWNED));
             });
   }
 
@@ -51,12 +53,12 @@ public record ClusterSummary(
     return paused || Objects.annotations(object).containsKey(Labels.PAUSED);
   }
 
-  /** Workers are to go. */
+  /** Whether the deletion has reached the workers. */
   boolean removesWorkers() {
     return stage != DeletionStage.NONE;
   }
 
-  /** No worker is left, and the control plane is to go. */
+  /** Whether the workers are gone and the deletion has reached the control plane. */
   boolean removesControlPlane() {
     return removesWorkers() && stage != DeletionStage.WORKERS;
   }

@@ -10,23 +10,23 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
 
-/** What a control plane knows of its Machines, shown as their conditions. */
+/** Copies the reports of a control plane into the conditions of its Machines. */
 final class ControlPlaneReports {
   private static final String SUCCEEDED = "HealthCheckSucceeded";
   private static final String OWNER_REMEDIATED = "OwnerRemediated";
 
   private ControlPlaneReports() {}
 
-  /** What its control plane tells of a Machine. */
+  /** The control plane's report on a Machine. */
   static Optional<MachineReport> of(Machine machine, ClusterSnapshot snapshot) {
     return snapshot.views(ControlPlaneMachinesObserved.class).stream()
-        .flatMap(told -> told.getMachines().stream())
+        .flatMap(observed -> observed.getMachines().stream())
         .filter(report -> report.getUid().equals(machine.getMetadata().getUid()))
         .findFirst();
   }
 
-  static boolean mentions(ControlPlaneMachinesObserved told, Machine machine) {
-    return told.getMachines().stream()
+  static boolean mentions(ControlPlaneMachinesObserved observed, Machine machine) {
+    return observed.getMachines().stream()
         .anyMatch(report -> report.getUid().equals(machine.getMetadata().getUid()));
   }
 
@@ -44,7 +44,8 @@ final class ControlPlaneReports {
       conditions = Conditions.remove(conditions, OWNER_REMEDIATED);
     }
     for (ReportedCondition reported : report.get().getConditions()) {
-      // Only a health check begins a remediation. The report may be older than its end.
+      // Only a health check begins a remediation. The report may be older than the end of that
+      // remediation.
       if (isMarked || !reported.getType().equals(OWNER_REMEDIATED)) {
         conditions =
             Conditions.set(

@@ -8,10 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which Machines go first when a set shrinks: upstream's priorities. Deleting ones count first,
- * then those a user marked, then unhealthy ones, then by the set's order. Of equal ones those that
- * are not available go first, since a rollout counts on it; then by name, so that planning again
- * picks the same.
+ * The order in which a shrinking set deletes Machines, by upstream's priorities: Machines that are
+ * being deleted, Machines that a user marked, unhealthy Machines, then the set's order. At equal
+ * priority, unavailable Machines go first, because a rollout relies on that. Then the name decides,
+ * so that every plan picks the same Machines.
  */
 final class DeletionOrder {
   private static final double MUST_DELETE = 100;
@@ -22,7 +22,7 @@ final class DeletionOrder {
 
   private DeletionOrder() {}
 
-  /** The machines, those to go first at the front. */
+  /** The Machines in the order of deletion. */
   static List<Machine> sorted(List<Machine> machines, String order, Instant now) {
     return machines.stream()
         .sorted(

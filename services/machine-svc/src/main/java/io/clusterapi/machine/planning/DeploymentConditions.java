@@ -10,19 +10,19 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
 
-/** Status of a MachineDeployment. */
+/** Writes the status of a MachineDeployment. */
 final class DeploymentConditions {
   private DeploymentConditions() {}
 
-  static void paused(MachineDeployment deployment, Instant now) {
-    set(deployment, now, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
+  static void setPaused(MachineDeployment deployment, Instant now) {
+    setCondition(deployment, now, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
   }
 
-  static void compute(
+  static void updateStatus(
       MachineDeployment deployment, List<MachineSet> sets, List<Machine> machines, Instant now) {
     MachineDeploymentStatus status = deployment.getStatus();
     List<Machine> current =
-        RolloutPlanner.current(deployment, sets, now)
+        RolloutPlanner.currentSet(deployment, sets, now)
             .map(
                 set ->
                     machines.stream()
@@ -45,9 +45,10 @@ final class DeploymentConditions {
             ? "ScalingUp"
             : all.total() > desired || deleting ? "ScalingDown" : "Running";
 
-    set(deployment, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
-    set(deployment, now, available(deployment, all, desired));
-    set(
+    setCondition(
+        deployment, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
+    setCondition(deployment, now, available(deployment, all, desired));
+    setCondition(
         deployment,
         now,
         RollingOut.of(
@@ -57,11 +58,12 @@ final class DeploymentConditions {
                         Conditions.get(MachineConditions.conditions(machine), "UpToDate").stream())
                 .toList()));
     SetConditions.scaling(desired, all.total(), deleting)
-        .forEach(condition -> set(deployment, now, condition));
-    set(deployment, now, SetConditions.aggregate("Ready", "MachinesReady", machines));
-    set(deployment, now, SetConditions.aggregate("UpToDate", "MachinesUpToDate", machines));
-    set(deployment, now, SetConditions.remediating(machines, "MachineDeployment"));
-    set(
+        .forEach(condition -> setCondition(deployment, now, condition));
+    setCondition(deployment, now, SetConditions.aggregate("Ready", "MachinesReady", machines));
+    setCondition(
+        deployment, now, SetConditions.aggregate("UpToDate", "MachinesUpToDate", machines));
+    setCondition(deployment, now, SetConditions.remediating(machines, "MachineDeployment"));
+    setCondition(
         deployment,
         now,
         deleting
@@ -93,7 +95,7 @@ final class DeploymentConditions {
                 + ")");
   }
 
-  private static void set(MachineDeployment deployment, Instant now, Condition condition) {
+  private static void setCondition(MachineDeployment deployment, Instant now, Condition condition) {
     deployment.getStatus().conditions =
         Conditions.set(
             deployment.getStatus().conditions,

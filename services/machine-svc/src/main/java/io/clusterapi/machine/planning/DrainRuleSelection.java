@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Selects the MachineDrainRules of the namespace that are for one Machine. */
+/** Selects the MachineDrainRules of the namespace that apply to a Machine. */
 final class DrainRuleSelection {
   private DrainRuleSelection() {}
 
   /**
-   * The rules as an operation takes them, sorted by name: the first that matches a Pod decides.
+   * The rules for the request of an operation, sorted by name. The first rule that matches a Pod
+   * decides.
    *
    * @return {@code [{"drain": {...}, "pods": [...]}]}
    */
@@ -34,7 +35,7 @@ final class DrainRuleSelection {
     Stream.concat(
             snapshot.shared(MachineDrainRule.class).stream(),
             snapshot.all(MachineDrainRule.class).stream())
-        .filter(rule -> isFor(rule, Objects.labels(machine), clusterLabels))
+        .filter(rule -> appliesTo(rule, Objects.labels(machine), clusterLabels))
         .sorted(Comparator.comparing(rule -> rule.getMetadata().getName()))
         .forEach(
             rule -> {
@@ -47,14 +48,14 @@ final class DrainRuleSelection {
     return rules;
   }
 
-  private static boolean isFor(
+  private static boolean appliesTo(
       MachineDrainRule rule, Map<String, String> labels, Map<String, String> clusterLabels) {
     List<MachineDrainRuleSpec.MachineSelector> machines = rule.getSpec().machines;
     return machines == null
         || machines.stream()
             .anyMatch(
-                one ->
-                    selects(one.selector, labels) && selects(one.clusterSelector, clusterLabels));
+                term ->
+                    selects(term.selector, labels) && selects(term.clusterSelector, clusterLabels));
   }
 
   private static boolean selects(LabelSelector selector, Map<String, String> labels) {

@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Leaves unhealthy Machines to an outside controller: each gets a request object, made from the
- * template of its MachineHealthCheck and named after the Machine. The request is deleted when the
- * Machine is healthy again or gone.
+ * Leaves unhealthy Machines to an outside controller. Each Machine gets a request object with its
+ * name, made from the template of its MachineHealthCheck. The request is deleted when the Machine
+ * is healthy again or gone.
  */
 public final class ExternalRemediation {
   public static final String CONDITION = "ExternallyRemediated";
   public static final String REQUEST = "request-remediation";
   public static final String WITHDRAW = "withdraw-remediation";
-  private static final Duration AGAIN = Duration.ofSeconds(30);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
   private final PlanningScope<MachineHealthCheck, HealthCheckMemory> scope;
 
@@ -33,21 +33,21 @@ public final class ExternalRemediation {
     this.scope = scope;
   }
 
-  static boolean isWanted(MachineHealthCheck check) {
+  static boolean isConfigured(MachineHealthCheck check) {
     return check.getSpec().remediation != null && check.getSpec().remediation.templateRef != null;
   }
 
-  /** Requests remediation of a Machine; the condition says how far the request is. */
+  /** Requests the remediation of a Machine. Returns a condition with the request's progress. */
   Optional<Condition> request(Machine machine) {
     if (scope.operation(WITHDRAW, machine.getMetadata().getUid()).isUnderWay()) {
       return Optional.empty();
     }
     Operation request = scope.operation(REQUEST, machine.getMetadata().getUid());
     request.begin(
-        body(machine),
+        requestBody(machine),
         Note.of(
             MachineReason.WaitingForRemediation,
-            "%s %s is to remediate Machine %s",
+            "asking %s %s to remediate Machine %s",
             scope.object().getSpec().remediation.templateRef.kind,
             scope.object().getSpec().remediation.templateRef.name,
             machine.getMetadata().getName()));
@@ -72,25 +72,26 @@ public final class ExternalRemediation {
   }
 
   /**
-   * Deletes the requests for other Machines.
+   * Deletes the requests of all other Machines.
    *
-   * @param sick UIDs of the Machines whose requests stay
+   * @param keep the UIDs of the Machines whose requests stay
    */
-  void withdrawAllBut(Set<String> sick) {
+  void withdrawAllExcept(Set<String> keep) {
     for (Operation request : scope.operations(REQUEST)) {
-      if (!sick.contains(request.key())) {
+      if (!keep.contains(request.key())) {
         request.forget();
         scope
             .operation(WITHDRAW, request.key())
             .begin(
                 request.state().orElseThrow().intent().request(),
-                new Note(MachineReason.HealthCheckSucceeded, "no remediation is needed any more"));
+                new Note(
+                    MachineReason.HealthCheckSucceeded, "the Machine no longer needs remediation"));
       }
     }
-    scope.operations(WITHDRAW).forEach(withdrawal -> withdrawal.take(AGAIN));
+    scope.operations(WITHDRAW).forEach(withdrawal -> withdrawal.take(RETRY_AFTER));
   }
 
-  private String body(Machine machine) {
+  private String requestBody(Machine machine) {
     TemplateRef template = scope.object().getSpec().remediation.templateRef;
     ObjectNode body = Mapper.json().createObjectNode();
     body.put("apiVersion", template.apiVersion);

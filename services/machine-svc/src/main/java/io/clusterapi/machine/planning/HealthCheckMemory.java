@@ -1,10 +1,10 @@
 package io.clusterapi.machine.planning;
 
 /**
- * What the planner of a MachineHealthCheck remembers.
+ * The memory of a MachineHealthCheck.
  *
- * @param initializedAt epoch milliseconds when it first saw the Cluster initialized, 0 before: the
- *     time a Machine has to get its Node counts from then at the earliest
+ * @param initializedAt when the check first saw the Cluster initialized, in epoch milliseconds; 0
+ *     before. The startup timeout of a Machine starts no earlier.
  */
 public record HealthCheckMemory(long initializedAt) {
   static final HealthCheckMemory NOTHING = new HealthCheckMemory(0);

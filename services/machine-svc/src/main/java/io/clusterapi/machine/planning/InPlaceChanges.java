@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What of its owner's template reaches a Machine without replacing it: labels, annotations,
- * minReadySeconds, readiness gates, timeouts of the deletion, taints. A Machine that is being
- * deleted gets them too, or the drain somebody sets a timeout for would never hear of it, but no
- * labels and annotations: a hook that was taken off it to let it go would come back.
+ * The fields of an owner's template that reach a Machine without replacing it: labels, annotations,
+ * minReadySeconds, readiness gates, deletion timeouts and taints.
  *
- * @param before what the template had last time; keys that it has lost since leave the Machine
+ * <p>A Machine that is being deleted gets them too, so that a new timeout can end its drain. It
+ * gets no labels and annotations, because a hook that a user removed would come back.
+ *
+ * @param before the keys of the previous template; a key that the template has lost leaves the
+ *     Machine
  */
 record InPlaceChanges(
     Map<String, String> labels,
@@ -26,7 +28,7 @@ record InPlaceChanges(
     TemplateKeys before) {
 
   /**
-   * @param fresh a Machine as the set would make it now
+   * @param fresh a Machine as the set would create it now
    */
   static InPlaceChanges of(MachineSet set, Machine fresh, TemplateKeys before) {
     TemplateMetadata metadata = set.getSpec().template.metadata;
@@ -37,7 +39,7 @@ record InPlaceChanges(
         before);
   }
 
-  /** Of a control plane, which says nothing of minReadySeconds. */
+  /** The changes from a control plane's template, which has no minReadySeconds. */
   static InPlaceChanges of(MachineTemplate template, Machine machine, TemplateKeys before) {
     MachineSpec spec = new MachineSpec();
     spec.minReadySeconds = machine.getSpec().minReadySeconds;
@@ -58,21 +60,21 @@ record InPlaceChanges(
         annotations.keySet().stream().sorted().toList());
   }
 
-  /** Whether the Machine is as its owner wants it now. */
-  boolean areMade(Machine machine) {
+  /** Whether the Machine already has all these fields. */
+  boolean isAppliedTo(Machine machine) {
     return (Objects.isDeleting(machine)
-            || (has(Objects.labels(machine), labels, before.labels())
-                && has(Objects.annotations(machine), annotations, before.annotations())))
-        && changeable(machine.getSpec()).equals(changeable(spec));
+            || (matches(Objects.labels(machine), labels, before.labels())
+                && matches(Objects.annotations(machine), annotations, before.annotations())))
+        && inPlaceFields(machine.getSpec()).equals(inPlaceFields(spec));
   }
 
   /** Changes the planner's own copy. */
-  void make(Machine machine) {
+  void applyTo(Machine machine) {
     if (!Objects.isDeleting(machine)) {
-      machine.getMetadata().setLabels(merged(Objects.labels(machine), labels, before.labels()));
+      machine.getMetadata().setLabels(merge(Objects.labels(machine), labels, before.labels()));
       machine
           .getMetadata()
-          .setAnnotations(merged(Objects.annotations(machine), annotations, before.annotations()));
+          .setAnnotations(merge(Objects.annotations(machine), annotations, before.annotations()));
     }
     machine.getSpec().minReadySeconds = spec.minReadySeconds;
     machine.getSpec().readinessGates = spec.readinessGates;
@@ -80,7 +82,7 @@ record InPlaceChanges(
     machine.getSpec().taints = spec.taints;
   }
 
-  private static JsonNode changeable(MachineSpec spec) {
+  private static JsonNode inPlaceFields(MachineSpec spec) {
     MachineSpec part = new MachineSpec();
     part.minReadySeconds = spec.minReadySeconds;
     part.readinessGates = spec.readinessGates;
@@ -89,17 +91,17 @@ record InPlaceChanges(
     return Mapper.json().valueToTree(part);
   }
 
-  private static boolean has(
-      Map<String, String> all, Map<String, String> some, List<String> before) {
-    return all.entrySet().containsAll(some.entrySet())
-        && before.stream().allMatch(key -> some.containsKey(key) || !all.containsKey(key));
+  private static boolean matches(
+      Map<String, String> all, Map<String, String> wanted, List<String> before) {
+    return all.entrySet().containsAll(wanted.entrySet())
+        && before.stream().allMatch(key -> wanted.containsKey(key) || !all.containsKey(key));
   }
 
-  private static Map<String, String> merged(
-      Map<String, String> one, Map<String, String> over, List<String> before) {
-    Map<String, String> both = new HashMap<>(one);
+  private static Map<String, String> merge(
+      Map<String, String> current, Map<String, String> wanted, List<String> before) {
+    Map<String, String> both = new HashMap<>(current);
     before.forEach(both::remove);
-    both.putAll(over);
+    both.putAll(wanted);
     return both;
   }
 }

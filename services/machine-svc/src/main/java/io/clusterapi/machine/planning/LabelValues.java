@@ -2,7 +2,10 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.planning.ChildNames;
 
-/** Names as label values: longer than 63 characters they become a hash, as upstream. */
+/**
+ * Turns names into label values. A name of more than 63 characters becomes a hash, as upstream does
+ * it.
+ */
 final class LabelValues {
   private static final int HASH_LENGTH = 12;
   private static final int CONTROL_PLANE_HASH_LENGTH = 8;

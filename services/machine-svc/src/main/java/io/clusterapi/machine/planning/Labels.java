@@ -1,8 +1,8 @@
 package io.clusterapi.machine.planning;
 
 /**
- * Labels, annotations and finalizers of machine-svc's kinds; upstream's names where upstream has
- * one.
+ * The labels, annotations and finalizers of machine-svc's kinds. They have upstream's names where
+ * upstream has them.
  */
 public final class Labels {
   public static final String CLUSTER = "cluster.x-k8s.io/cluster-name";
@@ -10,6 +10,7 @@ public final class Labels {
   public static final String CONTROL_PLANE_NAME = "cluster.x-k8s.io/control-plane-name";
   public static final String SET = "cluster.x-k8s.io/set-name";
   public static final String DEPLOYMENT = "cluster.x-k8s.io/deployment-name";
+  public static final String TOPOLOGY_OWNED = "topology.cluster.x-k8s.io/owned";
   public static final String TEMPLATE_HASH = "machine-template-hash";
 
   public static final String PAUSED = "cluster.x-k8s.io/paused";
@@ -32,15 +33,11 @@ public final class Labels {
   /** Holds a control-plane Machine until its etcd member is removed. */
   public static final String KCP_HOOK = PRE_TERMINATE_HOOK + "/kcp-cleanup";
 
-  /**
-   * On a Machine: template its infrastructure machine is cloned from, as {@code Kind.group/name}.
-   */
+  /** On a Machine: the template of its infrastructure machine, as {@code Kind.group/name}. */
   public static final String INFRASTRUCTURE_TEMPLATE =
       "machine.cluster.x-k8s.io/infrastructure-template";
 
-  /**
-   * On a Machine: template its bootstrap configuration is cloned from, as {@code Kind.group/name}.
-   */
+  /** On a Machine: the template of its bootstrap configuration, as {@code Kind.group/name}. */
   public static final String BOOTSTRAP_TEMPLATE = "machine.cluster.x-k8s.io/bootstrap-template";
 
   public static final String MACHINE_FINALIZER = "machine.cluster.x-k8s.io";

@@ -22,12 +22,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What control planes may ask of machine-svc. */
+/** The commands that control planes send to machine-svc. */
 public final class MachineCommands {
   private MachineCommands() {}
 
-  /** Reason given by the one who asks. */
-  private record Asked(String name) implements Reason {}
+  /** The reason that the command's sender gave. */
+  private record SenderReason(String name) implements Reason {}
 
   public static List<CommandHandler<?>> handlers() {
     return List.of(new Create(), new Delete(), new Annotate());
@@ -52,8 +52,8 @@ public final class MachineCommands {
 
     @Override
     public List<Effect> apply(CreateMachine command, ClusterSnapshot snapshot) {
-      // A Cluster that is going needs no further Machines; the asking side learns it from the same
-      // event.
+      // A Cluster that is being deleted needs no more Machines. The sender learns of the deletion
+      // from the same event.
       if (ClusterSummary.of(snapshot).map(ClusterSummary::deleting).orElse(false)) {
         return List.of();
       }
@@ -119,7 +119,7 @@ public final class MachineCommands {
     }
   }
 
-  /** Deletes a Machine, if it still is the one that was meant. */
+  /** Deletes a Machine, unless a new Machine has taken its name. */
   static final class Delete implements CommandHandler<DeleteMachine> {
     @Override
     public Class<DeleteMachine> command() {
@@ -191,7 +191,7 @@ public final class MachineCommands {
   }
 
   /**
-   * @param negative those of the condition types that must be False
+   * @param negative the condition types that must be False
    */
   static List<MachineReadinessGate> readinessGates(
       List<String> conditionTypes, List<String> negative) {
@@ -209,20 +209,20 @@ public final class MachineCommands {
     return gate;
   }
 
-  static List<MachineTaint> taints(List<io.clusterapi.events.MachineTaint> asked) {
-    return asked.isEmpty() ? null : asked.stream().map(MachineCommands::taint).toList();
+  static List<MachineTaint> taints(List<io.clusterapi.events.MachineTaint> requested) {
+    return requested.isEmpty() ? null : requested.stream().map(MachineCommands::taint).toList();
   }
 
-  private static MachineTaint taint(io.clusterapi.events.MachineTaint asked) {
+  private static MachineTaint taint(io.clusterapi.events.MachineTaint requested) {
     MachineTaint taint = new MachineTaint();
-    taint.key = asked.getKey();
-    taint.value = asked.getValue().isEmpty() ? null : asked.getValue();
-    taint.effect = asked.getEffect();
-    taint.propagation = asked.getPropagation();
+    taint.key = requested.getKey();
+    taint.value = requested.getValue().isEmpty() ? null : requested.getValue();
+    taint.effect = requested.getEffect();
+    taint.propagation = requested.getPropagation();
     return taint;
   }
 
   private static Note note(io.clusterapi.events.Act act) {
-    return new Note(new Asked(act.getReason()), act.getMessage());
+    return new Note(new SenderReason(act.getReason()), act.getMessage());
   }
 }

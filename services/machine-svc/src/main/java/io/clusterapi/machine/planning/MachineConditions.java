@@ -20,46 +20,48 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Conditions and phase of a Machine, as upstream's Machine controller sets them. */
+/** Writes the conditions and the phase of a Machine, as upstream's Machine controller does. */
 final class MachineConditions {
-  /** A deletion that takes longer is worth a hint. */
+  /** The condition mentions a deletion that takes longer than this. */
   private static final Duration LONG_DELETION = Duration.ofMinutes(15);
 
   private MachineConditions() {}
 
-  static void paused(Machine machine, Instant now) {
-    set(machine, now, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
-    phase(machine);
+  static void setPaused(Machine machine, Instant now) {
+    setCondition(machine, now, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
+    setPhase(machine);
   }
 
-  static void deleting(Machine machine, Instant now, MachineReason reason, String message) {
-    set(machine, now, Conditions.of("Deleting", true, reason.name(), message));
+  static void setDeleting(Machine machine, Instant now, MachineReason reason, String message) {
+    setCondition(machine, now, Conditions.of("Deleting", true, reason.name(), message));
   }
 
-  static void compute(
+  static void updateStatus(
       Machine machine,
       Optional<ClusterSummary> cluster,
       MachineSummary summary,
       ResourcePlan.Builder<Machine> plan) {
     Instant now = summary.now();
-    set(machine, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
-    set(machine, now, bootstrap(machine, summary));
-    set(machine, now, infrastructure(machine, cluster, summary));
+    setCondition(machine, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
+    setCondition(machine, now, bootstrapCondition(machine, summary));
+    setCondition(machine, now, infrastructureCondition(machine, cluster, summary));
     new NodeConditions(machine, summary, plan)
         .compute(cluster)
-        .forEach(condition -> set(machine, now, condition));
-    set(machine, now, Conditions.of("Updating", false, MachineReason.NotUpdating.name(), ""));
-    set(machine, now, upToDate(machine, summary));
+        .forEach(condition -> setCondition(machine, now, condition));
+    setCondition(
+        machine, now, Conditions.of("Updating", false, MachineReason.NotUpdating.name(), ""));
+    setCondition(machine, now, upToDateCondition(machine, summary));
     if (!Objects.isDeleting(machine)) {
-      set(machine, now, Conditions.of("Deleting", false, MachineReason.NotDeleting.name(), ""));
+      setCondition(
+          machine, now, Conditions.of("Deleting", false, MachineReason.NotDeleting.name(), ""));
     }
-    set(machine, now, ready(machine, now, plan));
-    set(machine, now, available(machine, now, plan));
-    phase(machine);
+    setCondition(machine, now, readyCondition(machine, now, plan));
+    setCondition(machine, now, availableCondition(machine, now, plan));
+    setPhase(machine);
     machine.getStatus().observedGeneration = machine.getMetadata().getGeneration();
   }
 
-  private static Condition bootstrap(Machine machine, MachineSummary summary) {
+  private static Condition bootstrapCondition(Machine machine, MachineSummary summary) {
     String type = "BootstrapConfigReady";
     ContractVersionedObjectReference config = machine.getSpec().bootstrap.configRef;
     boolean created = machine.getSpec().bootstrap.dataSecretName != null;
@@ -73,15 +75,15 @@ final class MachineConditions {
               "spec.bootstrap.dataSecretName is not set");
     }
     if (!summary.bootstrapExists()) {
-      // Once its data is there, a configuration is needed no more.
+      // A Machine that has its bootstrap data no longer needs the configuration.
       return created && !Objects.isDeleting(machine)
           ? Conditions.of(type, true, MachineReason.Ready.name(), "")
           : Referenced.missing(type, config.kind, created, null);
     }
     return summary
         .bootstrap()
-        .flatMap(observed -> ready(observed.getConditions()))
-        .map(ready -> mirrored(type, ready))
+        .flatMap(observed -> findReady(observed.getConditions()))
+        .map(ready -> mirror(type, ready))
         .orElseGet(
             () ->
                 Conditions.of(
@@ -93,7 +95,7 @@ final class MachineConditions {
                         : config.kind + " status.initialization.dataSecretCreated is false"));
   }
 
-  private static Condition infrastructure(
+  private static Condition infrastructureCondition(
       Machine machine, Optional<ClusterSummary> cluster, MachineSummary summary) {
     String type = "InfrastructureReady";
     String kind = machine.getSpec().infrastructureRef.kind;
@@ -108,8 +110,8 @@ final class MachineConditions {
         machine.getStatus().initialization != null
             && Boolean.TRUE.equals(machine.getStatus().initialization.infrastructureProvisioned);
     if (summary.host().isPresent()) {
-      return ready(summary.host().get().getConditions())
-          .map(ready -> mirrored(type, ready))
+      return findReady(summary.host().get().getConditions())
+          .map(ready -> mirror(type, ready))
           .orElseGet(
               () ->
                   Conditions.of(
@@ -122,8 +124,8 @@ final class MachineConditions {
       return Referenced.missing(
           type, kind, provisioned, Objects.isDeleting(machine) ? null : "Machine");
     }
-    // Upstream makes the host's object at once, and that says these; here it comes when it can be
-    // provisioned.
+    // Upstream creates the infrastructure machine at once, and that object reports these reasons.
+    // Here it is created only when it can be provisioned.
     if (!cluster.map(ClusterSummary::infrastructureProvisioned).orElse(false)) {
       return Conditions.of(
           type,
@@ -140,13 +142,15 @@ final class MachineConditions {
         : Referenced.missing(type, kind, false, null);
   }
 
-  private static Optional<io.clusterapi.events.Condition> ready(
+  private static Optional<io.clusterapi.events.Condition> findReady(
       List<io.clusterapi.events.Condition> conditions) {
     return conditions.stream().filter(condition -> condition.getType().equals("Ready")).findFirst();
   }
 
-  /** The old condition form leaves the reason out while all is well; the new one always has one. */
-  private static Condition mirrored(String type, io.clusterapi.events.Condition ready) {
+  /**
+   * A v1beta1 condition has no reason while it is true. A v1beta2 condition always needs a reason.
+   */
+  private static Condition mirror(String type, io.clusterapi.events.Condition ready) {
     String reason = ready.getReason();
     if (reason.isEmpty()) {
       reason =
@@ -156,7 +160,7 @@ final class MachineConditions {
     return Conditions.of(type, status(ready.getStatus()), reason, ready.getMessage());
   }
 
-  private static Condition upToDate(Machine machine, MachineSummary summary) {
+  private static Condition upToDateCondition(Machine machine, MachineSummary summary) {
     if (!summary.outdated().isEmpty()) {
       return Conditions.of(
           "UpToDate",
@@ -179,7 +183,8 @@ final class MachineConditions {
     return Conditions.of("UpToDate", true, MachineReason.UpToDate.name(), "");
   }
 
-  private static Condition ready(Machine machine, Instant now, ResourcePlan.Builder<Machine> plan) {
+  private static Condition readyCondition(
+      Machine machine, Instant now, ResourcePlan.Builder<Machine> plan) {
     List<String> types =
         new ArrayList<>(
             List.of(
@@ -203,22 +208,26 @@ final class MachineConditions {
     if (Objects.isDeleting(machine)) {
       summary =
           summary
-              .override(inDeletion(machine, now, plan))
+              .override(deletingCondition(machine, now, plan))
               .priority(
-                  condition -> isGoneForGood(condition) ? Priority.INFO : usual.apply(condition));
+                  condition ->
+                      reportsMissingObject(condition) ? Priority.INFO : usual.apply(condition));
     }
     return summary.condition("Ready", conditions(machine));
   }
 
-  /** What a Machine depends on may go before it when it is being deleted. */
-  private static boolean isGoneForGood(Condition condition) {
+  /**
+   * The host, configuration and Node of a Machine that is being deleted may be gone before the
+   * Machine.
+   */
+  private static boolean reportsMissingObject(Condition condition) {
     return Referenced.isMissing(condition)
         || condition.getReason().equals(MachineReason.NodeDeleted.name())
         || condition.getReason().equals(MachineReason.NodeDoesNotExist.name());
   }
 
-  /** Few different messages, so that those of many Machines can be told together. */
-  private static Condition inDeletion(
+  /** Uses few different messages, so that an owner can group the conditions of many Machines. */
+  private static Condition deletingCondition(
       Machine machine, Instant now, ResourcePlan.Builder<Machine> plan) {
     Instant late = Instant.parse(machine.getMetadata().getDeletionTimestamp()).plus(LONG_DELETION);
     if (now.isBefore(late)) {
@@ -234,7 +243,7 @@ final class MachineConditions {
             + Conditions.reason(conditions(machine), "Deleting"));
   }
 
-  private static Condition available(
+  private static Condition availableCondition(
       Machine machine, Instant now, ResourcePlan.Builder<Machine> plan) {
     if (!Conditions.isTrue(conditions(machine), "Ready")) {
       return Conditions.of("Available", false, MachineReason.NotReady.name(), "");
@@ -242,8 +251,8 @@ final class MachineConditions {
     int seconds = machine.getSpec().minReadySeconds == null ? 0 : machine.getSpec().minReadySeconds;
     Instant since = Conditions.lastTransition(conditions(machine), "Ready").orElse(now);
     Instant due = since.plusSeconds(seconds);
-    // Ready since a time to come: the clock was set back. Waiting for that time would take every
-    // Machine out of service for as long as the clock was set back.
+    // A Ready time in the future means that the clock was set back. Waiting for that time would
+    // make every Machine unavailable for the length of the jump.
     if (now.isBefore(due) && !now.isBefore(since)) {
       plan.wakeAt(due);
       return Conditions.of("Available", false, MachineReason.WaitingForMinReadySeconds.name(), "");
@@ -251,7 +260,7 @@ final class MachineConditions {
     return Conditions.of("Available", true, MachineReason.Available.name(), "");
   }
 
-  private static void phase(Machine machine) {
+  private static void setPhase(Machine machine) {
     MachineStatus status = machine.getStatus();
     if (Objects.isDeleting(machine)) {
       status.phase = "Deleting";
@@ -272,7 +281,7 @@ final class MachineConditions {
         : machine.getStatus().conditions;
   }
 
-  private static void set(Machine machine, Instant now, Condition condition) {
+  private static void setCondition(Machine machine, Instant now, Condition condition) {
     machine.getStatus().conditions =
         Conditions.set(
             machine.getStatus().conditions, condition, machine.getMetadata().getGeneration(), now);

@@ -36,9 +36,9 @@ import java.util.HashMap;
 import java.util.Optional;
 
 /**
- * One Machine: bootstrap data, then a host, then its Node; and back again. Order and words follow
- * upstream's Machine controller; every step waits for a fact, and a clock only tells when to ask
- * for it again.
+ * Plans a Machine: bootstrap data, then a host, then its Node, and their deletion. The order and
+ * the words follow upstream's Machine controller. Every step waits for a fact. The clock only
+ * decides when a request is repeated.
  */
 public final class MachineController implements Controller<Machine> {
 
@@ -48,8 +48,8 @@ public final class MachineController implements Controller<Machine> {
   }
 
   /**
-   * A Machine cares for its own host, configuration and Node and for its Cluster, not for other
-   * Machines'.
+   * A Machine depends on its Cluster and on its own host, configuration and Node, not on the
+   * objects of other Machines.
    */
   @Override
   public boolean isAffectedBy(Machine machine, Object change) {
@@ -77,16 +77,16 @@ public final class MachineController implements Controller<Machine> {
           || isConfiguration(machine, gone.name());
     }
     if (change instanceof ControlPlaneDesired controlPlane) {
-      // The command to delete the Machine may have come before.
+      // The command to delete the Machine may arrive before the deletion of its control plane.
       return isOf(machine, controlPlane)
-          || Adoption.standsAlone(machine)
+          || Adoption.isOrphanedControlPlane(machine)
           || (controlPlane.getMeta().getDeletedAt() != null && Objects.isDeleting(machine));
     }
-    if (change instanceof ControlPlaneMachinesObserved told) {
-      return ControlPlaneReports.mentions(told, machine);
+    if (change instanceof ControlPlaneMachinesObserved report) {
+      return ControlPlaneReports.mentions(report, machine);
     }
     if (change instanceof MachineDeployment deployment) {
-      // When its template changes, the sets that have Machines may stay as they are for a while.
+      // A new template makes the Machine outdated, even while its MachineSet does not change.
       return isOf(machine, deployment)
           && (deployment.getStatus() == null
               || !deployment
@@ -95,7 +95,7 @@ public final class MachineController implements Controller<Machine> {
                   .equals(deployment.getStatus().observedGeneration));
     }
     if (change instanceof MachineSet set) {
-      // A new one may take over from the Machine's own.
+      // A new MachineSet may replace the Machine's set.
       return set.getStatus() == null
           && Objects.labels(set).containsKey(Labels.DEPLOYMENT)
           && Objects.labels(set)
@@ -128,7 +128,7 @@ public final class MachineController implements Controller<Machine> {
         && machine.getSpec().bootstrap.configRef.name.equals(name);
   }
 
-  // Its conditions tell how many Nodes have no providerID yet.
+  // The conditions of such a Machine count the Nodes that have no providerID yet.
   private static boolean waitsForNode(Machine machine) {
     return machine.getSpec().providerID != null
         && (machine.getStatus() == null || machine.getStatus().nodeRef == null);
@@ -147,17 +147,17 @@ public final class MachineController implements Controller<Machine> {
       machine.setStatus(new MachineStatus());
     }
     if (!Objects.isDeleting(machine)) {
-      Objects.finalizer(machine, Labels.MACHINE_FINALIZER, true);
-      Objects.label(machine, Labels.CLUSTER, machine.getSpec().clusterName);
+      Objects.addFinalizer(machine, Labels.MACHINE_FINALIZER);
+      Objects.setLabel(machine, Labels.CLUSTER, machine.getSpec().clusterName);
     }
     if (cluster.map(observations -> observations.pauses(machine)).orElse(false)) {
-      return hold(machine, snapshot);
+      return planPaused(machine, snapshot);
     }
     MachineScope scope = new MachineScope(machine, cluster, snapshot);
-    Adoption.byControlPlane(scope);
-    cluster.ifPresent(known -> owner(machine, known));
-    followControlPlane(scope);
-    if (cluster.map(known -> dissolves(machine, known)).orElse(false)
+    Adoption.adoptByControlPlane(scope);
+    cluster.ifPresent(known -> ensureOwner(machine, known));
+    applyControlPlaneTemplate(scope);
+    if (cluster.map(known -> isDeletedWithCluster(machine, known)).orElse(false)
         && !Objects.isDeleting(machine)) {
       scope.effect(
           new Effect.Delete(
@@ -169,20 +169,21 @@ public final class MachineController implements Controller<Machine> {
     if (Objects.isDeleting(machine)) {
       MachineDeletion.plan(scope);
     } else if (cluster.isPresent()) {
-      provision(cluster.get(), scope);
+      ensureBootstrapRequested(scope);
+      ensureHostRequested(cluster.get(), scope);
       NodeSync.plan(scope);
     }
     ControlPlaneReports.apply(scope);
-    MachineConditions.compute(machine, cluster, scope.summary(), scope.plan());
+    MachineConditions.updateStatus(machine, cluster, scope.summary(), scope.plan());
     return scope.build();
   }
 
   /**
-   * Leaves a paused Machine alone. Its operations end, or a drain would go on evicting, pass after
-   * pass. What is begun anew once it goes on looks at what is left to do.
+   * Leaves a paused Machine alone. Its operations end, or a drain would keep evicting Pods. After
+   * the pause, new operations find the remaining work.
    */
-  private static ResourcePlan<Machine> hold(Machine machine, ClusterSnapshot snapshot) {
-    MachineConditions.paused(machine, snapshot.now());
+  private static ResourcePlan<Machine> planPaused(Machine machine, ClusterSnapshot snapshot) {
+    MachineConditions.setPaused(machine, snapshot.now());
     PlanningScope<Machine, MachineMemory> scope =
         new PlanningScope<>(machine, snapshot, MachineMemory.class, MachineMemory.NOTHING);
     scope.operations().stream().filter(Operation::isUnderWay).forEach(Operation::forget);
@@ -190,10 +191,10 @@ public final class MachineController implements Controller<Machine> {
   }
 
   /**
-   * Stand-alone workers go with the Cluster at once, stand-alone control planes when no worker is
-   * left to need them; what a set or control plane owns goes with its owner.
+   * Stand-alone workers are deleted with the Cluster at once. Stand-alone control-plane Machines
+   * follow when no worker needs them. A Machine with a controller is deleted by that controller.
    */
-  private static boolean dissolves(Machine machine, ClusterSummary cluster) {
+  private static boolean isDeletedWithCluster(Machine machine, ClusterSummary cluster) {
     return Objects.controller(machine).isEmpty()
         && (isControlPlane(machine) ? cluster.removesControlPlane() : cluster.removesWorkers());
   }
@@ -202,14 +203,17 @@ public final class MachineController implements Controller<Machine> {
     return Objects.labels(machine).containsKey(Labels.CONTROL_PLANE);
   }
 
-  private static void owner(Machine machine, ClusterSummary cluster) {
+  private static void ensureOwner(Machine machine, ClusterSummary cluster) {
     if (Objects.controller(machine).isEmpty()) {
-      Objects.ownedByCluster(machine, machine.getSpec().clusterName, cluster.uid());
+      Objects.ensureClusterOwner(machine, machine.getSpec().clusterName, cluster.uid());
     }
   }
 
-  /** MachineSets hand their changes down; a control plane, another service's, only tells them. */
-  private static void followControlPlane(MachineScope scope) {
+  /**
+   * A MachineSet updates its Machines itself. A control plane lives in another service and only
+   * publishes its template.
+   */
+  private static void applyControlPlaneTemplate(MachineScope scope) {
     Machine machine = scope.object();
     for (ControlPlaneDesired controlPlane : scope.snapshot().views(ControlPlaneDesired.class)) {
       if (!isOf(machine, controlPlane)
@@ -221,12 +225,13 @@ public final class MachineController implements Controller<Machine> {
           InPlaceChanges.of(
               controlPlane.getMachineTemplate(), machine, scope.memory().handedDown());
       scope.remember(scope.memory().withHandedDown(changes.keys()));
-      if (!changes.areMade(machine)) {
-        changes.make(machine);
+      if (!changes.isAppliedTo(machine)) {
+        changes.applyTo(machine);
         scope.because(
             Note.of(
                 MachineReason.TemplateChanged,
-                "updated in place from KubeadmControlPlane %s",
+                "updated in place from %s %s",
+                controlPlane.getMeta().getKind(),
                 controlPlane.getMeta().getName()));
       }
     }
@@ -243,7 +248,7 @@ public final class MachineController implements Controller<Machine> {
                   machine.getSpec().bootstrap.dataSecretName = bootstrap.getDataSecretName());
     }
     if (machine.getSpec().bootstrap.dataSecretName != null) {
-      initialization(status).bootstrapDataSecretCreated = true;
+      ensureInitialization(status).bootstrapDataSecretCreated = true;
     }
   }
 
@@ -259,7 +264,7 @@ public final class MachineController implements Controller<Machine> {
             host -> {
               if (host.getProvisioned() && !host.getProviderId().isEmpty()) {
                 machine.getSpec().providerID = host.getProviderId();
-                initialization(status).infrastructureProvisioned = true;
+                ensureInitialization(status).infrastructureProvisioned = true;
               }
               if (!host.getAddresses().isEmpty()) {
                 status.addresses =
@@ -269,7 +274,7 @@ public final class MachineController implements Controller<Machine> {
                 status.failureDomain = host.getFailureDomain();
               }
               host.getMachineLabels()
-                  .forEach((label, value) -> Objects.label(machine, label, value));
+                  .forEach((label, value) -> Objects.setLabel(machine, label, value));
             });
   }
 
@@ -288,7 +293,7 @@ public final class MachineController implements Controller<Machine> {
             });
   }
 
-  private static void provision(ClusterSummary cluster, MachineScope scope) {
+  private static void ensureBootstrapRequested(MachineScope scope) {
     Machine machine = scope.object();
     Optional<Reference> bootstrapTemplate = Objects.template(machine, Labels.BOOTSTRAP_TEMPLATE);
     if (machine.getSpec().bootstrap.dataSecretName == null
@@ -306,13 +311,17 @@ public final class MachineController implements Controller<Machine> {
               "requesting bootstrap data from %s %s",
               bootstrapTemplate.get().getKind(),
               bootstrapTemplate.get().getName()));
-      awaitAnswer(scope.memory().askingForBootstrap(scope.now()), scope);
+      awaitAnswer(scope.memory().requestingBootstrap(scope.now()), scope);
     }
+  }
+
+  private static void ensureHostRequested(ClusterSummary cluster, MachineScope scope) {
+    Machine machine = scope.object();
     Optional<Topic> provider = Providers.commands(machine.getSpec().infrastructureRef.kind);
     if (machine.getSpec().bootstrap.dataSecretName != null
         && cluster.infrastructureProvisioned()
         && provider.isPresent()
-        && canBeAskedFor(scope)
+        && canRequestHost(scope)
         && (!scope.memory().hostRequested() || (!scope.memory().hostSeen() && isOverdue(scope)))) {
       scope.effect(new Effect.Send(provider.get().name(), provisionMachine(machine)));
       scope.because(
@@ -321,14 +330,14 @@ public final class MachineController implements Controller<Machine> {
               "bootstrap data is ready, requesting %s %s",
               machine.getSpec().infrastructureRef.kind,
               machine.getSpec().infrastructureRef.name));
-      awaitAnswer(scope.memory().askingForHost(scope.now()), scope);
+      awaitAnswer(scope.memory().requestingHost(scope.now()), scope);
     }
   }
 
   /**
-   * Whether nothing came of what was asked for last, for so long that it is to be asked again. The
-   * command is the same, so that only one is taken if those among the dead letters are published
-   * again, however late.
+   * Whether the last request has had no answer for so long that it must be repeated. The repeated
+   * command has the same id, so the receiver takes it once, even if a dead letter is published
+   * again much later.
    */
   static boolean isOverdue(MachineScope scope) {
     Instant due = scope.memory().asked().due(scope.now());
@@ -339,20 +348,17 @@ public final class MachineController implements Controller<Machine> {
     return true;
   }
 
-  /**
-   * Remembers that something was asked for, and wakes when the answer is overdue: nobody else
-   * tells.
-   */
+  /** Remembers a request, and wakes when the answer is overdue: no event reports a lost command. */
   static void awaitAnswer(MachineMemory asking, MachineScope scope) {
     scope.remember(asking);
     scope.wakeAt(asking.asked().due(scope.now()));
   }
 
   /**
-   * Without a template there is nothing to make a host from until somebody has declared it by hand.
-   * What was asked for before would not be asked for again.
+   * Without a template, the request waits until a user has created the infrastructure machine. An
+   * earlier request would not be repeated.
    */
-  private static boolean canBeAskedFor(MachineScope scope) {
+  private static boolean canRequestHost(MachineScope scope) {
     ContractVersionedObjectReference host = scope.object().getSpec().infrastructureRef;
     return Objects.template(scope.object(), Labels.INFRASTRUCTURE_TEMPLATE).isPresent()
         || scope.summary().hostExists()
@@ -366,7 +372,7 @@ public final class MachineController implements Controller<Machine> {
         .setNamespace(machine.getMetadata().getNamespace())
         .setCluster(machine.getSpec().clusterName)
         .setName(machine.getSpec().bootstrap.configRef.name)
-        .setOwner(self(machine))
+        .setOwner(ownerReference(machine))
         .setTemplate(template)
         .setVersion(version(machine))
         .setLabels(new HashMap<>(Objects.labels(machine)))
@@ -382,7 +388,7 @@ public final class MachineController implements Controller<Machine> {
         .setNamespace(machine.getMetadata().getNamespace())
         .setCluster(machine.getSpec().clusterName)
         .setName(machine.getSpec().infrastructureRef.name)
-        .setOwner(self(machine))
+        .setOwner(ownerReference(machine))
         .setTemplate(Objects.template(machine, Labels.INFRASTRUCTURE_TEMPLATE).orElse(null))
         .setDataSecretName(machine.getSpec().bootstrap.dataSecretName)
         .setControlPlane(isControlPlane(machine))
@@ -394,7 +400,7 @@ public final class MachineController implements Controller<Machine> {
         .build();
   }
 
-  private static Owner self(Machine machine) {
+  private static Owner ownerReference(Machine machine) {
     return Owner.newBuilder()
         .setApiVersion(machine.getApiVersion())
         .setKind("Machine")
@@ -408,7 +414,7 @@ public final class MachineController implements Controller<Machine> {
     return machine.getSpec().version == null ? "" : machine.getSpec().version;
   }
 
-  static MachineStatus.Initialization initialization(MachineStatus status) {
+  static MachineStatus.Initialization ensureInitialization(MachineStatus status) {
     if (status.initialization == null) {
       status.initialization = new MachineStatus.Initialization();
     }

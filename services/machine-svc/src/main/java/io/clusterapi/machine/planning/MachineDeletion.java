@@ -25,26 +25,27 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Deletes a Machine in upstream's order: pre-drain hooks, drain and the detaching of volumes,
- * pre-terminate hooks, host, bootstrap configuration, Node, finalizer. Draining and deleting the
- * Node are left out when the Cluster goes too or there is no Node.
+ * Deletes a Machine in upstream's order: pre-drain hooks, drain, detaching of volumes,
+ * pre-terminate hooks, host, bootstrap configuration, Node, finalizer. The Node is neither drained
+ * nor deleted if the Cluster is being deleted too.
  */
 public final class MachineDeletion {
   public static final String DELETE_NODE = "delete-node";
 
   /**
-   * How long to wait for word of a host that was asked for and given back before it was ever heard
-   * of. The provider takes both commands in order, so nothing is lost if the word never comes.
+   * How long to wait for the first state of a host that was requested and then released. The
+   * provider takes both commands in order, so no host is left if that state never arrives.
    */
-  private static final Duration HEARSAY = Duration.ofSeconds(10);
+  private static final Duration FIRST_STATE_WAIT = Duration.ofSeconds(10);
 
   private static final int NODE_DELETION_SECONDS = 10;
 
   /**
-   * How long the deletion of a Node is tried at least. For about so long a load balancer or a name
-   * still leads to a control plane's host that has just gone, and nobody else may delete its Node.
+   * The shortest time for which the deletion of a Node is tried. For about this long, a load
+   * balancer or a DNS name still leads to a deleted control-plane host. No other controller would
+   * delete that Node later.
    */
-  private static final Duration NODE_TRIED = Duration.ofSeconds(30);
+  private static final Duration MIN_NODE_DELETION_TIME = Duration.ofSeconds(30);
 
   private MachineDeletion() {}
 
@@ -54,73 +55,76 @@ public final class MachineDeletion {
     if (status.deletion == null) {
       status.deletion = new MachineStatus.Deletion();
     }
-    boolean nodeMatters = nodeMatters(scope);
-    if (nodeMatters && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
+    boolean needsNodeCleanup = needsNodeCleanup(scope);
+    if (needsNodeCleanup && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
       if (status.deletion.waitForPreDrainHookStartTime == null) {
-        status.deletion.waitForPreDrainHookStartTime = text(scope.now());
+        status.deletion.waitForPreDrainHookStartTime = timestamp(scope.now());
       }
-      condition(scope, MachineReason.WaitingForPreDrainHook, hooks(machine, Labels.PRE_DRAIN_HOOK));
+      setDeleting(
+          scope,
+          MachineReason.WaitingForPreDrainHook,
+          hooksMessage(machine, Labels.PRE_DRAIN_HOOK));
       return;
     }
-    if (!nodeMatters) {
-      NodeDrain.end(scope);
-    } else if (!NodeDrain.isDone(scope)) {
+    if (!needsNodeCleanup) {
+      NodeDrain.cancel(scope);
+    } else if (!NodeDrain.advance(scope)) {
       return;
     }
     if (Objects.hasAnnotationPrefix(machine, Labels.PRE_TERMINATE_HOOK)) {
       if (status.deletion.waitForPreTerminateHookStartTime == null) {
-        status.deletion.waitForPreTerminateHookStartTime = text(scope.now());
+        status.deletion.waitForPreTerminateHookStartTime = timestamp(scope.now());
       }
-      condition(
+      setDeleting(
           scope,
           MachineReason.WaitingForPreTerminateHook,
-          hooks(machine, Labels.PRE_TERMINATE_HOOK));
+          hooksMessage(machine, Labels.PRE_TERMINATE_HOOK));
       return;
     }
-    returnHost(scope);
+    releaseHost(scope);
     if (hostRemains(scope)) {
-      condition(
+      setDeleting(
           scope,
           MachineReason.WaitingForInfrastructureDeletion,
-          beingDeleted(machine.getSpec().infrastructureRef));
+          deletionMessage(machine.getSpec().infrastructureRef));
       return;
     }
     discardBootstrap(scope);
     if (bootstrapRemains(scope)) {
-      condition(
+      setDeleting(
           scope,
           MachineReason.WaitingForBootstrapDeletion,
-          beingDeleted(machine.getSpec().bootstrap.configRef));
+          deletionMessage(machine.getSpec().bootstrap.configRef));
       return;
     }
-    if (nodeMatters && !scope.memory().nodeDeleted() && scope.summary().node().isPresent()) {
+    if (needsNodeCleanup && !scope.memory().nodeDeleted() && scope.summary().node().isPresent()) {
       deleteNode(scope);
       if (!scope.memory().nodeDeleted()) {
-        condition(scope, MachineReason.DeletingNode, "Node " + status.nodeRef.name);
+        setDeleting(scope, MachineReason.DeletingNode, "Node " + status.nodeRef.name);
         return;
       }
     }
     scope.because(
         new Note(MachineReason.DeletionCompleted, "host, configuration and Node are gone"));
-    condition(scope, MachineReason.DeletionCompleted, "Deletion completed");
-    Objects.finalizer(machine, Labels.MACHINE_FINALIZER, false);
+    setDeleting(scope, MachineReason.DeletionCompleted, "Deletion completed");
+    Objects.removeFinalizer(machine, Labels.MACHINE_FINALIZER);
   }
 
-  private static String beingDeleted(ContractVersionedObjectReference object) {
+  private static String deletionMessage(ContractVersionedObjectReference object) {
     return "* " + object.kind + " " + object.name + ": being deleted";
   }
 
-  /** The Node is worth the trouble: it exists and the rest of its cluster lives on. */
-  private static boolean nodeMatters(MachineScope scope) {
+  /** Whether the Node exists and the rest of its cluster stays. */
+  private static boolean needsNodeCleanup(MachineScope scope) {
     return scope.object().getStatus().nodeRef != null
         && scope.summary().node().isPresent()
         && scope.cluster().isPresent()
         && !scope.cluster().get().deleting()
-        && !goesWithControlPlane(scope)
+        && !isDeletedWithControlPlane(scope)
         && !isLastOfControlPlane(scope);
   }
 
-  /** The API server ends with this Machine's host, so nobody could delete the Node. */
+  /** The API server ends with this Machine's host, so the Node could not be deleted. */
   private static boolean isLastOfControlPlane(MachineScope scope) {
     return MachineController.isControlPlane(scope.object())
         && scope.snapshot().all(Machine.class).stream()
@@ -130,10 +134,10 @@ public final class MachineDeletion {
   }
 
   /**
-   * The Machines of a control plane that is deleted go all at once. With the second host of three
-   * etcd has no majority any more, and a drain of the third Node would never end.
+   * A deleted control plane loses all its Machines at once. After the second of three hosts, etcd
+   * has no quorum, and a drain of the third Node would never end.
    */
-  private static boolean goesWithControlPlane(MachineScope scope) {
+  private static boolean isDeletedWithControlPlane(MachineScope scope) {
     return Objects.controller(scope.object())
         .map(
             owner ->
@@ -145,16 +149,19 @@ public final class MachineDeletion {
         .orElse(false);
   }
 
-  private static void returnHost(MachineScope scope) {
+  private static void releaseHost(MachineScope scope) {
     Machine machine = scope.object();
     MachineMemory memory = scope.memory();
     if (memory.hostReturnedAt() > scope.now().toEpochMilli()) {
-      // The clock was set back: without this the wait begins when the old time has come again.
+      // The clock was set back. Without this, the wait would begin only when the old time comes
+      // again.
       scope.remember(memory.withHostReturnedAt(scope.now().toEpochMilli()));
       return;
     }
     boolean again = memory.hostReturnedAt() != 0;
-    if (again ? !isDue(scope) : !memory.hostRequested() && !scope.summary().hostExists()) {
+    if (again
+        ? !isReleaseOverdue(scope)
+        : !memory.hostRequested() && !scope.summary().hostExists()) {
       return;
     }
     String uid = machine.getMetadata().getUid();
@@ -179,23 +186,23 @@ public final class MachineDeletion {
     scope.because(
         Note.of(
             MachineReason.WaitingForInfrastructureDeletion,
-            "%s %s is given back%s",
+            "releasing %s %s%s",
             machine.getSpec().infrastructureRef.kind,
             machine.getSpec().infrastructureRef.name,
-            again ? " again: it is there and not being deleted" : ""));
+            again ? " again: its deletion has not begun" : ""));
     scope.remember(memory.withHostReturnedAt(scope.now().toEpochMilli()));
-    scope.wakeAt(returned(scope.memory()).due(scope.now()));
+    scope.wakeAt(releaseRequest(scope.memory()).due(scope.now()));
   }
 
   /**
-   * Whether a host that was given back is to be given back again, since it is there and not being
-   * deleted: one that nobody wants costs money.
+   * Whether the release of a host must be repeated, because its deletion has not begun. A forgotten
+   * host costs money.
    */
-  private static boolean isDue(MachineScope scope) {
-    if (!isThere(scope.summary().host().map(InfraMachineObserved::getMeta))) {
+  private static boolean isReleaseOverdue(MachineScope scope) {
+    if (!isLive(scope.summary().host().map(InfraMachineObserved::getMeta))) {
       return false;
     }
-    Instant due = returned(scope.memory()).due(scope.now());
+    Instant due = releaseRequest(scope.memory()).due(scope.now());
     if (scope.now().isBefore(due)) {
       scope.wakeAt(due);
       return false;
@@ -203,12 +210,12 @@ public final class MachineDeletion {
     return true;
   }
 
-  private static Unanswered returned(MachineMemory memory) {
+  private static Unanswered releaseRequest(MachineMemory memory) {
     return new Unanswered(memory.hostFirstReturnedAt(), memory.hostReturnedAt());
   }
 
-  /** Nobody has begun to delete it. */
-  private static boolean isThere(Optional<Meta> object) {
+  /** Whether the object exists and its deletion has not begun. */
+  private static boolean isLive(Optional<Meta> object) {
     return object.map(meta -> meta.getDeletedAt() == null).orElse(false);
   }
 
@@ -217,7 +224,7 @@ public final class MachineDeletion {
       return true;
     }
     MachineMemory memory = scope.memory();
-    return memory.hostReturnedAt() != 0 && !memory.hostSeen() && mayBeHeardOf(scope);
+    return memory.hostReturnedAt() != 0 && !memory.hostSeen() && awaitsFirstState(scope);
   }
 
   private static void discardBootstrap(MachineScope scope) {
@@ -229,7 +236,7 @@ public final class MachineDeletion {
     }
     boolean again = memory.bootstrapDiscardedAt() != 0;
     if (again
-        ? !isThere(summary.bootstrap().map(BootstrapObserved::getMeta))
+        ? !isLive(summary.bootstrap().map(BootstrapObserved::getMeta))
             || !MachineController.isOverdue(scope)
         : !memory.bootstrapRequested() && !summary.bootstrapExists()) {
       return;
@@ -252,8 +259,8 @@ public final class MachineDeletion {
     return scope.memory().bootstrapDiscardedAt() != 0 && scope.summary().bootstrapExists();
   }
 
-  private static boolean mayBeHeardOf(MachineScope scope) {
-    Instant deadline = Instant.ofEpochMilli(scope.memory().hostReturnedAt()).plus(HEARSAY);
+  private static boolean awaitsFirstState(MachineScope scope) {
+    Instant deadline = Instant.ofEpochMilli(scope.memory().hostReturnedAt()).plus(FIRST_STATE_WAIT);
     if (scope.now().isBefore(deadline)) {
       scope.wakeAt(deadline);
       return true;
@@ -266,12 +273,14 @@ public final class MachineDeletion {
     MachineMemory memory = scope.memory();
     Operation deletion = scope.operation(DELETE_NODE);
     Instant deadline = nodeDeadline(machine);
-    // The host alone may take longer to go than the Node is given, so it is tried in any case.
+    // Deleting the host may already take longer than the timeout, so the deletion of the Node is
+    // always tried.
     boolean late =
-        deadline != null && (!scope.now().isBefore(deadline) || deletedLater(machine, scope.now()));
+        deadline != null
+            && (!scope.now().isBefore(deadline) || isDeletionInFuture(machine, scope.now()));
     boolean retrying =
         deletion.state().map(state -> state.phase() == OperationState.Phase.RETRYING).orElse(false);
-    if (deletion.hasEnded() || (late && retrying && isTried(memory, scope.now()))) {
+    if (deletion.hasEnded() || (late && retrying && wasTriedLongEnough(memory, scope.now()))) {
       deletion.forget();
       scope.remember(memory.withNodeDeleted(true));
       return;
@@ -281,25 +290,24 @@ public final class MachineDeletion {
     }
     deletion.begin(
         nodeRequest(machine).toString(),
-        Note.of(
-            MachineReason.DeletingNode, "Node %s is deleted", machine.getStatus().nodeRef.name));
+        Note.of(MachineReason.DeletingNode, "deleting Node %s", machine.getStatus().nodeRef.name));
     if (!deletion.isUnderWay()) {
       scope.remember(memory.withNodeDeletionBegunAt(scope.now().toEpochMilli()));
     }
   }
 
-  // Begun at a time to come: the clock was set back since.
-  private static boolean isTried(MachineMemory memory, Instant now) {
+  // A start in the future means that the clock was set back.
+  private static boolean wasTriedLongEnough(MachineMemory memory, Instant now) {
     Instant begun = Instant.ofEpochMilli(memory.nodeDeletionBegunAt());
-    return now.isBefore(begun) || !now.isBefore(begun.plus(NODE_TRIED));
+    return now.isBefore(begun) || !now.isBefore(begun.plus(MIN_NODE_DELETION_TIME));
   }
 
-  // The clock was set back since; waiting for the old time could take an hour.
-  private static boolean deletedLater(Machine machine, Instant now) {
+  // The clock was set back. Waiting for the old time could take an hour.
+  private static boolean isDeletionInFuture(Machine machine, Instant now) {
     return now.isBefore(Instant.parse(machine.getMetadata().getDeletionTimestamp()));
   }
 
-  /** After that it is not tried for long any more; null tries for ever. Upstream measures it so. */
+  /** The end of the Node's deletion timeout, counted as upstream counts it; null for no timeout. */
   private static Instant nodeDeadline(Machine machine) {
     MachineSpec.Deletion wanted = machine.getSpec().deletion;
     Integer seconds = wanted == null ? null : wanted.nodeDeletionTimeoutSeconds;
@@ -317,11 +325,11 @@ public final class MachineDeletion {
     return request;
   }
 
-  private static void condition(MachineScope scope, MachineReason reason, String message) {
-    MachineConditions.deleting(scope.object(), scope.now(), reason, message);
+  private static void setDeleting(MachineScope scope, MachineReason reason, String message) {
+    MachineConditions.setDeleting(scope.object(), scope.now(), reason, message);
   }
 
-  private static String hooks(Machine machine, String prefix) {
+  private static String hooksMessage(Machine machine, String prefix) {
     return "Waiting for hooks to be removed: "
         + String.join(
             ", ",
@@ -331,7 +339,7 @@ public final class MachineDeletion {
                 .toList());
   }
 
-  static String text(Instant instant) {
+  static String timestamp(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

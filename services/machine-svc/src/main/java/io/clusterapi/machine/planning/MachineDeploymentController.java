@@ -45,7 +45,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
         || change instanceof Gone
         || (change instanceof Machine machine && isOf(machine, deployment))
         || (change instanceof MachineSet set
-            && Adoption.isFor(deployment, deployment.getSpec().selector, set));
+            && Adoption.canAdopt(deployment, deployment.getSpec().selector, set));
   }
 
   private static boolean isOf(Machine machine, MachineDeployment deployment) {
@@ -65,15 +65,15 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       deployment.setStatus(new MachineDeploymentStatus());
     }
     if (!Objects.isDeleting(deployment)) {
-      Objects.finalizer(deployment, Labels.MACHINEDEPLOYMENT_FINALIZER, true);
-      Objects.label(deployment, Labels.CLUSTER, deployment.getSpec().clusterName);
+      Objects.addFinalizer(deployment, Labels.MACHINEDEPLOYMENT_FINALIZER);
+      Objects.setLabel(deployment, Labels.CLUSTER, deployment.getSpec().clusterName);
     }
     if (cluster.isPresent() && cluster.get().pauses(deployment)) {
-      DeploymentConditions.paused(deployment, scope.now());
+      DeploymentConditions.setPaused(deployment, scope.now());
       return scope.build();
     }
     if (cluster.isPresent()) {
-      Objects.ownedByCluster(deployment, deployment.getSpec().clusterName, cluster.get().uid());
+      Objects.ensureClusterOwner(deployment, deployment.getSpec().clusterName, cluster.get().uid());
       if (cluster.get().removesWorkers() && !Objects.isDeleting(deployment)) {
         scope.effect(
             new Effect.Delete(
@@ -81,21 +81,23 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                 new Note(MachineReason.ClusterDeleting, "the Cluster is being deleted")));
       }
     }
-    List<MachineSet> sets = sets(scope, cluster);
+    List<MachineSet> sets = claimSets(scope, cluster);
     if (Objects.isDeleting(deployment)) {
-      dissolve(sets, scope);
+      deleteSets(sets, scope);
     } else if (cluster.isPresent() && !cluster.get().deleting()) {
-      sync(sets, scope);
-      RolloutPlanner.after(deployment).filter(scope.now()::isBefore).ifPresent(scope::wakeAt);
+      syncSets(sets, scope);
+      RolloutPlanner.rolloutAfter(deployment)
+          .filter(scope.now()::isBefore)
+          .ifPresent(scope::wakeAt);
     }
     List<Machine> machines =
-        snapshot.all(Machine.class).stream().filter(one -> isOf(one, deployment)).toList();
-    DeploymentConditions.compute(deployment, sets, machines, scope.now());
+        snapshot.all(Machine.class).stream().filter(machine -> isOf(machine, deployment)).toList();
+    DeploymentConditions.updateStatus(deployment, sets, machines, scope.now());
     return scope.build();
   }
 
-  /** The MachineSets of the deployment, with those that it adopts. */
-  private static List<MachineSet> sets(
+  /** Adopts matching MachineSets, and returns all MachineSets of the deployment. */
+  private static List<MachineSet> claimSets(
       PlanningScope<MachineDeployment, Void> scope, Optional<ClusterSummary> cluster) {
     MachineDeployment deployment = scope.object();
     boolean adopts = cluster.isPresent() && !cluster.get().deleting();
@@ -103,26 +105,26 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     for (MachineSet set : scope.snapshot().all(MachineSet.class)) {
       if (Objects.isControlledBy(set, deployment)) {
         sets.add(set);
-      } else if (adopts && Adoption.isFor(deployment, deployment.getSpec().selector, set)) {
-        MachineSet adopted = Adoption.adopted(set, deployment, MachineSet.class);
-        Objects.label(adopted, Labels.DEPLOYMENT, deployment.getMetadata().getName());
+      } else if (adopts && Adoption.canAdopt(deployment, deployment.getSpec().selector, set)) {
+        MachineSet adopted = Adoption.adoptedCopy(set, deployment, MachineSet.class);
+        Objects.setLabel(adopted, Labels.DEPLOYMENT, deployment.getMetadata().getName());
         sets.add(adopted);
         scope.effect(
             new Effect.Update(
                 adopted,
                 Note.of(
                     MachineReason.Adopted,
-                    "MachineDeployment %s selects it and nothing controls it",
+                    "MachineDeployment %s adopts the MachineSet: it matches the selector and has no controller",
                     deployment.getMetadata().getName())));
       }
     }
     return sets;
   }
 
-  private static void dissolve(
+  private static void deleteSets(
       List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
     if (sets.isEmpty()) {
-      Objects.finalizer(scope.object(), Labels.MACHINEDEPLOYMENT_FINALIZER, false);
+      Objects.removeFinalizer(scope.object(), Labels.MACHINEDEPLOYMENT_FINALIZER);
     }
     for (MachineSet set : sets) {
       if (!Objects.isDeleting(set)) {
@@ -134,24 +136,27 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     }
   }
 
-  private static void sync(List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
+  private static void syncSets(
+      List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
     MachineDeployment deployment = scope.object();
-    Optional<MachineSet> current = RolloutPlanner.current(deployment, sets, scope.now());
+    Optional<MachineSet> current = RolloutPlanner.currentSet(deployment, sets, scope.now());
     boolean paused = Boolean.TRUE.equals(deployment.getSpec().paused);
     if (current.isEmpty() && !paused) {
-      create(sets, scope);
+      createSet(sets, scope);
       return;
     }
     RolloutPlanner.Scaling scaling =
         paused
-            ? RolloutPlanner.hold(deployment, sets)
+            ? RolloutPlanner.planPaused(deployment, sets)
             : RolloutPlanner.plan(
                 deployment, current.get(), sets, scope.snapshot().all(Machine.class));
     scaling.notes().forEach(scope::because);
     for (MachineSet set : sets) {
-      boolean isCurrent = current.filter(one -> one == set).isPresent();
-      scope.effect(new Effect.Update(next(set, isCurrent, scaling, deployment), why(set, scaling)));
-      if (!isCurrent && !paused && isSpent(set)) {
+      boolean isCurrent = current.filter(candidate -> candidate == set).isPresent();
+      scope.effect(
+          new Effect.Update(
+              desiredSet(set, isCurrent, scaling, deployment), updateReason(set, scaling)));
+      if (!isCurrent && !paused && isScaledToZero(set)) {
         scope.effect(
             new Effect.Delete(
                 set,
@@ -163,7 +168,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     }
   }
 
-  private static void create(List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
+  private static void createSet(
+      List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
     MachineDeployment deployment = scope.object();
     long revision = nextRevision(sets);
     boolean first = sets.isEmpty();
@@ -183,7 +189,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   }
 
   /** A MachineSet as it should be now. */
-  private static MachineSet next(
+  private static MachineSet desiredSet(
       MachineSet set,
       boolean isCurrent,
       RolloutPlanner.Scaling scaling,
@@ -193,21 +199,21 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     if (replicas != null) {
       next.getSpec().replicas = replicas;
     }
-    // The Machines of old sets are those whose drain a new timeout is meant for.
+    // Old sets get the timeouts too: their Machines are the next to be drained.
     next.getSpec().template.spec.deletion = deployment.getSpec().template.spec.deletion;
     if (isCurrent) {
-      handDown(deployment, next);
-      // It may have been an old one before the template went back.
-      Objects.annotation(next, Labels.DISABLE_CREATE, null);
+      propagateInPlace(deployment, next);
+      // The set may have been an old set before the template was changed back.
+      Objects.setAnnotation(next, Labels.DISABLE_CREATE, null);
     } else if (RolloutPlanner.isOnDelete(deployment)
         && !Boolean.TRUE.equals(deployment.getSpec().paused)) {
-      // What the user deletes must not come back from the old template.
-      Objects.annotation(next, Labels.DISABLE_CREATE, "");
+      // A Machine that the user deletes must not come back with the old template.
+      Objects.setAnnotation(next, Labels.DISABLE_CREATE, "");
     }
     return next;
   }
 
-  private static Note why(MachineSet set, RolloutPlanner.Scaling scaling) {
+  private static Note updateReason(MachineSet set, RolloutPlanner.Scaling scaling) {
     return scaling.notes().stream()
         .filter(note -> note.message().contains(set.getMetadata().getName()))
         .findFirst()
@@ -218,7 +224,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   }
 
   /** Whether an old set has no Machines left and should have none. */
-  private static boolean isSpent(MachineSet set) {
+  private static boolean isScaledToZero(MachineSet set) {
     return !Objects.isDeleting(set)
         && Integer.valueOf(0).equals(set.getSpec().replicas)
         && set.getStatus() != null
@@ -257,34 +263,37 @@ public final class MachineDeploymentController implements Controller<MachineDepl
             .build());
     MachineSetSpec spec = new MachineSetSpec();
     spec.clusterName = deployment.getSpec().clusterName;
-    // A rollout starts at 0 and grows within maxSurge; the first set has nothing to respect.
+    // A rollout starts at 0 and grows within maxSurge. The first set has no such limit.
     spec.replicas = first ? RolloutPlanner.replicas(deployment) : 0;
     spec.selector = selector(deployment.getSpec().selector, hash);
     spec.template = template(deployment, hash);
     spec.machineNaming = deployment.getSpec().machineNaming;
     set.setSpec(spec);
-    order(deployment, spec);
-    metadata(deployment, null, set);
+    setDeletionOrder(deployment, spec);
+    setMetadata(deployment, null, set);
     return set;
   }
 
-  /** Passes on what changes without new Machines: labels, timeouts, gates, deletion order. */
-  private static void handDown(MachineDeployment deployment, MachineSet set) {
+  /**
+   * Copies the fields that change without new Machines: labels, timeouts, gates and the deletion
+   * order.
+   */
+  private static void propagateInPlace(MachineDeployment deployment, MachineSet set) {
     String hash = Objects.labels(set).get(Labels.TEMPLATE_HASH);
     TemplateMetadata before = set.getSpec().template.metadata;
     set.getSpec().template = template(deployment, hash);
-    metadata(deployment, before, set);
+    setMetadata(deployment, before, set);
     set.getSpec().machineNaming = deployment.getSpec().machineNaming;
-    order(deployment, set.getSpec());
+    setDeletionOrder(deployment, set.getSpec());
   }
 
   /**
-   * A set has the labels of its template, so that the deployment's selector finds it, and the
-   * annotations that template and deployment share.
+   * A set gets the labels of its template, so that the deployment's selector finds it. It also gets
+   * the annotations that the template and the deployment share.
    *
-   * @param before of the set's last template; may be null
+   * @param before the metadata of the set's previous template; may be null
    */
-  private static void metadata(
+  private static void setMetadata(
       MachineDeployment deployment, TemplateMetadata before, MachineSet set) {
     TemplateMetadata now = set.getSpec().template.metadata;
     Map<String, String> labels = new HashMap<>(Objects.labels(set));
@@ -306,7 +315,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     set.getMetadata().setAnnotations(annotations);
   }
 
-  private static void order(MachineDeployment deployment, MachineSetSpec spec) {
+  private static void setDeletionOrder(MachineDeployment deployment, MachineSetSpec spec) {
     if (deployment.getSpec().deletion == null || deployment.getSpec().deletion.order == null) {
       spec.deletion = null;
       return;
@@ -316,8 +325,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   }
 
   /**
-   * @param hash label that tells the Machines of one set from others'; null if an adopted set has
-   *     none
+   * @param hash the label that separates the Machines of different sets; null if an adopted set
+   *     lacks it
    */
   private static MachineTemplateSpec template(MachineDeployment deployment, String hash) {
     MachineTemplateSpec source = deployment.getSpec().template;

@@ -16,23 +16,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a MachineHealthCheck finds of one Machine, by upstream's rules.
+ * The result of a MachineHealthCheck for one Machine, by upstream's rules.
  *
- * @param reason why it is sick; null if it is not
- * @param messages what is wrong, for people
- * @param due when it will be sick if nothing changes; null if nothing is wrong
+ * @param reason why the Machine is unhealthy; null if it is not
+ * @param messages the problems, for people
+ * @param due when the Machine becomes unhealthy if nothing changes; null if no timer runs
  */
 record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
-  private static final MachineHealth FINE = new MachineHealth(null, List.of(), null);
+  private static final MachineHealth HEALTHY = new MachineHealth(null, List.of(), null);
   private static final int STARTUP_SECONDS = 600;
 
   /**
-   * A Node that vanished counts from when the Machine has said so for this long: that the Cluster
-   * or the link to it ended comes by another topic, and may come a little later.
+   * A deleted Node counts only after the Machine has reported it for this long. The end of the
+   * Cluster or of its link arrives on another topic, and may arrive a little later.
    */
-  private static final Duration GONE_FOR_GOOD = Duration.ofSeconds(5);
+  private static final Duration NODE_DELETED_GRACE = Duration.ofSeconds(5);
 
-  boolean sick() {
+  boolean isUnhealthy() {
     return reason != null;
   }
 
@@ -52,16 +52,16 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
           List.of("marked for remediation via " + Labels.REMEDIATE + " annotation"),
           null);
     }
-    // The first control-plane Machine may be what keeps the control plane from being initialized.
+    // The first control-plane Machine may be the reason why the control plane is not initialized.
     if (!cluster.infrastructureProvisioned()
         || (!cluster.controlPlaneInitialized() && !MachineController.isControlPlane(machine))) {
-      return FINE;
+      return HEALTHY;
     }
-    List<Finding> findings = new ArrayList<>(machineConditions(machine, check));
+    List<Finding> findings = new ArrayList<>(checkMachineConditions(machine, check));
     findings.addAll(
         machine.getStatus() == null || machine.getStatus().nodeRef == null
-            ? startup(machine, check, since)
-            : node(machine, check, node));
+            ? checkStartup(machine, check, since)
+            : checkNode(machine, check, node));
     List<Finding> overdue =
         findings.stream().filter(finding -> !now.isBefore(finding.due())).toList();
     if (overdue.isEmpty()) {
@@ -69,38 +69,41 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
           .map(Finding::due)
           .min(Instant::compareTo)
           .map(due -> new MachineHealth(null, List.of(), due))
-          .orElse(FINE);
+          .orElse(HEALTHY);
     }
     return new MachineHealth(
         overdue.get(0).reason(), overdue.stream().map(Finding::message).toList(), null);
   }
 
-  /** Something that is wrong, and from when it counts. */
+  /** A problem, and the time from which it makes the Machine unhealthy. */
   private record Finding(MachineReason reason, String message, Instant due) {}
 
-  private static List<Finding> machineConditions(Machine machine, MachineHealthCheckSpec check) {
-    List<UnhealthyMachineCondition> wanted =
+  private static List<Finding> checkMachineConditions(
+      Machine machine, MachineHealthCheckSpec check) {
+    List<UnhealthyMachineCondition> rules =
         check.checks == null || check.checks.unhealthyMachineConditions == null
             ? List.of()
             : check.checks.unhealthyMachineConditions;
-    return wanted.stream()
+    return rules.stream()
         .flatMap(
-            bad ->
-                Conditions.get(MachineConditions.conditions(machine), bad.type).stream()
-                    .filter(condition -> condition.getStatus().equals(bad.status))
-                    .map(condition -> finding(bad, condition)))
+            rule ->
+                Conditions.get(MachineConditions.conditions(machine), rule.type).stream()
+                    .filter(condition -> condition.getStatus().equals(rule.status))
+                    .map(condition -> finding(rule, condition)))
         .toList();
   }
 
-  private static Finding finding(UnhealthyMachineCondition bad, Condition condition) {
+  private static Finding finding(UnhealthyMachineCondition rule, Condition condition) {
     return new Finding(
         MachineReason.UnhealthyMachine,
-        message("Machine", bad.type, bad.status, condition.getReason(), bad.timeoutSeconds),
-        Instant.parse(condition.getLastTransitionTime()).plusSeconds(bad.timeoutSeconds));
+        message("Machine", rule.type, rule.status, condition.getReason(), rule.timeoutSeconds),
+        Instant.parse(condition.getLastTransitionTime()).plusSeconds(rule.timeoutSeconds));
   }
 
-  /** The Machine has a while to get its Node, from when it could have got one. */
-  private static List<Finding> startup(
+  /**
+   * The startup timeout counts from the first moment at which the Machine could have got a Node.
+   */
+  private static List<Finding> checkStartup(
       Machine machine, MachineHealthCheckSpec check, Instant since) {
     int seconds =
         check.checks == null || check.checks.nodeStartupTimeoutSeconds == null
@@ -122,11 +125,11 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
     return List.of(
         new Finding(
             MachineReason.NodeStartupTimeout,
-            "Node failed to report startup in " + text(seconds),
+            "Node failed to report startup in " + formatDuration(seconds),
             begin.plusSeconds(seconds)));
   }
 
-  private static List<Finding> node(
+  private static List<Finding> checkNode(
       Machine machine, MachineHealthCheckSpec check, Optional<NodeObserved> node) {
     List<Condition> conditions = MachineConditions.conditions(machine);
     if (node.isEmpty()) {
@@ -140,18 +143,18 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
                   new Finding(
                       MachineReason.NodeDeleted,
                       "Node " + machine.getStatus().nodeRef.name + " has been deleted",
-                      gone.plus(GONE_FOR_GOOD)))
+                      gone.plus(NODE_DELETED_GRACE)))
           .stream()
           .toList();
     }
-    List<UnhealthyNodeCondition> wanted =
+    List<UnhealthyNodeCondition> rules =
         check.checks == null || check.checks.unhealthyNodeConditions == null
             ? List.of()
             : check.checks.unhealthyNodeConditions;
     List<Finding> findings = new ArrayList<>();
-    for (UnhealthyNodeCondition bad : wanted) {
-      if (status(node.get(), bad.type).equals(bad.status)) {
-        since(machine, node.get(), bad.type)
+    for (UnhealthyNodeCondition rule : rules) {
+      if (status(node.get(), rule.type).equals(rule.status)) {
+        transitionTime(machine, node.get(), rule.type)
             .ifPresent(
                 since ->
                     findings.add(
@@ -159,11 +162,11 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
                             MachineReason.UnhealthyNode,
                             message(
                                 "Node",
-                                bad.type,
-                                bad.status,
-                                bad.type.equals("Ready") ? node.get().getReadyReason() : "",
-                                bad.timeoutSeconds),
-                            since.plusSeconds(bad.timeoutSeconds))));
+                                rule.type,
+                                rule.status,
+                                rule.type.equals("Ready") ? node.get().getReadyReason() : "",
+                                rule.timeoutSeconds),
+                            since.plusSeconds(rule.timeoutSeconds))));
       }
     }
     return findings;
@@ -179,11 +182,11 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
         : MachineConditions.status(node.getReady());
   }
 
-  /** Where the Node's own time is not told, the Machine knows when it heard of Ready. */
-  private static Optional<Instant> since(Machine machine, NodeObserved node, String type) {
-    Instant told = node.getConditionsSince().get(type);
-    return told != null
-        ? Optional.of(told)
+  /** If the Node reports no time for Ready, the Machine's condition NodeReady has it. */
+  private static Optional<Instant> transitionTime(Machine machine, NodeObserved node, String type) {
+    Instant reported = node.getConditionsSince().get(type);
+    return reported != null
+        ? Optional.of(reported)
         : Optional.of("NodeReady")
             .filter(any -> type.equals("Ready") && node.getReady() != ConditionStatus.TRUE)
             .flatMap(
@@ -194,11 +197,15 @@ record MachineHealth(MachineReason reason, List<String> messages, Instant due) {
       String subject, String type, String status, String reason, int seconds) {
     return "Condition %s on %s is reporting status %s%s for more than %s"
         .formatted(
-            type, subject, status, reason.isEmpty() ? "" : " with reason " + reason, text(seconds));
+            type,
+            subject,
+            status,
+            reason.isEmpty() ? "" : " with reason " + reason,
+            formatDuration(seconds));
   }
 
-  /** As Go prints it: 5m0s. */
-  private static String text(int seconds) {
+  /** Formats a duration as Go does: 5m0s. */
+  private static String formatDuration(int seconds) {
     Duration duration = Duration.ofSeconds(seconds);
     String hours = duration.toHours() > 0 ? duration.toHours() + "h" : "";
     String minutes = duration.toMinutes() > 0 ? duration.toMinutesPart() + "m" : "";

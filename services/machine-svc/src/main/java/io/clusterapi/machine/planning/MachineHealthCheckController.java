@@ -19,14 +19,16 @@ import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /**
- * Looks at the Machines of one MachineHealthCheck and marks the sick ones. Who owns them replaces
- * them. While the link to an initialized cluster is down nothing is known of its Nodes, and nobody
- * is judged; before a Machine is marked, {@link SecondLook} asks the cluster itself.
+ * Checks the Machines of a MachineHealthCheck and marks the unhealthy Machines. Their owner
+ * replaces them. While the link to an initialized cluster is down, its Nodes are unknown and no
+ * Machine is checked. Before a Machine is marked, {@link NodeInspection} reads its Node in the
+ * cluster.
  */
 public final class MachineHealthCheckController implements Controller<MachineHealthCheck> {
   private static final String SUCCEEDED = "HealthCheckSucceeded";
@@ -72,10 +74,10 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     if (check.getStatus() == null) {
       check.setStatus(new MachineHealthCheckStatus());
     }
-    Objects.label(check, Labels.CLUSTER, check.getSpec().clusterName);
-    Objects.ownedByCluster(check, check.getSpec().clusterName, cluster.get().uid());
+    Objects.setLabel(check, Labels.CLUSTER, check.getSpec().clusterName);
+    Objects.ensureClusterOwner(check, check.getSpec().clusterName, cluster.get().uid());
     boolean paused = cluster.get().pauses(check);
-    set(
+    setCondition(
         check,
         snapshot.now(),
         Conditions.of(
@@ -83,24 +85,24 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             paused,
             (paused ? MachineReason.Paused : MachineReason.NotPaused).name(),
             ""));
-    if (paused || cluster.get().deleting() || isBlind(cluster.get(), snapshot)) {
+    if (paused || cluster.get().deleting() || isLinkDown(cluster.get(), snapshot)) {
       return scope.build();
     }
     if (scope.memory().initializedAt() == 0 && cluster.get().controlPlaneInitialized()) {
       scope.remember(new HealthCheckMemory(snapshot.now().toEpochMilli()));
     }
-    judge(cluster.get(), scope);
+    checkMachines(cluster.get(), scope);
     check.getStatus().observedGeneration = check.getMetadata().getGeneration();
     return scope.build();
   }
 
-  /** Nodes are seen through the link to the cluster only. */
-  private static boolean isBlind(ClusterSummary cluster, ClusterSnapshot snapshot) {
+  /** The link to the cluster is the only source of Nodes. */
+  private static boolean isLinkDown(ClusterSummary cluster, ClusterSnapshot snapshot) {
     return cluster.controlPlaneInitialized()
         && !snapshot.view(WorkloadObserved.class).map(WorkloadObserved::getConnected).orElse(false);
   }
 
-  private static void judge(
+  private static void checkMachines(
       ClusterSummary cluster, PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     MachineHealthCheck check = scope.object();
     ClusterSnapshot snapshot = scope.snapshot();
@@ -112,13 +114,13 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             .filter(machine -> !Objects.annotations(machine).containsKey(Labels.SKIP_REMEDIATION))
             .toList();
     List<Machine> healthy = new ArrayList<>();
-    List<Sick> sick = new ArrayList<>();
+    List<Unhealthy> unhealthy = new ArrayList<>();
     for (Machine machine : targets) {
       Optional<NodeObserved> node = MachineSummary.node(machine, snapshot);
       MachineHealth health =
           MachineHealth.of(machine, check.getSpec(), cluster, node, initializedAt, snapshot.now());
-      if (health.sick()) {
-        sick.add(new Sick(machine, health));
+      if (health.isUnhealthy()) {
+        unhealthy.add(new Unhealthy(machine, health));
       } else if (health.due() != null) {
         scope.wakeAt(health.due());
       } else if (node.isPresent() && !Objects.isDeleting(machine)) {
@@ -133,7 +135,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     status.remediationsAllowed = budget.left();
     status.targets =
         targets.stream().map(machine -> machine.getMetadata().getName()).sorted().toList();
-    set(
+    setCondition(
         check,
         snapshot.now(),
         Conditions.of(
@@ -142,51 +144,67 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             (budget.allowed() ? MachineReason.RemediationAllowed : MachineReason.TooManyUnhealthy)
                 .name(),
             budget.objection()));
-    if (!budget.allowed() && !sick.isEmpty()) {
+    if (!budget.allowed() && !unhealthy.isEmpty()) {
       scope.because(new Note(MachineReason.RemediationRestricted, budget.objection()));
     }
-    healthy.forEach(machine -> succeeded(machine, scope));
-    SecondLook look = new SecondLook(scope);
+    healthy.forEach(machine -> markHealthy(machine, scope));
+    NodeInspection inspection = new NodeInspection(scope);
     ExternalRemediation external = new ExternalRemediation(scope);
-    external.withdrawAllBut(
-        sick.stream().map(one -> one.machine().getMetadata().getUid()).collect(Collectors.toSet()));
-    List<Machine> doubtful = new ArrayList<>();
-    for (Sick one : sick) {
+    external.withdrawAllExcept(notHealthy(check, healthy, snapshot));
+    List<Machine> inspected = new ArrayList<>();
+    for (Unhealthy target : unhealthy) {
       boolean certain =
-          isCertain(one, cluster, budget.allowed()) || external.isRequested(one.machine());
+          needsNoInspection(target, cluster, budget.allowed())
+              || external.isRequested(target.machine());
       if (!certain) {
-        doubtful.add(one.machine());
+        inspected.add(target.machine());
       }
-      if (certain || look.confirms(one.machine(), one.health())) {
-        failed(one, budget.allowed(), scope);
+      if (certain || inspection.confirms(target.machine(), target.health())) {
+        markUnhealthy(target, budget.allowed(), scope);
       }
     }
-    look.forgetAllBut(doubtful);
+    inspection.forgetAllExcept(inspected);
   }
 
   /**
-   * Whether nothing new follows, a user said so, or the cluster cannot be asked yet. What was
-   * marked while too many were sick is looked at once more before it is replaced: when an outage
-   * ends, the news of those that recovered come one after the other.
+   * Whether the Machine is marked without an inspection: the mark changes nothing, a user asked for
+   * it, or the cluster cannot be reached yet. A Machine that was marked while too many were
+   * unhealthy is inspected again before it is replaced: after an outage, the recovered Nodes are
+   * reported one by one.
    */
-  private static boolean isCertain(Sick sick, ClusterSummary cluster, boolean remediate) {
-    List<Condition> conditions = MachineConditions.conditions(sick.machine());
+  private static boolean needsNoInspection(
+      Unhealthy unhealthy, ClusterSummary cluster, boolean remediate) {
+    List<Condition> conditions = MachineConditions.conditions(unhealthy.machine());
     return (Conditions.isFalse(conditions, SUCCEEDED)
             && (!remediate || Conditions.isFalse(conditions, OWNER_REMEDIATED)))
-        || sick.health().reason() == MachineReason.HasRemediateAnnotation
+        || unhealthy.health().reason() == MachineReason.HasRemediateAnnotation
         || !cluster.controlPlaneInitialized();
   }
 
-  private record Sick(Machine machine, MachineHealth health) {}
+  /**
+   * The UIDs of the selected Machines that are not known to be healthy. A repair in progress
+   * restarts the timers of a check, and its request must survive that.
+   */
+  private static Set<String> notHealthy(
+      MachineHealthCheck check, List<Machine> healthy, ClusterSnapshot snapshot) {
+    Set<String> uids = new HashSet<>();
+    snapshot.all(Machine.class).stream()
+        .filter(machine -> selects(check, machine))
+        .forEach(machine -> uids.add(machine.getMetadata().getUid()));
+    healthy.forEach(machine -> uids.remove(machine.getMetadata().getUid()));
+    return uids;
+  }
+
+  private record Unhealthy(Machine machine, MachineHealth health) {}
 
   private static boolean selects(MachineHealthCheck check, Machine machine) {
     return !LabelSelectors.isEmpty(check.getSpec().selector)
         && LabelSelectors.matches(check.getSpec().selector, Objects.labels(machine));
   }
 
-  private static void succeeded(
+  private static void markHealthy(
       Machine machine, PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
-    // Most Machines are healthy most of the time, and a copy of each costs more than this look.
+    // Most Machines are healthy most of the time, and copying each costs more than this test.
     if (Conditions.get(MachineConditions.conditions(machine), SUCCEEDED)
         .filter(known -> known.getStatus().equals(Conditions.TRUE))
         .filter(
@@ -194,23 +212,25 @@ public final class MachineHealthCheckController implements Controller<MachineHea
         .isPresent()) {
       return;
     }
-    update(
+    updateMachine(
         machine,
         List.of(Conditions.of(SUCCEEDED, true, MachineReason.HealthCheckSucceeded.name(), "")),
         Note.of(
             MachineReason.HealthCheckSucceeded,
-            "MachineHealthCheck %s finds it healthy",
+            "MachineHealthCheck %s finds the Machine healthy",
             scope.object().getMetadata().getName()),
         scope);
   }
 
-  private static void failed(
-      Sick sick, boolean remediate, PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
+  private static void markUnhealthy(
+      Unhealthy unhealthy,
+      boolean remediate,
+      PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     MachineHealthCheck check = scope.object();
-    Machine machine = sick.machine();
-    List<String> messages = new ArrayList<>(sick.health().messages());
-    if (!remediate && !Objects.isDeleting(machine) && !Remediation.isWanted(machine)) {
-      // The tree of a cluster shows Machines, but no health checks.
+    Machine machine = unhealthy.machine();
+    List<String> messages = new ArrayList<>(unhealthy.health().messages());
+    if (!remediate && !Objects.isDeleting(machine) && !Remediation.isMarked(machine)) {
+      // clusterctl's tree of a cluster shows Machines, but no health checks.
       messages.add(RemediationBudget.restriction(check));
     }
     List<Condition> conditions = new ArrayList<>();
@@ -218,10 +238,10 @@ public final class MachineHealthCheckController implements Controller<MachineHea
         Conditions.of(
             SUCCEEDED,
             false,
-            sick.health().reason().name(),
+            unhealthy.health().reason().name(),
             "Health check failed:\n  * " + String.join("\n  * ", messages)));
     if (remediate && !Objects.isDeleting(machine)) {
-      if (ExternalRemediation.isWanted(check)) {
+      if (ExternalRemediation.isConfigured(check)) {
         new ExternalRemediation(scope).request(machine).ifPresent(conditions::add);
       } else if (!Conditions.isFalse(MachineConditions.conditions(machine), OWNER_REMEDIATED)) {
         conditions.add(
@@ -232,24 +252,24 @@ public final class MachineHealthCheckController implements Controller<MachineHea
                 "Waiting for remediation"));
       }
     }
-    update(
+    updateMachine(
         machine,
         conditions,
         Note.of(
             MachineReason.MachineMarkedUnhealthy,
             "marked as unhealthy by MachineHealthCheck %s: %s",
             check.getMetadata().getName(),
-            String.join("; ", sick.health().messages())),
+            String.join("; ", unhealthy.health().messages())),
         scope);
   }
 
-  private static void update(
+  private static void updateMachine(
       Machine machine,
       List<Condition> conditions,
       Note because,
       PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     if (machine.getStatus() == null) {
-      return; // its own planner has not seen it yet
+      return; // the Machine's controller has not planned it yet
     }
     Machine next = Mapper.copy(machine, Machine.class);
     next.getStatus().conditions =
@@ -265,7 +285,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     scope.effect(new Effect.Update(next, because));
   }
 
-  private static void set(MachineHealthCheck check, Instant now, Condition condition) {
+  private static void setCondition(MachineHealthCheck check, Instant now, Condition condition) {
     check.getStatus().conditions =
         Conditions.set(
             check.getStatus().conditions, condition, check.getMetadata().getGeneration(), now);

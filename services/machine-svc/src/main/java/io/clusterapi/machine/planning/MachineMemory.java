@@ -5,22 +5,22 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 
 /**
- * What the Machine planner remembers beyond the Machine itself.
+ * The memory of a Machine. It is stored as JSON with these field names. Times are epoch
+ * milliseconds, and 0 before the event.
  *
- * @param bootstrapRequested a bootstrap configuration was asked for
- * @param hostRequested a host was asked for
+ * @param bootstrapRequested a bootstrap configuration was requested
+ * @param hostRequested a host was requested
  * @param drained the Pods of the Node are gone
  * @param detached the volumes of the Node are detached
- * @param hostReturnedAt epoch milliseconds when the host was given back last, 0 before
- * @param hostFirstReturnedAt the same of the first time
- * @param hostSeen the infrastructure machine was seen since
- * @param bootstrapDiscardedAt epoch milliseconds when the bootstrap configuration was dropped, 0
- *     before
- * @param nodeDeleted the Node is deleted, or was given up
- * @param nodeDeletionBegunAt epoch milliseconds when its deletion was begun, 0 before
- * @param nodeSynced what was last written to the Node, as a hash; null before
- * @param asked when the last of configuration, host and the configuration's end was asked for
- * @param handedDown what it has from the template of its control plane
+ * @param hostReturnedAt when the host was last released
+ * @param hostFirstReturnedAt when the host was first released
+ * @param hostSeen the infrastructure machine has been seen
+ * @param bootstrapDiscardedAt when the bootstrap configuration was discarded
+ * @param nodeDeleted the Node is deleted, or its deletion was given up
+ * @param nodeDeletionBegunAt when the deletion of the Node began
+ * @param nodeSynced a hash of the last write to the Node; null before the first
+ * @param asked the times of the latest request: for the configuration, the host, or the discarding
+ * @param handedDown the keys that the Machine has from the template of its control plane
  */
 @RecordBuilder
 public record MachineMemory(
@@ -39,7 +39,7 @@ public record MachineMemory(
     TemplateKeys handedDown)
     implements MachineMemoryBuilder.With {
 
-  /** Times are missing in what was remembered before they were kept. */
+  /** Memories of older releases lack some fields. */
   public MachineMemory {
     if (hostFirstReturnedAt == 0) {
       hostFirstReturnedAt = hostReturnedAt;
@@ -55,11 +55,11 @@ public record MachineMemory(
   static final MachineMemory NOTHING =
       new MachineMemory(false, false, false, false, 0, 0, false, 0, false, 0, null, null, null);
 
-  MachineMemory askingForBootstrap(Instant now) {
+  MachineMemory requestingBootstrap(Instant now) {
     return with(next -> next.bootstrapRequested(true).asked(asked(bootstrapRequested, now)));
   }
 
-  MachineMemory askingForHost(Instant now) {
+  MachineMemory requestingHost(Instant now) {
     return with(next -> next.hostRequested(true).asked(asked(hostRequested, now)));
   }
 

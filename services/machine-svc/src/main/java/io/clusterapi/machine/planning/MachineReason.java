@@ -2,7 +2,10 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.planning.Reason;
 
-/** Words of machine-svc for why it acts, waits or reports; upstream's where upstream has one. */
+/**
+ * The reasons in machine-svc's notes and conditions. They are upstream's words where upstream has
+ * them.
+ */
 public enum MachineReason implements Reason {
   // Machine
   BootstrapRequested,

@@ -5,7 +5,10 @@ import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.model.core.Machine;
 import java.util.Optional;
 
-/** One reconciliation of a Machine, with what others say of it and its Cluster. */
+/**
+ * One reconciliation of a Machine, with the facts that other services publish about it and its
+ * Cluster.
+ */
 final class MachineScope extends PlanningScope<Machine, MachineMemory> {
   private final Optional<ClusterSummary> cluster;
   private final MachineSummary summary;

@@ -26,9 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a number of equal Machines. It creates missing ones all at once and deletes surplus ones.
- * Their names derive from the set's UID and a number that only grows, so a crash between deciding
- * and storing cannot create a Machine twice.
+ * Keeps a number of equal Machines. It creates missing Machines in batches and deletes surplus
+ * Machines. Their names derive from the set's UID and a number that only grows, so a crash between
+ * deciding and storing cannot create a Machine twice.
  */
 public final class MachineSetController implements Controller<MachineSet> {
   private static final String TEMPLATE = "Template";
@@ -44,7 +44,7 @@ public final class MachineSetController implements Controller<MachineSet> {
       return Objects.isControlledBy(machine, set)
           || (MachineController.isControlPlane(machine)
               ? mayWaitForControlPlane(set)
-              : Adoption.isFor(set, set.getSpec().selector, machine));
+              : Adoption.canAdopt(set, set.getSpec().selector, machine));
     }
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
@@ -69,38 +69,38 @@ public final class MachineSetController implements Controller<MachineSet> {
       set.setStatus(new MachineSetStatus());
     }
     if (!Objects.isDeleting(set)) {
-      Objects.finalizer(set, Labels.MACHINESET_FINALIZER, true);
-      Objects.label(set, Labels.CLUSTER, set.getSpec().clusterName);
+      Objects.addFinalizer(set, Labels.MACHINESET_FINALIZER);
+      Objects.setLabel(set, Labels.CLUSTER, set.getSpec().clusterName);
     }
     if (cluster.isPresent() && cluster.get().pauses(set)) {
-      SetConditions.paused(set, scope.now());
+      SetConditions.setPaused(set, scope.now());
       return scope.build();
     }
     if (cluster.isPresent() && Objects.controller(set).isEmpty()) {
-      Objects.ownedByCluster(set, set.getSpec().clusterName, cluster.get().uid());
+      Objects.ensureClusterOwner(set, set.getSpec().clusterName, cluster.get().uid());
       if (cluster.get().removesWorkers() && !Objects.isDeleting(set)) {
         scope.effect(
             new Effect.Delete(
                 set, new Note(MachineReason.ClusterDeleting, "the Cluster is being deleted")));
       }
     }
-    List<Machine> machines = machines(scope, cluster);
+    List<Machine> machines = claimMachines(scope, cluster);
     if (!machines.isEmpty()) {
-      handDown(machines, scope);
+      propagateInPlace(machines, scope);
     }
     List<String> blocked = List.of();
     if (Objects.isDeleting(set)) {
-      dissolve(machines, scope);
+      deleteAllMachines(machines, scope);
     } else if (cluster.isPresent() && !cluster.get().deleting()) {
       new Remediation(scope).plan(machines);
       blocked = scale(machines, scope);
     }
-    SetConditions.compute(set, machines, blocked, scope.now());
+    SetConditions.updateStatus(set, machines, blocked, scope.now());
     return scope.build();
   }
 
-  /** The Machines of the set, with those that it adopts. */
-  private static List<Machine> machines(
+  /** Adopts matching Machines, and returns all Machines of the set. */
+  private static List<Machine> claimMachines(
       PlanningScope<MachineSet, SetMemory> scope, Optional<ClusterSummary> cluster) {
     MachineSet set = scope.object();
     boolean adopts = cluster.isPresent() && !cluster.get().deleting();
@@ -110,31 +110,32 @@ public final class MachineSetController implements Controller<MachineSet> {
         machines.add(machine);
       } else if (adopts
           && !MachineController.isControlPlane(machine)
-          && Adoption.isFor(set, set.getSpec().selector, machine)) {
-        Machine adopted = Adoption.adopted(machine, set, Machine.class);
+          && Adoption.canAdopt(set, set.getSpec().selector, machine)) {
+        Machine adopted = Adoption.adoptedCopy(machine, set, Machine.class);
         machines.add(adopted);
         scope.effect(
             new Effect.Update(
                 adopted,
                 Note.of(
                     MachineReason.Adopted,
-                    "MachineSet %s selects it and nothing controls it",
+                    "MachineSet %s adopts the Machine: it matches the selector and has no controller",
                     set.getMetadata().getName())));
       }
     }
     return machines;
   }
 
-  private static void handDown(List<Machine> machines, PlanningScope<MachineSet, SetMemory> scope) {
+  private static void propagateInPlace(
+      List<Machine> machines, PlanningScope<MachineSet, SetMemory> scope) {
     MachineSet set = scope.object();
     InPlaceChanges changes = InPlaceChanges.of(set, machine(set, 0), scope.memory().handedDown());
     if (!changes.keys().equals(changes.before())) {
       scope.remember(new SetMemory(scope.memory().nextOrdinal(), changes.keys()));
     }
     for (Machine machine : machines) {
-      if (!changes.areMade(machine)) {
+      if (!changes.isAppliedTo(machine)) {
         Machine next = Mapper.copy(machine, Machine.class);
-        changes.make(next);
+        changes.applyTo(next);
         scope.effect(
             new Effect.Update(
                 next,
@@ -146,19 +147,21 @@ public final class MachineSetController implements Controller<MachineSet> {
     }
   }
 
-  private static void dissolve(List<Machine> machines, PlanningScope<MachineSet, SetMemory> scope) {
+  private static void deleteAllMachines(
+      List<Machine> machines, PlanningScope<MachineSet, SetMemory> scope) {
     if (machines.isEmpty()) {
-      Objects.finalizer(scope.object(), Labels.MACHINESET_FINALIZER, false);
+      Objects.removeFinalizer(scope.object(), Labels.MACHINESET_FINALIZER);
     }
     machines.forEach(
         machine ->
-            delete(machine, MachineReason.OwnerDeleting, "its MachineSet is being deleted", scope));
+            deleteMachine(
+                machine, MachineReason.OwnerDeleting, "its MachineSet is being deleted", scope));
   }
 
   /**
-   * Creates missing Machines or deletes surplus ones. A Machine that is being deleted counts until
-   * it is gone, as upstream counts it: its host still exists, and one more host beside it would
-   * exceed what was asked for. Of surplus Machines those being deleted are the first.
+   * Creates missing Machines or deletes surplus Machines. A Machine that is being deleted counts
+   * until it is gone, as upstream counts it: its host still exists, and a further host would exceed
+   * the replicas. Such Machines are also the first of a surplus.
    *
    * @return why missing Machines are not created yet
    */
@@ -169,15 +172,21 @@ public final class MachineSetController implements Controller<MachineSet> {
     int difference = desired - machines.size();
     if (difference > 0 && !Objects.annotations(set).containsKey(Labels.DISABLE_CREATE)) {
       List<String> blocked = PreflightChecks.failing(set, scope.snapshot());
-      if (blocked.isEmpty()) {
-        create(difference, machines.size(), scope);
+      if (!blocked.isEmpty()) {
+        return blocked;
       }
-      return blocked;
+      MachineBatch batch =
+          MachineBatch.next(difference, machines, scope.snapshot().all(Machine.class));
+      createMachines(batch.size(), machines.size(), scope);
+      if (batch.limit().filter(MachineBatch.Limit::countsOtherSets).isPresent()) {
+        scope.wakeAfter(MachineBatch.RECHECK);
+      }
+      return batch.limit().map(MachineBatch.Limit::message).stream().toList();
     } else if (difference < 0) {
       String order = set.getSpec().deletion == null ? null : set.getSpec().deletion.order;
       for (Machine machine :
           DeletionOrder.sorted(machines, order, scope.now()).subList(0, -difference)) {
-        delete(
+        deleteMachine(
             machine,
             MachineReason.ScalingDown,
             "MachineSet %s has %d Machines, wants %d"
@@ -192,7 +201,8 @@ public final class MachineSetController implements Controller<MachineSet> {
     return set.getSpec().replicas == null ? 1 : set.getSpec().replicas;
   }
 
-  private static void create(int count, int existing, PlanningScope<MachineSet, SetMemory> scope) {
+  private static void createMachines(
+      int count, int existing, PlanningScope<MachineSet, SetMemory> scope) {
     MachineSet set = scope.object();
     long ordinal = scope.memory().nextOrdinal();
     for (int i = 0; i < count; i++) {
@@ -204,12 +214,12 @@ public final class MachineSetController implements Controller<MachineSet> {
                   "MachineSet %s has %d Machines, wants %d",
                   set.getMetadata().getName(),
                   existing + i,
-                  existing + count)));
+                  desired(set))));
     }
     scope.remember(new SetMemory(ordinal + count, scope.memory().handedDown()));
   }
 
-  /** The Machine with that number. It refers to the objects that will be cloned for it. */
+  /** The Machine with this ordinal. It refers to the objects that will be cloned for it. */
   static Machine machine(MachineSet set, long ordinal) {
     MachineNamingSpec naming = set.getSpec().machineNaming;
     String name =
@@ -228,15 +238,15 @@ public final class MachineSetController implements Controller<MachineSet> {
     putAll(labels, set.getSpec().selector == null ? null : set.getSpec().selector.getMatchLabels());
     labels.put(Labels.CLUSTER, set.getSpec().clusterName);
     labels.put(Labels.SET, LabelValues.of(set.getMetadata().getName()));
-    copy(set, Labels.DEPLOYMENT, labels);
+    copyLabel(set, Labels.DEPLOYMENT, labels);
     MachineSpec spec =
         Mapper.value(Mapper.json().valueToTree(set.getSpec().template.spec), MachineSpec.class);
     spec.clusterName = set.getSpec().clusterName;
     spec.infrastructureRef =
-        cloned(spec.infrastructureRef, name, Labels.INFRASTRUCTURE_TEMPLATE, annotations);
+        referToClone(spec.infrastructureRef, name, Labels.INFRASTRUCTURE_TEMPLATE, annotations);
     if (spec.bootstrap.configRef != null) {
       spec.bootstrap.configRef =
-          cloned(spec.bootstrap.configRef, name, Labels.BOOTSTRAP_TEMPLATE, annotations);
+          referToClone(spec.bootstrap.configRef, name, Labels.BOOTSTRAP_TEMPLATE, annotations);
     }
     if (spec.deletion == null) {
       spec.deletion = new MachineSpec.Deletion();
@@ -258,8 +268,11 @@ public final class MachineSetController implements Controller<MachineSet> {
     return machine;
   }
 
-  /** Replaces a reference to a template by one to its clone; leaves other references alone. */
-  private static ContractVersionedObjectReference cloned(
+  /**
+   * Turns a reference to a template into a reference to its clone. Other references stay as they
+   * are.
+   */
+  private static ContractVersionedObjectReference referToClone(
       ContractVersionedObjectReference reference,
       String name,
       String annotation,
@@ -276,7 +289,7 @@ public final class MachineSetController implements Controller<MachineSet> {
     return clone;
   }
 
-  private static void delete(
+  private static void deleteMachine(
       Machine machine,
       MachineReason reason,
       String message,
@@ -286,7 +299,7 @@ public final class MachineSetController implements Controller<MachineSet> {
     }
   }
 
-  private static void copy(MachineSet set, String key, Map<String, String> labels) {
+  private static void copyLabel(MachineSet set, String key, Map<String, String> labels) {
     String value = Objects.labels(set).get(key);
     if (value != null) {
       labels.put(key, value);

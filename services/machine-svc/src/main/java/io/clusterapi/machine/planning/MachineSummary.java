@@ -18,17 +18,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What others say that concerns one Machine.
+ * The facts that other services publish about a Machine.
  *
- * @param bootstrapExists the bootstrap configuration is there
- * @param bootstrap its state
- * @param hostExists the infrastructure machine is there
- * @param host its state
+ * @param bootstrapExists the bootstrap configuration exists
+ * @param bootstrap the state of the bootstrap configuration
+ * @param hostExists the infrastructure machine exists
+ * @param host the state of the infrastructure machine
  * @param node the Node with the Machine's providerID
- * @param nodesWithoutProvider while the Machine has no Node: how many have no providerID yet
+ * @param nodesWithoutProvider the number of Nodes without a providerID, while the Machine has no
+ *     Node
  * @param workload the link to the workload cluster
- * @param outdated why its MachineDeployment or control plane replaces it; empty if it does not
- * @param now instant of planning
+ * @param outdated why the Machine's owner replaces it; empty if it is up to date
+ * @param now the time of planning
  */
 public record MachineSummary(
     boolean bootstrapExists,
@@ -60,17 +61,17 @@ public record MachineSummary(
             || snapshot.view(InfraMachineDesired.class, infra.kind, infra.name).isPresent(),
         host,
         node,
-        node.isPresent() ? 0 : withoutProvider(snapshot),
+        node.isPresent() ? 0 : countNodesWithoutProvider(snapshot),
         snapshot.view(WorkloadObserved.class),
         outdated(machine, snapshot),
         snapshot.now());
   }
 
   private static List<String> outdated(Machine machine, ClusterSnapshot snapshot) {
-    List<String> told =
+    List<String> reported =
         ControlPlaneReports.of(machine, snapshot).map(MachineReport::getOutdated).orElse(List.of());
-    if (!told.isEmpty()) {
-      return told;
+    if (!reported.isEmpty()) {
+      return reported;
     }
     if (MachineController.isControlPlane(machine)) {
       return snapshot.views(ControlPlaneDesired.class).stream()
@@ -93,7 +94,7 @@ public record MachineSummary(
         .orElse(List.of());
   }
 
-  private static int withoutProvider(ClusterSnapshot snapshot) {
+  private static int countNodesWithoutProvider(ClusterSnapshot snapshot) {
     return (int)
         snapshot.views(NodeObserved.class).stream()
             .filter(node -> node.getProviderId().isEmpty())
@@ -106,7 +107,7 @@ public record MachineSummary(
       return Optional.empty();
     }
     if (machine.getStatus() != null && machine.getStatus().nodeRef != null) {
-      // One that another Machine's host registered since under the same name is not this one's.
+      // Another Machine's host may have registered a Node under the same name since.
       return snapshot
           .view(NodeObserved.class, "Node", machine.getStatus().nodeRef.name)
           .filter(

@@ -13,15 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a Machine says of its Node: conditions NodeReady and NodeHealthy. */
+/** Computes the conditions NodeReady and NodeHealthy of a Machine. */
 final class NodeConditions {
-  private static final String WHO_SETS_IT =
+  private static final String PROVIDER_ID_HINT =
       "the cloud controller manager of the cluster sets it, or kubelet's --provider-id";
 
-  /** The last news of a Node count this long after the link to its cluster broke. */
+  /** The last state of a Node counts for this long after the link to its cluster broke. */
   private static final Duration REMOTE_GRACE = Duration.ofMinutes(5);
 
-  /** How long after its host a Node may come without anybody wondering. */
+  /** A Node normally registers within this time after its host is ready. */
   private static final Duration NODE_GRACE = Duration.ofSeconds(30);
 
   private static final List<String> PRESSURES =
@@ -37,7 +37,7 @@ final class NodeConditions {
     this.plan = plan;
   }
 
-  /** Those to set; none when the last ones are to stay. */
+  /** The conditions to set; empty if the stored conditions must stay. */
   List<Condition> compute(Optional<ClusterSummary> cluster) {
     if (machine.getStatus().nodeRef == null) {
       return withoutNode(cluster);
@@ -48,7 +48,7 @@ final class NodeConditions {
       Instant last = down.get().getLastProbeSuccess();
       Instant deadline = last == null ? Instant.EPOCH : last.plus(REMOTE_GRACE);
       if (!summary.now().isBefore(deadline)) {
-        return both(
+        return bothConditions(
             Conditions.UNKNOWN,
             MachineReason.ConnectionDown,
             last == null
@@ -58,12 +58,12 @@ final class NodeConditions {
       plan.wakeAt(deadline);
     }
     if (summary.node().isPresent()) {
-      return List.of(healthy(summary.node().get()), ready(summary.node().get()));
+      return List.of(healthyCondition(summary.node().get()), readyCondition(summary.node().get()));
     }
-    // While the Node cannot be read, nobody knows whether it is gone.
+    // While the Node cannot be read, it is unknown whether the Node is gone.
     return down.isPresent() && Conditions.has(machine.getStatus().conditions, "NodeHealthy")
         ? List.of()
-        : both(
+        : bothConditions(
             Conditions.FALSE,
             MachineReason.NodeDeleted,
             "Node "
@@ -74,9 +74,10 @@ final class NodeConditions {
 
   private List<Condition> withoutNode(Optional<ClusterSummary> cluster) {
     if (Objects.isDeleting(machine)) {
-      return both(Conditions.UNKNOWN, MachineReason.NodeDoesNotExist, "Node does not exist");
+      return bothConditions(
+          Conditions.UNKNOWN, MachineReason.NodeDoesNotExist, "Node does not exist");
     }
-    return both(Conditions.UNKNOWN, MachineReason.InspectionFailed, waitingFor(cluster));
+    return bothConditions(Conditions.UNKNOWN, MachineReason.InspectionFailed, waitingFor(cluster));
   }
 
   private String waitingFor(Optional<ClusterSummary> cluster) {
@@ -94,7 +95,7 @@ final class NodeConditions {
     return "Waiting for a Node with spec.providerID "
         + machine.getSpec().providerID
         + " to exist"
-        + withoutProvider();
+        + providerIdHint();
   }
 
   /**
@@ -103,7 +104,7 @@ final class NodeConditions {
    * after 30 s, 1 min, 2 min and so on, not at each change of a Node: otherwise 500 new machines
    * would cause 500 plans each.
    */
-  private String withoutProvider() {
+  private String providerIdHint() {
     Optional<Instant> since =
         Conditions.lastTransition(machine.getStatus().conditions, "InfrastructureReady");
     if (since.isEmpty()) {
@@ -119,12 +120,13 @@ final class NodeConditions {
     }
     return switch (summary.nodesWithoutProvider()) {
       case 0 -> "";
-      case 1 -> "; 1 Node has none: " + WHO_SETS_IT;
-      default -> "; %d Nodes have none: %s".formatted(summary.nodesWithoutProvider(), WHO_SETS_IT);
+      case 1 -> "; 1 Node has none: " + PROVIDER_ID_HINT;
+      default ->
+          "; %d Nodes have none: %s".formatted(summary.nodesWithoutProvider(), PROVIDER_ID_HINT);
     };
   }
 
-  private static Condition ready(NodeObserved node) {
+  private static Condition readyCondition(NodeObserved node) {
     MachineReason reason =
         switch (node.getReady()) {
           case TRUE -> MachineReason.NodeReady;
@@ -138,7 +140,7 @@ final class NodeConditions {
         node.getReady() == ConditionStatus.TRUE ? "" : "* Node.Ready: " + readyMessage(node));
   }
 
-  private static Condition healthy(NodeObserved node) {
+  private static Condition healthyCondition(NodeObserved node) {
     List<String> problems = new ArrayList<>();
     boolean bad = node.getReady() == ConditionStatus.FALSE;
     if (node.getReady() != ConditionStatus.TRUE) {
@@ -167,7 +169,8 @@ final class NodeConditions {
         : node.getReadyMessage();
   }
 
-  private static List<Condition> both(String status, MachineReason reason, String message) {
+  private static List<Condition> bothConditions(
+      String status, MachineReason reason, String message) {
     return List.of(
         Conditions.of("NodeHealthy", status, reason.name(), message),
         Conditions.of("NodeReady", status, reason.name(), message));

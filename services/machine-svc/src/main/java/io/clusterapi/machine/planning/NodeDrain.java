@@ -15,8 +15,8 @@ import java.time.Instant;
 import java.util.function.Function;
 
 /**
- * Empties the Node of a Machine that is being deleted: first its Pods go, then its volumes are
- * detached. Each of the two has an annotation that skips it and a timeout of its own, so a drain
+ * Empties the Node of a Machine that is being deleted: evicts its Pods, then waits until its
+ * volumes are detached. Each step has its own timeout and an annotation that skips it. So a drain
  * that is skipped or given up still waits for the volumes.
  */
 public final class NodeDrain {
@@ -26,44 +26,48 @@ public final class NodeDrain {
   /** Operation that waits until the volumes of the Node are detached. */
   public static final String VOLUMES = "detach-volumes";
 
-  /** Result of a drain after which no volume is attached; it saves the second operation. */
+  /** The result of a drain that leaves no volume attached. It saves the second operation. */
   public static final String DETACHED = "{\"detached\":true}";
 
-  /** One that failed for good is begun anew after this, as upstream tries again. */
-  private static final Duration AGAIN = Duration.ofSeconds(20);
+  /**
+   * An operation that failed for good begins again after this time, because upstream also retries.
+   */
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(20);
 
   private final MachineScope scope;
   private final Machine machine;
-  private final MachineStatus.Deletion began;
+  private final MachineStatus.Deletion progress;
   private final ArrayNode rules;
 
   private NodeDrain(MachineScope scope) {
     this.scope = scope;
     this.machine = scope.object();
-    this.began = machine.getStatus().deletion;
+    this.progress = machine.getStatus().deletion;
     this.rules = DrainRuleSelection.of(machine, scope.snapshot());
   }
 
-  /** Plans the next step. Returns whether nothing on the Node holds its host any more. */
-  static boolean isDone(MachineScope scope) {
+  /**
+   * Plans the next step. Returns true when nothing on the Node holds back the deletion of its host.
+   */
+  static boolean advance(MachineScope scope) {
     if (!hostRuns(scope)) {
-      end(scope);
+      cancel(scope);
       return true;
     }
     NodeDrain drain = new NodeDrain(scope);
-    return drain.podsAreGone() && drain.volumesAreDetached();
+    return drain.evictPods() && drain.awaitVolumes();
   }
 
-  /** Ends what was begun. */
-  static void end(MachineScope scope) {
+  /** Ends the operations of the drain. */
+  static void cancel(MachineScope scope) {
     scope.operations(PODS).forEach(Operation::forget);
     scope.operations(VOLUMES).forEach(Operation::forget);
   }
 
   /**
-   * Without its host nothing runs on the Node any more, but a Pod that a disruption budget protects
-   * could still not be evicted from it, and the drain would never end. The Node may even have come
-   * after its host was given back, when the Machine is deleted while it starts.
+   * A Node without a host runs nothing. But a Pod that a disruption budget protects still could not
+   * be evicted from it, and the drain would never end. If a Machine is deleted while it starts, its
+   * Node may even register after the host was released.
    */
   private static boolean hostRuns(MachineScope scope) {
     MachineSummary summary = scope.summary();
@@ -73,45 +77,48 @@ public final class NodeDrain {
         && summary.host().map(host -> host.getMeta().getDeletedAt() == null).orElse(true);
   }
 
-  private boolean podsAreGone() {
+  /** Returns true when the step is over. */
+  private boolean evictPods() {
     if (scope.memory().drained()
         || Objects.annotations(machine).containsKey(Labels.EXCLUDE_DRAIN)) {
       scope.operations(PODS).forEach(Operation::forget);
       return true;
     }
-    began.nodeDrainStartTime = since(began.nodeDrainStartTime);
-    return isOver(
+    progress.nodeDrainStartTime = startTime(progress.nodeDrainStartTime);
+    return runOperation(
         PODS,
         MachineReason.DrainingNode,
         "Drain not completed yet",
-        began.nodeDrainStartTime,
+        progress.nodeDrainStartTime,
         timeouts -> timeouts.nodeDrainTimeoutSeconds);
   }
 
-  private boolean volumesAreDetached() {
+  /** Returns true when the step is over. */
+  private boolean awaitVolumes() {
     if (scope.memory().detached()
         || Objects.annotations(machine).containsKey(Labels.EXCLUDE_VOLUMES)) {
       scope.operations(VOLUMES).forEach(Operation::forget);
       return true;
     }
-    began.waitForNodeVolumeDetachStartTime = since(began.waitForNodeVolumeDetachStartTime);
-    return isOver(
+    progress.waitForNodeVolumeDetachStartTime =
+        startTime(progress.waitForNodeVolumeDetachStartTime);
+    return runOperation(
         VOLUMES,
         MachineReason.WaitingForVolumeDetach,
         "Waiting for Node volumes to be detached",
-        began.waitForNodeVolumeDetachStartTime,
+        progress.waitForNodeVolumeDetachStartTime,
         timeouts -> timeouts.nodeVolumeDetachTimeoutSeconds);
   }
 
-  /** Whether an operation succeeded or took too long; else it is begun or goes on. */
-  private boolean isOver(
+  /** Begins or continues an operation. Returns true when it has succeeded or timed out. */
+  private boolean runOperation(
       String type,
       MachineReason reason,
-      String act,
+      String description,
       String since,
       Function<MachineSpec.Deletion, Integer> timeout) {
     String request = request();
-    // Rules may change while the Node is drained, and then count at once.
+    // Rules may change during the drain, and a change applies at once.
     Operation operation =
         rules.isEmpty()
             ? scope.operation(type)
@@ -126,7 +133,7 @@ public final class NodeDrain {
               || operation
                   .state()
                   .flatMap(OperationState::result)
-                  .map(SecondLook::read)
+                  .map(NodeInspection::readJson)
                   .filter(result -> result.path("detached").asBoolean())
                   .isPresent();
       scope.remember(scope.memory().with(next -> next.drained(true).detached(detached)));
@@ -139,29 +146,32 @@ public final class NodeDrain {
       if (!scope.now().isBefore(deadline)) {
         if (operation.state().isPresent()) {
           scope.because(
-              Note.of(reason, "given up after %d s: %s", seconds, operation.describe(act)));
+              Note.of(reason, "given up after %d s: %s", seconds, operation.describe(description)));
         }
         operation.forget();
         return true;
       }
       scope.wakeAt(deadline);
     }
-    if (operation.take(AGAIN) != Progress.FAILED) {
+    if (operation.take(RETRY_AFTER) != Progress.FAILED) {
       operation.begin(
-          request, Note.of(reason, "%s: Node %s", act, machine.getStatus().nodeRef.name));
+          request, Note.of(reason, "%s: Node %s", description, machine.getStatus().nodeRef.name));
     }
-    MachineConditions.deleting(
+    MachineConditions.setDeleting(
         machine,
         scope.now(),
         reason,
-        operation.problem().orElse(act + " (started at " + since + ")"));
+        operation.problem().orElse(description + " (started at " + since + ")"));
     return false;
   }
 
-  /** Begun at a time to come: the clock was set back, and the timeout would be as much longer. */
-  private String since(String begun) {
+  /**
+   * A start in the future means that the clock was set back. The timeout then starts now, or it
+   * would grow by the jump.
+   */
+  private String startTime(String begun) {
     return begun == null || scope.now().isBefore(Instant.parse(begun))
-        ? MachineDeletion.text(scope.now())
+        ? MachineDeletion.timestamp(scope.now())
         : begun;
   }
 

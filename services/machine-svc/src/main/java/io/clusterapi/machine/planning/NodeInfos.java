@@ -4,7 +4,7 @@ import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import java.util.Map;
 
-/** nodeInfo as Machines show it, from nodeInfo as events carry it. */
+/** Converts the nodeInfo of events to the nodeInfo of a Machine. */
 final class NodeInfos {
   private NodeInfos() {}
 

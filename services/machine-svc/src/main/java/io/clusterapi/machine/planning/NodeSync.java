@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Keeps on a Node what upstream's Machine controller keeps there: labels and annotations of some
- * domains, annotations that lead back to the Machine, and taints. It is written once per change,
- * and anew to a Node that was deleted and registered again.
+ * Keeps a Node in step with its Machine, as upstream does: the labels and annotations of some
+ * domains, the annotations that name the Machine, and taints. The Node is written once for each
+ * change, and again after it was deleted and has registered anew.
  */
 public final class NodeSync {
   public static final String OPERATION = "sync-node";
 
-  /** On a Node: which of its labels came from its Machine, separated by commas. */
+  /** On a Node: the keys of the labels that came from its Machine, separated by commas. */
   public static final String LABELS_FROM_MACHINE = "cluster.x-k8s.io/labels-from-machine";
 
   /** The same for annotations. */
@@ -40,10 +40,10 @@ public final class NodeSync {
   private static final String INTERRUPTIBLE = "cluster.x-k8s.io/interruptible";
 
   /**
-   * A write that failed for good is tried anew after this. Without the cluster's kubeconfig it
-   * fails at once, and a try at once would cost a commit every few milliseconds.
+   * A write that failed for good is repeated after this time. Without the cluster's kubeconfig it
+   * fails at once, and an immediate retry would cost a commit every few milliseconds.
    */
-  private static final Duration AGAIN = Duration.ofSeconds(20);
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(20);
 
   private NodeSync() {}
 
@@ -58,7 +58,7 @@ public final class NodeSync {
         sync.forget();
       }
     }
-    // Another Machine's host may have come to the name.
+    // Another Machine's host may have taken the Node's name.
     Optional<NodeObserved> node =
         scope
             .summary()
@@ -71,7 +71,7 @@ public final class NodeSync {
     String hash = hash(request);
     Operation sync = scope.operation(OPERATION, hash);
     if (sync.progress() == Progress.FAILED) {
-      scope.wakeAfter(AGAIN);
+      scope.wakeAfter(RETRY_AFTER);
     } else if (!hash.equals(scope.memory().nodeSynced())) {
       sync.begin(
           hash,
@@ -119,8 +119,8 @@ public final class NodeSync {
   }
 
   /**
-   * Whether a newer MachineSet takes over from the Machine's. New Pods then had better go to other
-   * Nodes, or they move twice.
+   * Whether a newer MachineSet replaces the Machine's set. New Pods should then go to other Nodes,
+   * or they would move twice.
    */
   private static boolean isBeingReplaced(MachineScope scope) {
     if (scope.summary().outdated().isEmpty()) {
@@ -133,7 +133,7 @@ public final class NodeSync {
         .flatMap(owner -> snapshot.named(MachineDeployment.class, owner.getName()))
         .flatMap(
             deployment ->
-                RolloutPlanner.current(
+                RolloutPlanner.currentSet(
                     deployment,
                     snapshot.all(MachineSet.class).stream()
                         .filter(set -> Objects.isControlledBy(set, deployment))
@@ -143,7 +143,7 @@ public final class NodeSync {
         .isPresent();
   }
 
-  /** Labels of the domains that upstream hands on to Nodes. */
+  /** The labels of the domains that upstream copies to Nodes. */
   static Map<String, String> managedLabels(Map<String, String> labels) {
     return ofDomain(
         labels,

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Small questions and changes about any object's metadata. */
+/** Reads and changes the metadata of any object. */
 final class Objects {
   private Objects() {}
 
@@ -39,21 +39,26 @@ final class Objects {
         .anyMatch(key -> key.equals(prefix) || key.startsWith(prefix + "/"));
   }
 
-  /** Adds or removes a finalizer on the planner's own copy. */
-  static void finalizer(HasMetadata object, String finalizer, boolean wanted) {
-    List<String> finalizers =
-        object.getMetadata().getFinalizers() == null
-            ? new ArrayList<>()
-            : new ArrayList<>(object.getMetadata().getFinalizers());
-    if (wanted && !finalizers.contains(finalizer)) {
+  static void addFinalizer(HasMetadata object, String finalizer) {
+    List<String> finalizers = copyFinalizers(object);
+    if (!finalizers.contains(finalizer)) {
       finalizers.add(finalizer);
-    } else if (!wanted) {
-      finalizers.remove(finalizer);
     }
     object.getMetadata().setFinalizers(finalizers);
   }
 
-  static void label(HasMetadata object, String key, String value) {
+  static void removeFinalizer(HasMetadata object, String finalizer) {
+    List<String> finalizers = copyFinalizers(object);
+    finalizers.remove(finalizer);
+    object.getMetadata().setFinalizers(finalizers);
+  }
+
+  private static List<String> copyFinalizers(HasMetadata object) {
+    List<String> finalizers = object.getMetadata().getFinalizers();
+    return finalizers == null ? new ArrayList<>() : new ArrayList<>(finalizers);
+  }
+
+  static void setLabel(HasMetadata object, String key, String value) {
     ObjectMeta metadata = object.getMetadata();
     Map<String, String> labels = new HashMap<>(labels(object));
     labels.put(key, value);
@@ -61,7 +66,7 @@ final class Objects {
   }
 
   /** Sets an annotation on the planner's own copy; null removes it. */
-  static void annotation(HasMetadata object, String key, String value) {
+  static void setAnnotation(HasMetadata object, String key, String value) {
     if (value == null && !annotations(object).containsKey(key)) {
       return;
     }
@@ -98,8 +103,11 @@ final class Objects {
         .build();
   }
 
-  /** Makes the Cluster a plain owner, as upstream does for what users create. */
-  static void ownedByCluster(HasMetadata object, String clusterName, String clusterUid) {
+  /**
+   * Makes the Cluster an owner, but not the controller, as upstream does for objects that users
+   * create.
+   */
+  static void ensureClusterOwner(HasMetadata object, String clusterName, String clusterUid) {
     List<OwnerReference> owners =
         new ArrayList<>(
             object.getMetadata().getOwnerReferences() == null

@@ -17,23 +17,24 @@ import java.util.stream.Stream;
 import org.semver4j.Semver;
 
 /**
- * Upstream's checks before a MachineSet makes a Machine: the control plane is there and is not
- * being upgraded, and the version of the Machine fits its version. A set waits until the control
- * plane has changed; whoever raises both versions at once gets new workers when the control plane
- * is done.
+ * Upstream's checks before a MachineSet creates a Machine: the control plane exists and is not
+ * upgrading, and the Machine's version fits the control plane's. A set waits until the control
+ * plane changes. So a user who raises both versions at once gets the new workers when the control
+ * plane is done.
  */
 final class PreflightChecks {
-  private static final int OLDEST_KUBELET = 3;
+  private static final int MAX_KUBELET_SKEW = 3;
 
   private enum Check {
     ControlPlaneIsStable,
     KubernetesVersionSkew,
-    KubeadmVersionSkew
+    KubeadmVersionSkew,
+    ControlPlaneVersionSkew
   }
 
   private PreflightChecks() {}
 
-  /** Why no Machines may be made for a set yet; empty if they may. */
+  /** Why a set may not create Machines yet; empty if it may. */
   static List<String> failing(MachineSet set, ClusterSnapshot snapshot) {
     Optional<ControlPlaneDesired> controlPlane = snapshot.view(ControlPlaneDesired.class);
     if (controlPlane.isEmpty() || controlPlane.get().getVersion().isEmpty()) {
@@ -54,15 +55,22 @@ final class PreflightChecks {
   private static Optional<String> problem(
       Check check, MachineSet set, ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
     return switch (check) {
-      case ControlPlaneIsStable -> unstable(controlPlane, snapshot);
+      case ControlPlaneIsStable -> instability(controlPlane, snapshot);
       case KubernetesVersionSkew -> kubeletSkew(set, controlPlane);
       case KubeadmVersionSkew -> kubeadmSkew(set, controlPlane);
+      case ControlPlaneVersionSkew -> topologySkew(set, controlPlane, snapshot);
     };
   }
 
-  private static Optional<String> unstable(
+  private static Optional<String> instability(
       ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
-    String name = "KubeadmControlPlane " + controlPlane.getMeta().getName();
+    String name = controlPlane.getMeta().getKind() + " " + controlPlane.getMeta().getName();
+    if (controlPlane.getReplicas() == 0) {
+      // A managed control plane has no Machines to wait for.
+      boolean initialized =
+          ClusterSummary.of(snapshot).filter(ClusterSummary::controlPlaneInitialized).isPresent();
+      return initialized ? Optional.empty() : Optional.of(name + " is provisioning");
+    }
     List<Machine> machines =
         snapshot.all(Machine.class).stream().filter(MachineController::isControlPlane).toList();
     if (machines.isEmpty()) {
@@ -85,7 +93,7 @@ final class PreflightChecks {
   /** Kubernetes supports no kubelet that is newer than its API server, or much older. */
   private static Optional<String> kubeletSkew(MachineSet set, ControlPlaneDesired controlPlane) {
     return minorsBehind(set, controlPlane)
-        .filter(behind -> behind < 0 || behind > OLDEST_KUBELET)
+        .filter(behind -> behind < 0 || behind > MAX_KUBELET_SKEW)
         .map(
             behind ->
                 "version %s is %s the control plane's version %s"
@@ -107,13 +115,28 @@ final class PreflightChecks {
                     .formatted(set.getSpec().template.spec.version, controlPlane.getVersion()));
   }
 
+  /**
+   * A topology will upgrade the set, so a new Machine of the old version would soon be replaced.
+   */
+  private static Optional<String> topologySkew(
+      MachineSet set, ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
+    return ClusterSummary.of(snapshot)
+        .filter(ClusterSummary::hasTopology)
+        .map(cluster -> set.getSpec().template.spec.version)
+        .filter(version -> !version.equals(controlPlane.getVersion()))
+        .map(
+            version ->
+                "version %s differs from the control plane's version %s; the topology upgrades these workers first"
+                    .formatted(version, controlPlane.getVersion()));
+  }
+
   /** How many minor versions the set is behind its control plane; empty if it has no version. */
   private static Optional<Integer> minorsBehind(MachineSet set, ControlPlaneDesired controlPlane) {
-    Semver ours = Semver.coerce(set.getSpec().template.spec.version);
-    Semver theirs = Semver.coerce(controlPlane.getVersion());
-    return ours == null || theirs == null
+    Semver setVersion = Semver.coerce(set.getSpec().template.spec.version);
+    Semver controlPlaneVersion = Semver.coerce(controlPlane.getVersion());
+    return setVersion == null || controlPlaneVersion == null
         ? Optional.empty()
-        : Optional.of(theirs.getMinor() - ours.getMinor());
+        : Optional.of(controlPlaneVersion.getMinor() - setVersion.getMinor());
   }
 
   private static Set<String> skipped(MachineSet set, ClusterSnapshot snapshot) {

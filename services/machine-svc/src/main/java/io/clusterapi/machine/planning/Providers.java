@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Which provider serves which kind of infrastructure machine. */
+/** Maps each kind of infrastructure machine to its provider. */
 final class Providers {
   private static final Map<String, Topic> BY_KIND = new TreeMap<>();
 
@@ -22,7 +22,7 @@ final class Providers {
 
   private Providers() {}
 
-  /** Topic of the provider's commands; empty for kinds nobody serves. */
+  /** The topic of the provider's commands; empty if no provider serves the kind. */
   static Optional<Topic> commands(String kind) {
     return Optional.ofNullable(BY_KIND.get(kind));
   }

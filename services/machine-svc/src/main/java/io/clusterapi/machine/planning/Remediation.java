@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A MachineSet replaces the Machines that a health check marked. It deletes them, and creates
- * others once they are gone. The newest go first: they may have failed to start and run nothing.
+ * A MachineSet replaces the Machines that a health check marked. It deletes them, and creates new
+ * Machines when they are gone. The newest go first: they may have failed to start and run nothing.
  */
 final class Remediation {
   private static final String SUCCEEDED = "HealthCheckSucceeded";
@@ -30,18 +30,18 @@ final class Remediation {
     this.set = scope.object();
   }
 
-  /** Marked by a health check, and to be replaced by its owner. */
-  static boolean isWanted(Machine machine) {
+  /** Whether a health check has marked the Machine for replacement by its owner. */
+  static boolean isMarked(Machine machine) {
     List<Condition> conditions = MachineConditions.conditions(machine);
     return Conditions.isFalse(conditions, SUCCEEDED)
         && Conditions.isFalse(conditions, OWNER_REMEDIATED);
   }
 
   void plan(List<Machine> machines) {
-    machines.stream().filter(Remediation::isOver).forEach(this::recovered);
-    List<Machine> sick =
+    machines.stream().filter(Remediation::hasRecovered).forEach(this::clearMark);
+    List<Machine> marked =
         machines.stream()
-            .filter(machine -> isWanted(machine) && !Objects.isDeleting(machine))
+            .filter(machine -> isMarked(machine) && !Objects.isDeleting(machine))
             .sorted(
                 Comparator.comparing(
                         (Machine machine) ->
@@ -51,7 +51,7 @@ final class Remediation {
                         Comparator.reverseOrder())
                     .thenComparing(machine -> machine.getMetadata().getName()))
             .toList();
-    if (sick.isEmpty()) {
+    if (marked.isEmpty()) {
       return;
     }
     Optional<MachineDeployment> deployment =
@@ -61,20 +61,21 @@ final class Remediation {
     if (deployment
         .filter(owner -> !RolloutReasons.of(owner, set, scope.now()).isEmpty())
         .isPresent()) {
-      sick.forEach(
+      marked.forEach(
           machine ->
-              say(
+              setOwnerRemediated(
                   machine,
                   MachineReason.CannotBeRemediated,
                   "Machine won't be remediated because it is pending removal due to rollout"));
       return;
     }
-    int room = room(deployment, machines);
-    List<Machine> next = sick.subList(0, Math.min(room, sick.size()));
-    sick.subList(next.size(), sick.size())
+    int room = freeSlots(deployment, machines);
+    List<Machine> next = marked.subList(0, Math.min(room, marked.size()));
+    marked
+        .subList(next.size(), marked.size())
         .forEach(
             machine ->
-                say(
+                setOwnerRemediated(
                     machine,
                     MachineReason.RemediationDeferred,
                     "Waiting because there are already too many remediations in progress"
@@ -87,18 +88,19 @@ final class Remediation {
       if (blocked.isEmpty()) {
         replace(machine);
       } else {
-        say(machine, MachineReason.RemediationDeferred, "* " + String.join("\n* ", blocked));
+        setOwnerRemediated(
+            machine, MachineReason.RemediationDeferred, "* " + String.join("\n* ", blocked));
       }
     }
   }
 
-  private static int room(Optional<MachineDeployment> deployment, List<Machine> machines) {
-    IntOrString most =
+  private static int freeSlots(Optional<MachineDeployment> deployment, List<Machine> machines) {
+    IntOrString maxInFlight =
         deployment
             .map(owner -> owner.getSpec().remediation)
             .map(remediation -> remediation.maxInFlight)
             .orElse(null);
-    if (most == null) {
+    if (maxInFlight == null) {
       return Integer.MAX_VALUE;
     }
     long inFlight =
@@ -110,37 +112,37 @@ final class Remediation {
                         .equals(MachineReason.MachineDeleting.name()))
             .count();
     int replicas = RolloutPlanner.replicas(deployment.orElseThrow());
-    return (int) Math.max(0, RolloutPlanner.resolve(most, replicas, true) - inFlight);
+    return (int) Math.max(0, RolloutPlanner.resolve(maxInFlight, replicas, true) - inFlight);
   }
 
-  private static boolean isOver(Machine machine) {
+  private static boolean hasRecovered(Machine machine) {
     List<Condition> conditions = MachineConditions.conditions(machine);
     return !Objects.isDeleting(machine)
         && Conditions.isTrue(conditions, SUCCEEDED)
         && Conditions.isFalse(conditions, OWNER_REMEDIATED);
   }
 
-  private void recovered(Machine machine) {
+  private void clearMark(Machine machine) {
     Machine next = Mapper.copy(machine, Machine.class);
     next.getStatus().conditions = Conditions.remove(next.getStatus().conditions, OWNER_REMEDIATED);
     scope.effect(
         new Effect.Update(
-            next, new Note(MachineReason.HealthCheckSucceeded, "it is healthy again")));
+            next, new Note(MachineReason.HealthCheckSucceeded, "the Machine is healthy again")));
   }
 
   private void replace(Machine machine) {
-    say(machine, MachineReason.MachineDeleting, "Machine is deleting");
+    setOwnerRemediated(machine, MachineReason.MachineDeleting, "Machine is deleting");
     scope.effect(
         new Effect.Delete(
             machine,
             Note.of(
                 MachineReason.Remediating,
-                "MachineSet %s replaces it: %s",
+                "MachineSet %s replaces the Machine: %s",
                 set.getMetadata().getName(),
                 Conditions.reason(MachineConditions.conditions(machine), SUCCEEDED))));
   }
 
-  private void say(Machine machine, MachineReason reason, String message) {
+  private void setOwnerRemediated(Machine machine, MachineReason reason, String message) {
     Machine next = Mapper.copy(machine, Machine.class);
     next.getStatus().conditions =
         Conditions.set(

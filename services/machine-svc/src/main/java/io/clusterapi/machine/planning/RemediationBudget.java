@@ -5,10 +5,11 @@ import io.clusterapi.model.core.MachineHealthCheckSpec;
 import io.fabric8.kubernetes.api.model.IntOrString;
 
 /**
- * Whether so many Machines may be sick at once: too many point to something else than Machines.
+ * Whether remediation is allowed. Too many unhealthy Machines point to a cause outside the
+ * Machines.
  *
- * @param left how many more may be
- * @param objection why none is to be replaced; empty when they may be
+ * @param left how many more Machines may become unhealthy
+ * @param objection why no Machine is replaced; empty if remediation is allowed
  */
 record RemediationBudget(int left, String objection) {
 
@@ -42,7 +43,8 @@ record RemediationBudget(int left, String objection) {
   }
 
   /**
-   * The objection as a Machine shows it. With counts, each sick Machine would change all others.
+   * The objection as a Machine shows it. It has no counts, or each unhealthy Machine would change
+   * all the others.
    */
   static String restriction(MachineHealthCheck check) {
     MachineHealthCheckSpec.TriggerIf trigger = check.getSpec().remediation.triggerIf;

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How many Machines of a group are how far.
+ * The counts of a group of Machines.
  *
- * @param total existing, deleting ones included
+ * @param total includes Machines that are being deleted
  */
 record Replicas(int total, int ready, int available, int upToDate) {
   static final Replicas NONE = new Replicas(0, 0, 0, 0);

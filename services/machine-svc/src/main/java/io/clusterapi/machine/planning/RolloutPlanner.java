@@ -18,26 +18,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How many replicas each MachineSet of a MachineDeployment should have now. Pure; planned again
- * after every change of a set, it walks from the old sets to the new one within maxSurge and
+ * Computes the replicas of each MachineSet of a MachineDeployment. It runs after every change of a
+ * set, and so moves the replicas from the old sets to the new set within maxSurge and
  * maxUnavailable.
  *
- * <p>Example with replicas 3, maxSurge 1, maxUnavailable 0: new 0→1 (total 4), wait until it is
- * available, old 3→2, new 1→2, … so that at every moment at least 3 are available and at most 4
- * exist.
+ * <p>Example with replicas 3, maxSurge 1, maxUnavailable 0: new 0→1 (total 4), wait until that
+ * Machine is available, old 3→2, new 1→2, and so on. At every moment at least 3 Machines are
+ * available and at most 4 exist.
  */
 final class RolloutPlanner {
 
-  /** Wanted replicas by MachineSet name, for those that change, with the reasons. */
+  /** The new replicas of each MachineSet that changes, by name, with the reasons. */
   record Scaling(Map<String, Integer> replicas, List<Note> notes) {}
 
   private RolloutPlanner() {}
 
   /**
-   * The set whose template is the deployment's: most replicas first, then oldest. Once
-   * spec.rollout.after has passed it must have been made since.
+   * The set with the deployment's template: the largest, then the oldest. After spec.rollout.after
+   * has passed, the set must be newer than that time.
    */
-  static Optional<MachineSet> current(
+  static Optional<MachineSet> currentSet(
       MachineDeployment deployment, List<MachineSet> sets, Instant now) {
     String wanted = rolloutKey(deployment.getSpec().template.spec);
     List<MachineSet> equal =
@@ -47,27 +47,30 @@ final class RolloutPlanner {
             .toList();
     List<MachineSet> renewed =
         equal.stream()
-            .filter(set -> after(deployment).filter(time -> created(set).isBefore(time)).isEmpty())
+            .filter(
+                set ->
+                    rolloutAfter(deployment).filter(time -> created(set).isBefore(time)).isEmpty())
             .toList();
-    // One that was made since tells that the time had come, though the clock was set back.
-    boolean due = after(deployment).filter(now::isBefore).isEmpty();
+    // A set that is newer than that time proves that the time has passed, even if the clock was set
+    // back.
+    boolean due = rolloutAfter(deployment).filter(now::isBefore).isEmpty();
     return (due || !renewed.isEmpty() ? renewed : equal)
         .stream()
             .min(
-                Comparator.<MachineSet>comparingInt(set -> -spec(set))
+                Comparator.<MachineSet>comparingInt(set -> -specReplicas(set))
                     .thenComparing(set -> set.getMetadata().getCreationTimestamp())
                     .thenComparing(set -> set.getMetadata().getName()));
   }
 
-  /** Whether the time has come to replace the Machines of a set, whatever they are. */
+  /** Whether spec.rollout.after has passed and the set is older than that time. */
   static boolean isOverdue(MachineDeployment deployment, MachineSet set, Instant now) {
-    return after(deployment)
+    return rolloutAfter(deployment)
         .filter(time -> !now.isBefore(time) && created(set).isBefore(time))
         .isPresent();
   }
 
-  /** When Machines made before then are to be replaced; in whole seconds, as sets know theirs. */
-  static Optional<Instant> after(MachineDeployment deployment) {
+  /** spec.rollout.after, in whole seconds like the creation time of a set. */
+  static Optional<Instant> rolloutAfter(MachineDeployment deployment) {
     return Optional.ofNullable(deployment.getSpec().rollout)
         .map(rollout -> rollout.after)
         .map(after -> OffsetDateTime.parse(after).toInstant().truncatedTo(ChronoUnit.SECONDS));
@@ -109,10 +112,10 @@ final class RolloutPlanner {
             .toList();
     Map<String, Integer> wanted = new LinkedHashMap<>();
     List<Note> notes = new ArrayList<>();
-    // A set that is deleted keeps nothing, but its hosts are there until they are shut down.
+    // A deleted set wants no Machines, but its hosts count until they are shut down.
     int leaving =
-        sets.stream().filter(Objects::isDeleting).mapToInt(RolloutPlanner::existing).sum();
-    int oldTotal = leaving + old.stream().mapToInt(RolloutPlanner::most).sum();
+        sets.stream().filter(Objects::isDeleting).mapToInt(RolloutPlanner::statusReplicas).sum();
+    int oldTotal = leaving + old.stream().mapToInt(RolloutPlanner::peakReplicas).sum();
     if (oldTotal == 0) {
       scale(current, desired, wanted, notes, "MachineDeployment wants " + desired + " replicas");
       return new Scaling(wanted, notes);
@@ -120,83 +123,83 @@ final class RolloutPlanner {
     boolean onDelete = isOnDelete(deployment);
     int surge = onDelete ? 0 : maxSurge(deployment, desired);
     int unavailable = maxUnavailable(deployment, desired);
-    int room = desired + surge - oldTotal - most(current);
-    if (room > 0 || spec(current) > desired) {
+    int room = desired + surge - oldTotal - peakReplicas(current);
+    if (room > 0 || specReplicas(current) > desired) {
       scale(
           current,
-          Math.min(desired, spec(current) + Math.max(0, room)),
+          Math.min(desired, specReplicas(current) + Math.max(0, room)),
           wanted,
           notes,
           "rolling out, at most " + (desired + surge) + " Machines");
     }
     if (onDelete) {
-      follow(old, current, desired, wanted, notes);
+      shrinkOnDelete(old, current, desired, wanted, notes);
     } else {
-      shrink(old, current, machines, desired, unavailable, wanted, notes);
+      shrinkRolling(old, current, machines, desired, unavailable, wanted, notes);
     }
     return new Scaling(wanted, notes);
   }
 
   /**
-   * A paused deployment: no set takes over from another, but together they still follow the number
-   * that is wanted. Of several the largest grows or shrinks first, and Machines that a rollout made
-   * beyond that number may stay.
+   * Plans a paused deployment. No set replaces another, but together the sets follow spec.replicas.
+   * The largest set grows or shrinks first, and the surge of a rollout may stay.
    */
-  static Scaling hold(MachineDeployment deployment, List<MachineSet> sets) {
+  static Scaling planPaused(MachineDeployment deployment, List<MachineSet> sets) {
     int desired = replicas(deployment);
     List<MachineSet> largest =
         sets.stream()
             .filter(set -> !Objects.isDeleting(set))
             .sorted(
-                Comparator.<MachineSet>comparingInt(set -> -spec(set))
+                Comparator.<MachineSet>comparingInt(set -> -specReplicas(set))
                     .thenComparing(
                         set -> set.getMetadata().getCreationTimestamp(), Comparator.reverseOrder()))
             .toList();
-    boolean several = largest.stream().filter(set -> spec(set) > 0).count() > 1;
+    boolean several = largest.stream().filter(set -> specReplicas(set) > 0).count() > 1;
     int limit =
         desired
             + (several && desired > 0 && !isOnDelete(deployment)
                 ? maxSurge(deployment, desired)
                 : 0);
-    int total = largest.stream().mapToInt(RolloutPlanner::spec).sum();
+    int total = largest.stream().mapToInt(RolloutPlanner::specReplicas).sum();
     int change = total > limit ? limit - total : Math.max(0, desired - total);
     Map<String, Integer> wanted = new LinkedHashMap<>();
     List<Note> notes = new ArrayList<>();
     for (MachineSet set : largest) {
-      int next = Math.max(0, spec(set) + change);
-      change -= next - spec(set);
+      int next = Math.max(0, specReplicas(set) + change);
+      change -= next - specReplicas(set);
       scale(set, next, wanted, notes, "paused MachineDeployment wants " + desired + " replicas");
     }
     return new Scaling(wanted, notes);
   }
 
   /**
-   * OnDelete: old sets give up what the user deleted, and what is too much when the deployment was
-   * scaled down, oldest first.
+   * OnDelete: old sets shrink by the Machines that the user deleted. If the deployment was scaled
+   * down, they also lose the excess, oldest set first.
    */
-  private static void follow(
+  private static void shrinkOnDelete(
       List<MachineSet> old,
       MachineSet current,
       int desired,
       Map<String, Integer> wanted,
       List<Note> notes) {
     int excess =
-        spec(current)
-            + old.stream().mapToInt(set -> Math.min(spec(set), existing(set))).sum()
+        specReplicas(current)
+            + old.stream().mapToInt(set -> Math.min(specReplicas(set), statusReplicas(set))).sum()
             - desired;
     for (MachineSet set : old) {
-      int left = Math.min(spec(set), existing(set));
+      int left = Math.min(specReplicas(set), statusReplicas(set));
       int drop = Math.min(Math.max(0, excess), left);
       excess -= drop;
-      scale(set, left - drop, wanted, notes, "OnDelete follows what was deleted");
+      scale(
+          set, left - drop, wanted, notes, "OnDelete: the old set shrinks by its deleted Machines");
     }
   }
 
   /**
-   * Old sets give up what is not needed to keep desired − maxUnavailable available: unavailable
-   * Machines first, oldest set first. Machines already on their way out have been counted.
+   * Shrinks the old sets as far as desired − maxUnavailable Machines stay available. Unavailable
+   * Machines go first, oldest set first. Machines that are being deleted are already counted.
    */
-  private static void shrink(
+  private static void shrinkRolling(
       List<MachineSet> old,
       MachineSet current,
       List<Machine> machines,
@@ -204,14 +207,14 @@ final class RolloutPlanner {
       int unavailable,
       Map<String, Integer> wanted,
       List<Note> notes) {
-    int total = spec(current) + old.stream().mapToInt(RolloutPlanner::spec).sum();
-    int newUnavailable = Math.max(0, spec(current) - available(current, machines));
+    int total = specReplicas(current) + old.stream().mapToInt(RolloutPlanner::specReplicas).sum();
+    int newUnavailable = Math.max(0, specReplicas(current) - countAvailable(current, machines));
     int budget = total - (desired - unavailable) - newUnavailable;
     Map<String, Integer> left = new LinkedHashMap<>();
-    old.forEach(set -> left.put(set.getMetadata().getName(), spec(set)));
+    old.forEach(set -> left.put(set.getMetadata().getName(), specReplicas(set)));
     for (MachineSet set : old) {
       String name = set.getMetadata().getName();
-      int broken = Math.max(0, left.get(name) - available(set, machines));
+      int broken = Math.max(0, left.get(name) - countAvailable(set, machines));
       int drop = Math.min(Math.max(0, budget), broken);
       left.merge(name, -drop, Integer::sum);
       budget -= drop;
@@ -234,14 +237,14 @@ final class RolloutPlanner {
 
   private static void scale(
       MachineSet set, int replicas, Map<String, Integer> wanted, List<Note> notes, String why) {
-    if (spec(set) != replicas) {
+    if (specReplicas(set) != replicas) {
       wanted.put(set.getMetadata().getName(), replicas);
       notes.add(
           Note.of(
-              replicas > spec(set) ? MachineReason.ScalingUp : MachineReason.ScalingDown,
+              replicas > specReplicas(set) ? MachineReason.ScalingUp : MachineReason.ScalingDown,
               "MachineSet %s %d -> %d: %s",
               set.getMetadata().getName(),
-              spec(set),
+              specReplicas(set),
               replicas,
               why));
     }
@@ -279,7 +282,7 @@ final class RolloutPlanner {
     return value.map(given -> resolve(given, desired, roundUp)).orElse(fallback);
   }
 
-  /** A number as it is, a percentage of the total. */
+  /** Returns a number as it is, and resolves a percentage of the total. */
   static int resolve(IntOrString value, int total, boolean roundUp) {
     if (value.getIntVal() != null) {
       return value.getIntVal();
@@ -289,23 +292,23 @@ final class RolloutPlanner {
     return (int) (roundUp ? Math.ceil(exact) : Math.floor(exact));
   }
 
-  private static int spec(MachineSet set) {
+  private static int specReplicas(MachineSet set) {
     return set.getSpec().replicas == null ? 1 : set.getSpec().replicas;
   }
 
-  /** Machines the set has or is about to have. */
-  private static int most(MachineSet set) {
-    return Math.max(spec(set), existing(set));
+  /** The number of Machines that the set has or is about to have. */
+  private static int peakReplicas(MachineSet set) {
+    return Math.max(specReplicas(set), statusReplicas(set));
   }
 
-  private static int existing(MachineSet set) {
+  private static int statusReplicas(MachineSet set) {
     return set.getStatus() == null || set.getStatus().replicas == null
         ? 0
         : set.getStatus().replicas;
   }
 
   /** The set's status may be a round behind its Machines. */
-  private static int available(MachineSet set, List<Machine> machines) {
+  private static int countAvailable(MachineSet set, List<Machine> machines) {
     return Replicas.of(
             machines.stream()
                 .filter(

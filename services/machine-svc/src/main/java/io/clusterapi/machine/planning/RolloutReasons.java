@@ -22,7 +22,7 @@ final class RolloutReasons {
     }
     if (wanted.bootstrap.configRef != null) {
       if (differ(current.bootstrap.configRef, wanted.bootstrap.configRef)) {
-        reasons.add(outdated(wanted.bootstrap.configRef));
+        reasons.add(outdatedMessage(wanted.bootstrap.configRef));
       }
     } else if (!same(current.bootstrap.dataSecretName, wanted.bootstrap.dataSecretName)) {
       reasons.add(
@@ -30,7 +30,7 @@ final class RolloutReasons {
               .formatted(current.bootstrap.dataSecretName, wanted.bootstrap.dataSecretName));
     }
     if (differ(current.infrastructureRef, wanted.infrastructureRef)) {
-      reasons.add(outdated(wanted.infrastructureRef));
+      reasons.add(outdatedMessage(wanted.infrastructureRef));
     }
     if (!same(current.failureDomain, wanted.failureDomain)) {
       reasons.add(
@@ -46,7 +46,7 @@ final class RolloutReasons {
     return "Version " + current + ", " + wanted + " required";
   }
 
-  private static String outdated(ContractVersionedObjectReference template) {
+  private static String outdatedMessage(ContractVersionedObjectReference template) {
     return template.kind.replaceAll("Template$", "") + " is not up-to-date";
   }
 

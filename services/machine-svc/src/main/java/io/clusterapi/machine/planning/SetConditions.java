@@ -12,18 +12,19 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.time.Instant;
 import java.util.List;
 
-/** Status of a MachineSet. */
+/** Writes the status of a MachineSet. */
 final class SetConditions {
   private SetConditions() {}
 
-  static void paused(MachineSet set, Instant now) {
-    set(set, now, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
+  static void setPaused(MachineSet set, Instant now) {
+    setCondition(set, now, Conditions.of("Paused", true, MachineReason.Paused.name(), ""));
   }
 
   /**
    * @param blocked why missing Machines are not created yet
    */
-  static void compute(MachineSet set, List<Machine> machines, List<String> blocked, Instant now) {
+  static void updateStatus(
+      MachineSet set, List<Machine> machines, List<String> blocked, Instant now) {
     MachineSetStatus status = set.getStatus();
     Replicas replicas = Replicas.of(machines);
     int desired = MachineSetController.desired(set);
@@ -34,11 +35,11 @@ final class SetConditions {
     status.selector = selector(set.getSpec().selector);
     status.versions = Replicas.statusVersions(Replicas.versions(machines));
     status.observedGeneration = set.getMetadata().getGeneration();
-    set(set, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
+    setCondition(set, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
     scaling(desired, replicas.total(), Objects.isDeleting(set))
-        .forEach(condition -> set(set, now, condition));
+        .forEach(condition -> setCondition(set, now, condition));
     if (!blocked.isEmpty()) {
-      set(
+      setCondition(
           set,
           now,
           Conditions.of(
@@ -48,10 +49,10 @@ final class SetConditions {
               "Scaling up from %d to %d replicas is blocked because:\n* %s"
                   .formatted(replicas.total(), desired, String.join("\n* ", blocked))));
     }
-    set(set, now, aggregate("Ready", "MachinesReady", machines));
-    set(set, now, aggregate("UpToDate", "MachinesUpToDate", machines));
-    set(set, now, remediating(machines, "MachineSet"));
-    set(
+    setCondition(set, now, aggregate("Ready", "MachinesReady", machines));
+    setCondition(set, now, aggregate("UpToDate", "MachinesUpToDate", machines));
+    setCondition(set, now, remediating(machines, "MachineSet"));
+    setCondition(
         set,
         now,
         Objects.isDeleting(set)
@@ -63,7 +64,7 @@ final class SetConditions {
             : Conditions.of("Deleting", false, MachineReason.NotDeleting.name(), ""));
   }
 
-  /** ScalingUp and ScalingDown of anything that counts Machines. */
+  /** The conditions ScalingUp and ScalingDown of any object that counts Machines. */
   static List<Condition> scaling(int desired, int current, boolean deleting) {
     int wanted = deleting ? 0 : desired;
     return List.of(
@@ -84,10 +85,10 @@ final class SetConditions {
   }
 
   /**
-   * @param owner kind of who would replace the Machines
+   * @param owner the kind of the object that would replace the Machines
    */
   static Condition remediating(List<Machine> machines, String owner) {
-    List<Machine> wanted = machines.stream().filter(Remediation::isWanted).toList();
+    List<Machine> wanted = machines.stream().filter(Remediation::isMarked).toList();
     if (!wanted.isEmpty()) {
       return Conditions.of(
           "Remediating",
@@ -95,7 +96,7 @@ final class SetConditions {
           MachineReason.Remediating.name(),
           aggregate("OwnerRemediated", "Remediating", wanted).getMessage());
     }
-    List<String> sick =
+    List<String> unhealthy =
         machines.stream()
             .filter(
                 machine ->
@@ -108,21 +109,21 @@ final class SetConditions {
         "Remediating",
         false,
         MachineReason.NotRemediating.name(),
-        sick.isEmpty() ? "" : notRemediated(sick, owner));
+        unhealthy.isEmpty() ? "" : notRemediated(unhealthy, owner));
   }
 
-  private static String notRemediated(List<String> sick, String owner) {
-    int shown = Math.min(3, sick.size());
-    return (sick.size() == 1 ? "Machine " : "Machines ")
-        + String.join(", ", sick.subList(0, shown))
-        + (sick.size() > shown ? ", ... (" + (sick.size() - shown) + " more)" : "")
-        + (sick.size() == 1 ? " is" : " are")
+  private static String notRemediated(List<String> unhealthy, String owner) {
+    int shown = Math.min(3, unhealthy.size());
+    return (unhealthy.size() == 1 ? "Machine " : "Machines ")
+        + String.join(", ", unhealthy.subList(0, shown))
+        + (unhealthy.size() > shown ? ", ... (" + (unhealthy.size() - shown) + " more)" : "")
+        + (unhealthy.size() == 1 ? " is" : " are")
         + " not healthy (not to be remediated by "
         + owner
         + ")";
   }
 
-  /** One condition over many Machines; without Machines it is true for want of anything wrong. */
+  /** Aggregates a condition over many Machines. Without Machines it is true. */
   static Condition aggregate(String source, String target, List<Machine> machines) {
     List<Machine> reporting =
         machines.stream()
@@ -148,12 +149,12 @@ final class SetConditions {
                 .toList());
   }
 
-  /** As the scale subresource shows it; null for one that selects everything. */
+  /** The selector as the scale subresource shows it; null if it selects everything. */
   static String selector(LabelSelector selector) {
     return LabelSelectors.isEmpty(selector) ? null : LabelSelectors.format(selector);
   }
 
-  private static void set(MachineSet set, Instant now, Condition condition) {
+  private static void setCondition(MachineSet set, Instant now, Condition condition) {
     set.getStatus().conditions =
         Conditions.set(
             set.getStatus().conditions, condition, set.getMetadata().getGeneration(), now);

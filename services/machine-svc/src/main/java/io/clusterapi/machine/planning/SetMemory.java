@@ -1,13 +1,13 @@
 package io.clusterapi.machine.planning;
 
 /**
- * What the MachineSet planner remembers.
+ * The memory of a MachineSet. It is stored as JSON with these field names.
  *
- * @param nextOrdinal number of the next Machine; names derive from it, so it only grows
- * @param handedDown what its Machines have from its template
+ * @param nextOrdinal the number of the next Machine; names derive from it, so it only grows
+ * @param handedDown the keys that the Machines have from the template
  */
 public record SetMemory(long nextOrdinal, TemplateKeys handedDown) {
-  /** Keys are missing in what was remembered before they were kept. */
+  /** Memories of older releases lack the keys. */
   public SetMemory {
     if (handedDown == null) {
       handedDown = TemplateKeys.NONE;

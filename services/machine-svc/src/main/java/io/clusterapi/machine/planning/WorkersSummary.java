@@ -25,14 +25,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All machines of a Cluster in one record, for cluster-svc and controlplane-svc: counts, what still
- * stands in the way of a deletion, aggregated conditions. It says which stage of the deletion it
- * knows of, so that "nothing is left" cannot be an answer from before the question.
+ * Publishes one record about all Machines of a Cluster, for cluster-svc and controlplane-svc:
+ * counts, aggregated conditions, and the objects that a deletion waits for. The record names the
+ * deletion stage that it has seen. So a reader cannot take an empty list from before that stage for
+ * the end of the stage.
  */
 public final class WorkersSummary implements ClusterPlanner {
-  private static final int MOST_NAMES = 100;
+  private static final int MAX_NAMES = 100;
 
-  /** What others tell of single machines comes here by the Machines. */
+  /**
+   * A change of a host, configuration or Node changes its Machine, which then affects the summary.
+   */
   @Override
   public boolean isAffectedBy(Object change) {
     return change instanceof HasMetadata
@@ -103,7 +106,7 @@ public final class WorkersSummary implements ClusterPlanner {
                 .map(ClusterSummary::stage)
                 .orElse(io.clusterapi.events.DeletionStage.NONE))
         .setWorkers(counts.counts(desired(deployments, sets, workers)))
-        .setRemainingWorkers(remaining.stream().limit(MOST_NAMES).toList())
+        .setRemainingWorkers(remaining.stream().limit(MAX_NAMES).toList())
         .setRemainingWorkerCount(remaining.size())
         .setRemainingControlPlane(controlPlane.stream().map(WorkersSummary::name).toList())
         .setControlPlaneMachineHasNode(
@@ -117,7 +120,7 @@ public final class WorkersSummary implements ClusterPlanner {
                     sets,
                     workers,
                     controlPlane,
-                    before.map(WorkersSummary::times).orElse(List.of()),
+                    before.map(WorkersSummary::previousConditions).orElse(List.of()),
                     snapshot.now())))
         .setVersions(Replicas.versions(workers))
         .build();
@@ -196,7 +199,7 @@ public final class WorkersSummary implements ClusterPlanner {
         : Aggregate.ofNegative(type).condition(type, sources);
   }
 
-  /** MachineDeployments and the MachineSets that belong to none. */
+  /** The MachineDeployments, and the MachineSets without a controller. */
   private static List<Source> owners(List<MachineDeployment> deployments, List<MachineSet> sets) {
     return Stream.concat(
             deployments.stream()
@@ -213,7 +216,7 @@ public final class WorkersSummary implements ClusterPlanner {
   }
 
   /** Earlier conditions, so that their transition times are kept. */
-  private static List<Condition> times(WorkersObserved before) {
+  private static List<Condition> previousConditions(WorkersObserved before) {
     return before.getConditions().stream()
         .map(
             condition -> {

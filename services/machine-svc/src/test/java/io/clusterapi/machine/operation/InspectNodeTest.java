@@ -28,15 +28,15 @@ class InspectNodeTest {
     JsonNode request =
         request(
             "UnhealthyNode", "[{\"type\":\"Ready\",\"status\":\"False\",\"timeoutSeconds\":300}]");
-    assertThat(InspectNode.isSick(request, node(status, since), NOW)).isEqualTo(sick);
+    assertThat(InspectNode.isUnhealthy(request, node(status, since), NOW)).isEqualTo(sick);
   }
 
   @Test
   void aNodeThatIsThereIsNeitherDeletedNorLate() throws IOException {
     Optional<NodeObservation> node = node("True", "2026-01-01T00:00:00Z");
     for (String reason : new String[] {"NodeDeleted", "NodeStartupTimeout"}) {
-      assertThat(InspectNode.isSick(request(reason, "[]"), node, NOW)).isFalse();
-      assertThat(InspectNode.isSick(request(reason, "[]"), Optional.empty(), NOW)).isTrue();
+      assertThat(InspectNode.isUnhealthy(request(reason, "[]"), node, NOW)).isFalse();
+      assertThat(InspectNode.isUnhealthy(request(reason, "[]"), Optional.empty(), NOW)).isTrue();
     }
   }
 

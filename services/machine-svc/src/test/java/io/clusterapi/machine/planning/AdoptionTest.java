@@ -55,7 +55,7 @@ class AdoptionTest {
     member.getMetadata().setLabels(new HashMap<>(Map.of(POOL, "a", Labels.CONTROL_PLANE, "")));
     world.cluster.put(member);
     Machine leaving = machine("leaving", "a");
-    Objects.finalizer(leaving, "example.org/backup", true);
+    Objects.addFinalizer(leaving, "example.org/backup");
     world.cluster.delete(world.cluster.put(leaving));
     world.cluster.put(set("ms", 1));
     world.settle();

@@ -131,7 +131,7 @@ class DrainTest {
   private String delete(MachineSpec.Deletion timeouts, Map<String, String> annotations) {
     Machine machine = Mapper.copy(running(World.standalone("m")), Machine.class);
     machine.getSpec().deletion = timeouts;
-    annotations.forEach((key, value) -> Objects.annotation(machine, key, value));
+    annotations.forEach((key, value) -> Objects.setAnnotation(machine, key, value));
     world.cluster.delete(world.cluster.put(machine));
     return world.cluster.reconcile().begun().get(0);
   }

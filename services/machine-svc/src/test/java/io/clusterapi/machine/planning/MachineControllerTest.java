@@ -91,7 +91,7 @@ class MachineControllerTest {
   void labelsThatCannotBeWrittenToTheNodeAreTriedAgainAfterAWhile() {
     running();
     Machine labelled = machine();
-    Objects.label(labelled, "node.cluster.x-k8s.io/pool", "a");
+    Objects.setLabel(labelled, "node.cluster.x-k8s.io/pool", "a");
     world.cluster.put(labelled);
     String sync = world.cluster.reconcile().begun().get(0);
     world.cluster.fail(sync, "KubeconfigMissing", "Secret default/c1-kubeconfig has no value");

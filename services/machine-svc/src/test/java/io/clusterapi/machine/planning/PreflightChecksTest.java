@@ -2,8 +2,11 @@ package io.clusterapi.machine.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.events.Meta;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
@@ -109,7 +112,7 @@ class PreflightChecksTest {
             .getMetadata()
             .getName();
     Machine machine = world.machine(sick);
-    Objects.annotation(machine, Labels.REMEDIATE, "");
+    Objects.setAnnotation(machine, Labels.REMEDIATE, "");
     react(world.cluster.put(machine));
     assertThat(Objects.isDeleting(world.machine(sick))).isFalse();
     assertThat(
@@ -122,9 +125,46 @@ class PreflightChecksTest {
         .doesNotContain(sick);
   }
 
+  @Test
+  void aControlPlaneWithoutMachinesOnlyHasToBeInitialized() {
+    world.cluster.publish(
+        ControlPlaneDesired.newBuilder()
+            .setMeta(World.meta("ManagedControlPlane", "cp", "uid-cp", null))
+            .setReplicas(0)
+            .setVersion("v1.34.0")
+            .build());
+    world.cluster.publish(
+        ClusterObserved.newBuilder()
+            .setMeta(World.meta("Cluster", World.CLUSTER, World.CLUSTER_UID, null))
+            .build());
+    workers(null);
+    assertThat(scalingUp()).contains("ManagedControlPlane cp is provisioning");
+
+    world.cluster(null, DeletionStage.NONE, true);
+    world.react();
+
+    assertThat(world.machines()).hasSize(2);
+  }
+
+  @Test
+  void aTopologyMakesNoWorkerOfAnOldPatchVersion() {
+    controlPlane("v1.34.1");
+    member("v1.34.1");
+    Meta meta = World.meta("Cluster", World.CLUSTER, World.CLUSTER_UID, null);
+    meta.setLabels(Map.of("topology.cluster.x-k8s.io/owned", ""));
+    world.cluster.publish(ClusterDesired.newBuilder().setMeta(meta).build());
+    workers(null);
+    assertThat(scalingUp()).contains("ControlPlaneVersionSkew");
+
+    world.cluster(null, DeletionStage.NONE, true);
+    world.react();
+
+    assertThat(world.machines()).as("without a topology").hasSize(3);
+  }
+
   private void workers(String skipped) {
     MachineDeployment deployment = World.deployment(2, "null");
-    Objects.annotation(deployment, Labels.SKIP_PREFLIGHT, skipped);
+    Objects.setAnnotation(deployment, Labels.SKIP_PREFLIGHT, skipped);
     world.cluster.put(deployment);
     world.settle();
   }

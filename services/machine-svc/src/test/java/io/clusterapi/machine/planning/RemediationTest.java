@@ -2,7 +2,9 @@ package io.clusterapi.machine.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
@@ -13,6 +15,7 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -283,6 +286,32 @@ class RemediationTest {
     assertThat(world.cluster.reconcile().isIdle()).isTrue();
   }
 
+  /** A rebooting host changes the Node's condition, and the timer of the check starts again. */
+  @Test
+  void aRequestStaysUntilTheMachineIsHealthy() {
+    workers(2, null);
+    world.cluster.put(check(NOT_READY + REBOOT));
+    world.settle();
+    world.nodeReady(name(0), false);
+    world.settle();
+    world.cluster.advance(Duration.ofMinutes(6));
+    world.settle();
+
+    NodeObserved rebooted =
+        NodeObserved.newBuilder()
+            .setMeta(World.meta("Node", "node-" + name(0), "uid-node-" + name(0), null))
+            .setProviderId("aws:///" + name(0))
+            .setReady(ConditionStatus.FALSE)
+            .setConditionsSince(Map.of("Ready", world.cluster.now()))
+            .build();
+    world.cluster.publish(rebooted);
+    world.settle();
+
+    assertThat(world.story)
+        .anyMatch(step -> step.contains("request-remediation"))
+        .noneMatch(step -> step.contains("withdraw-remediation"));
+  }
+
   @Test
   void aMissingRemediationTemplateIsNamed() {
     workers(1, null);
@@ -338,7 +367,7 @@ class RemediationTest {
 
   private void annotate(String machine, String annotation) {
     Machine next = world.machine(machine);
-    Objects.annotation(next, annotation, "");
+    Objects.setAnnotation(next, annotation, "");
     world.cluster.put(next);
   }
 

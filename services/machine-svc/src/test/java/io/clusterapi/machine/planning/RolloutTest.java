@@ -144,7 +144,7 @@ class RolloutTest {
     assertThat(world.machines()).as("one waits for its hook").hasSize(2);
     Machine leaving =
         world.machines().stream().filter(Objects::isDeleting).findFirst().orElseThrow();
-    Objects.annotation(leaving, hook, null);
+    Objects.setAnnotation(leaving, hook, null);
     world.cluster.put(leaving);
     world.settle();
     assertThat(world.machines()).hasSize(1).noneMatch(Objects::isDeleting);

@@ -280,7 +280,7 @@ final class World {
 
   private void begin(String operation) {
     story.add("begin " + operation.substring(operation.indexOf('/') + 1));
-    if (operation.contains("/" + SecondLook.OPERATION + "/")) {
+    if (operation.contains("/" + NodeInspection.OPERATION + "/")) {
       Runnable look =
           () -> {
             if (isBegun(operation)) {

@@ -16,74 +16,78 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Before a Machine is called sick, its Node is looked at in the cluster itself. After an outage or
- * a restart the last published news of it may be old, and a Machine that has recovered since must
- * not be replaced for it.
+ * Reads the Node in its cluster before a Machine is marked unhealthy. After an outage or a restart,
+ * the last published state of the Node may be old. A Machine that has recovered since must not be
+ * replaced.
  */
-public final class SecondLook {
+public final class NodeInspection {
   public static final String OPERATION = "inspect-node";
 
   /**
-   * What was seen is believed for so long, and then looked for again while the news say otherwise.
+   * The result of an inspection counts for this long. If the published state still differs, the
+   * Node is read again.
    */
-  private static final Duration AGAIN = Duration.ofSeconds(10);
+  private static final Duration RESULT_LIFETIME = Duration.ofSeconds(10);
 
   private final PlanningScope<MachineHealthCheck, HealthCheckMemory> scope;
 
-  SecondLook(PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
+  NodeInspection(PlanningScope<MachineHealthCheck, HealthCheckMemory> scope) {
     this.scope = scope;
   }
 
-  /** Whether the Machine is as sick as the news say; false as long as that is not known. */
+  /**
+   * Whether the cluster confirms that the Machine is unhealthy; false while the inspection runs.
+   */
   boolean confirms(Machine machine, MachineHealth health) {
     String request = request(machine, health.reason());
     String token = ChildNames.token(machine.getMetadata().getUid(), request);
-    Operation look = scope.operation(OPERATION, token);
-    return switch (look.progress()) {
+    Operation inspection = scope.operation(OPERATION, token);
+    return switch (inspection.progress()) {
       case NOT_BEGUN -> {
-        look.begin(
+        inspection.begin(
             token,
             request,
             Note.of(
                 MachineReason.InspectingNode,
-                "Machine %s seems sick: %s",
+                "Machine %s seems unhealthy: %s",
                 machine.getMetadata().getName(),
                 String.join("; ", health.messages())));
         yield false;
       }
       case UNDER_WAY -> false;
       case SUCCEEDED -> {
-        JsonNode result = read(look.state().flatMap(OperationState::result).orElseThrow());
-        Instant stale = Instant.parse(result.path("at").asText()).plus(AGAIN);
+        JsonNode result =
+            readJson(inspection.state().flatMap(OperationState::result).orElseThrow());
+        Instant stale = Instant.parse(result.path("at").asText()).plus(RESULT_LIFETIME);
         if (result.path("sick").asBoolean() && scope.now().isBefore(stale)) {
           yield true;
         }
-        lookAgain(look, stale);
+        repeatAt(inspection, stale);
         yield false;
       }
       case FAILED -> {
-        lookAgain(look, scope.now());
+        repeatAt(inspection, scope.now());
         yield false;
       }
     };
   }
 
-  private void lookAgain(Operation look, Instant due) {
+  private void repeatAt(Operation inspection, Instant due) {
     if (scope.now().isBefore(due)) {
       scope.wakeAt(due);
     } else {
-      look.forget();
+      inspection.forget();
       scope.wakeAfter(Duration.ofSeconds(1));
     }
   }
 
-  /** Drops what was seen of Machines that nobody wonders about any more. */
-  void forgetAllBut(List<Machine> doubtful) {
-    List<String> uids = doubtful.stream().map(machine -> machine.getMetadata().getUid()).toList();
-    for (Operation look : scope.operations(OPERATION)) {
-      String request = look.state().orElseThrow().intent().request();
-      if (!uids.contains(read(request).path("machineUid").asText())) {
-        look.forget();
+  /** Forgets the inspections of all other Machines. */
+  void forgetAllExcept(List<Machine> inspected) {
+    List<String> uids = inspected.stream().map(machine -> machine.getMetadata().getUid()).toList();
+    for (Operation inspection : scope.operations(OPERATION)) {
+      String request = inspection.state().orElseThrow().intent().request();
+      if (!uids.contains(readJson(request).path("machineUid").asText())) {
+        inspection.forget();
       }
     }
   }
@@ -109,12 +113,12 @@ public final class SecondLook {
     return request.toString();
   }
 
-  /** The request or result of an operation. */
-  static JsonNode read(String text) {
+  /** Parses the request or the result of an operation. */
+  static JsonNode readJson(String text) {
     try {
       return Mapper.json().readTree(text);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("an operation of ours is no JSON: " + text, e);
+      throw new IllegalStateException("a stored operation is not JSON: " + text, e);
     }
   }
 }
