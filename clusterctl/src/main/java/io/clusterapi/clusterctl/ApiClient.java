@@ -2,35 +2,40 @@ package io.clusterapi.clusterctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListMeta;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * A client of the management API, or of any Kubernetes API, since it only uses common features. It
- * finds kinds by discovery. Threads may share a client. Every method throws {@link ApiFailure} when
- * the API refuses and {@link Failure} when it cannot be reached.
+ * fabric8's client for objects as JSON trees. It calls the management API or any Kubernetes API,
+ * and finds kinds by discovery. Threads may share a client. Every method throws {@link ApiFailure}
+ * when the API refuses and {@link Failure} when it cannot be reached.
  */
 public final class ApiClient {
-  private static final String FIELD_MANAGER = "fieldManager=clusterctl";
-  private static final String ALL_GROUPS =
-      "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-  private static final String PAGE = "limit=500";
+  private static final String FIELD_MANAGER = "clusterctl";
+  private static final long PAGE = 500;
 
   private final Kubeconfig kubeconfig;
-  private final ApiTransport transport;
-  private final Map<String, Map<String, ResourceType>> discovered = new ConcurrentHashMap<>();
-  private final Map<String, List<String>> versions = new ConcurrentHashMap<>();
-  private boolean askedForAll;
+  private final Connection connection;
+  private final Discovery discovery;
 
   private ApiClient(Kubeconfig kubeconfig, Consumer<String> warnings) {
     this.kubeconfig = kubeconfig;
-    this.transport = new ApiTransport(kubeconfig, warnings);
+    this.connection = new Connection(kubeconfig, warnings);
+    this.discovery = new Discovery(connection);
   }
 
   /** A client for the current context of the file; warnings of the API are dropped. */
@@ -58,7 +63,8 @@ public final class ApiClient {
   /** Whether the API answers that it is ready; never throws. */
   public boolean ready() {
     try {
-      return transport.get("/readyz").ok();
+      connection.call("ask whether the API is ready", client -> client.raw("/readyz", "GET", null));
+      return true;
     } catch (Failure e) {
       return false;
     }
@@ -66,24 +72,16 @@ public final class ApiClient {
 
   /** {@code gitVersion} of the API. */
   public String serverVersion() {
-    return checked(transport.get("/version"), "read the version of the management API")
+    return connection
+        .callForJson(
+            "read the version of the management API", client -> client.raw("/version", "GET", null))
         .path("gitVersion")
         .asText();
   }
 
   /** The API's type for a kind; empty when it is not served. */
   public Optional<ResourceType> type(String apiVersion, String kind) {
-    if (apiVersion.contains("/")) {
-      learnAll();
-    }
-    Map<String, ResourceType> types = discovered.get(apiVersion);
-    if (types == null) {
-      types = discover(apiVersion);
-      if (!types.isEmpty()) { // a group that is missing may be served in a moment
-        discovered.put(apiVersion, types);
-      }
-    }
-    return Optional.ofNullable(types.get(kind));
+    return discovery.type(apiVersion, kind);
   }
 
   /**
@@ -91,24 +89,11 @@ public final class ApiClient {
    * has.
    */
   public Optional<ResourceType> typeInGroup(String group, String kind) {
-    if (group.isEmpty()) {
-      return type("v1", kind);
-    }
-    learnAll();
-    List<String> served = versions.computeIfAbsent(group, this::versionsOf);
-    for (String version : served == null ? List.<String>of() : served) {
-      Optional<ResourceType> type = type(version, kind);
-      if (type.isPresent()) {
-        return type;
-      }
-    }
-    return Optional.empty();
+    return discovery.typeInGroup(group, kind);
   }
 
   public Optional<ObjectNode> get(String apiVersion, String kind, String namespace, String name) {
-    ResourceType type = required(apiVersion, kind);
-    return found(
-        transport.get(type.object(namespace, name)), "read " + subject(kind, namespace, name));
+    return read(new Target(required(apiVersion, kind), namespace, name), "read");
   }
 
   /** {@link #list(String, String, String, String)} of all objects of a namespace. */
@@ -121,24 +106,23 @@ public final class ApiClient {
    * @param labelSelector for example {@code cluster.x-k8s.io/cluster-name=demo}; empty for all
    */
   public Listing list(String apiVersion, String kind, String namespace, String labelSelector) {
-    String base = collection(apiVersion, kind, namespace, labelSelector) + PAGE;
+    ResourceType type = required(apiVersion, kind);
+    ListOptions options = new ListOptions();
+    options.setLimit(PAGE);
+    options.setLabelSelector(labelSelector.isEmpty() ? null : labelSelector);
     List<ObjectNode> items = new ArrayList<>();
-    String path = base;
     while (true) {
-      JsonNode page = checked(transport.get(path), "list " + kind + " objects");
-      for (JsonNode item : page.path("items")) {
-        ObjectNode object = (ObjectNode) item;
-        if (!object.has("kind")) {
-          object.put("apiVersion", apiVersion).put("kind", kind);
-        }
-        items.add(object);
+      GenericKubernetesResourceList page =
+          connection.call(
+              "list " + kind + " objects", client -> type.in(client, namespace).list(options));
+      for (GenericKubernetesResource item : page.getItems()) {
+        items.add(tree(item).put("apiVersion", apiVersion).put("kind", kind));
       }
-      String next = page.path("metadata").path("continue").asText("");
-      if (next.isEmpty()) {
-        return new Listing(
-            List.copyOf(items), page.path("metadata").path("resourceVersion").asText(""));
+      ListMeta metadata = Objects.requireNonNullElseGet(page.getMetadata(), ListMeta::new);
+      if (Objects.toString(metadata.getContinue(), "").isEmpty()) {
+        return new Listing(List.copyOf(items), Objects.toString(metadata.getResourceVersion(), ""));
       }
-      path = base + "&continue=" + ResourceType.encode(next);
+      options.setContinue(metadata.getContinue());
     }
   }
 
@@ -173,33 +157,27 @@ public final class ApiClient {
       namespace = metadata.path("namespace").asText(namespace());
       metadata.put("namespace", namespace);
     }
-    String subject = "apply " + subject(kind, namespace, name);
-    String query = "?" + FIELD_MANAGER + "&fieldValidation=Strict" + (dryRun ? "&dryRun=All" : "");
-    ApiTransport.Answer created =
-        transport.send("POST", type.collection(namespace) + query, "application/json", object);
-    if (created.ok()) {
-      return new Applied(Applied.Outcome.CREATED, type, (ObjectNode) created.body());
-    }
-    if (created.code() != 409 || !created.reason().equals("AlreadyExists")) {
-      throw ApiFailure.of(created.code(), created.body(), subject);
+    Target target = new Target(type, namespace, name);
+    Optional<ObjectNode> created =
+        create(target, object, "&fieldValidation=Strict" + (dryRun ? "&dryRun=All" : ""), "apply");
+    if (created.isPresent()) {
+      return new Applied(Applied.Outcome.CREATED, type, created.get());
     }
     ObjectNode before =
-        found(transport.get(type.object(namespace, name)), subject)
-            .orElseThrow(() -> goneMeanwhile(subject));
+        read(target, "apply")
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "could not apply " + target + ": it was deleted meanwhile.",
+                        "Run the command again."));
     if (before.path("metadata").hasNonNull("deletionTimestamp")) {
       throw new Failure(
-          "could not " + subject + ": it is being deleted.",
+          "could not apply " + target + ": it is being deleted.",
           "Wait until it is gone, then run the command again.");
     }
-    ObjectNode after =
-        (ObjectNode)
-            checked(
-                transport.send(
-                    "PATCH",
-                    type.object(namespace, name) + query,
-                    "application/merge-patch+json",
-                    withoutStatus(object)),
-                subject);
+    PatchContext strict = patchContext(PatchType.JSON_MERGE, FIELD_MANAGER, dryRun);
+    strict.setFieldValidation("Strict");
+    ObjectNode after = patch(target, strict, withoutStatus(object), "apply");
     boolean same = dryRun ? before.equals(after) : version(before).equals(version(after));
     return new Applied(same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CONFIGURED, type, after);
   }
@@ -209,18 +187,15 @@ public final class ApiClient {
    * had, and leaves the fields of others alone.
    */
   public Applied applyOnServer(ObjectNode manifest) {
-    String kind = manifest.path("kind").asText();
-    String namespace = manifest.at("/metadata/namespace").asText();
-    String name = manifest.at("/metadata/name").asText();
-    ResourceType type = required(manifest.path("apiVersion").asText(), kind);
-    String path = type.object(namespace, name);
-    String subject = "apply " + subject(kind, namespace, name);
-    Optional<ObjectNode> before = found(transport.get(path), subject);
-    String forced = path + "?force=true&" + FIELD_MANAGER;
+    Target target = target(manifest);
+    ResourceType type = target.type();
+    Optional<ObjectNode> before = read(target, "apply");
     ObjectNode after =
-        (ObjectNode)
-            checked(
-                transport.send("PATCH", forced, "application/apply-patch+yaml", manifest), subject);
+        patch(
+            target,
+            patchContext(PatchType.SERVER_SIDE_APPLY, FIELD_MANAGER, false),
+            manifest,
+            "apply");
     if (before.isEmpty()) {
       return new Applied(Applied.Outcome.CREATED, type, after);
     }
@@ -234,63 +209,43 @@ public final class ApiClient {
    * @param subject the action, for the message of a failure
    */
   public JsonNode post(String path, JsonNode body, String subject) {
-    return checked(transport.send("POST", path, "application/json", body), subject);
+    return connection.callForJson(subject, client -> client.raw(path, "POST", body.toString()));
   }
 
   /** Creates the object; false when there is one of this name. */
   public boolean create(ObjectNode manifest) {
-    String kind = manifest.path("kind").asText();
-    String namespace = manifest.path("metadata").path("namespace").asText("");
-    String path =
-        required(manifest.path("apiVersion").asText(), kind).collection(namespace)
-            + "?"
-            + FIELD_MANAGER;
-    ApiTransport.Answer answer = transport.send("POST", path, "application/json", manifest);
-    if (answer.code() == 409 && answer.reason().equals("AlreadyExists")) {
-      return false;
-    }
-    String name = manifest.path("metadata").path("name").asText();
-    checked(answer, "create " + subject(kind, namespace, name));
-    return true;
+    return create(target(manifest), manifest, "", "create").isPresent();
   }
 
   /** What the API would store if this field manager applied the object. Nothing is written. */
   public ObjectNode tryApplyAs(String manager, ObjectNode object) {
-    String kind = object.path("kind").asText();
-    String namespace = object.at("/metadata/namespace").asText();
-    String name = object.at("/metadata/name").asText();
-    String path =
-        required(object.path("apiVersion").asText(), kind).object(namespace, name)
-            + "?dryRun=All&force=true&fieldManager="
-            + manager;
-    return (ObjectNode)
-        checked(
-            transport.send("PATCH", path, "application/apply-patch+yaml", object),
-            "change " + subject(kind, namespace, name));
+    return patch(
+        target(object), patchContext(PatchType.SERVER_SIDE_APPLY, manager, true), object, "change");
   }
 
   /** Changes an object by a JSON merge patch; empty when it does not exist. */
   public Optional<ObjectNode> patch(
       String apiVersion, String kind, String namespace, String name, ObjectNode mergePatch) {
-    ResourceType type = required(apiVersion, kind);
-    return found(
-        transport.send(
-            "PATCH",
-            type.object(namespace, name) + "?" + FIELD_MANAGER,
-            "application/merge-patch+json",
-            mergePatch),
-        "change " + subject(kind, namespace, name));
+    Target target = new Target(required(apiVersion, kind), namespace, name);
+    try {
+      return Optional.of(
+          patch(
+              target,
+              patchContext(PatchType.JSON_MERGE, FIELD_MANAGER, false),
+              mergePatch,
+              "change"));
+    } catch (ApiFailure refusal) {
+      if (refusal.code() == 404) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
   }
 
   /** Requests the deletion without waiting for it; false when the object does not exist. */
   public boolean delete(String apiVersion, String kind, String namespace, String name) {
-    ResourceType type = required(apiVersion, kind);
-    ApiTransport.Answer answer = transport.delete(type.object(namespace, name));
-    if (answer.code() == 404) {
-      return false;
-    }
-    checked(answer, "delete " + subject(kind, namespace, name));
-    return true;
+    Target target = new Target(required(apiVersion, kind), namespace, name);
+    return !connection.call("delete " + target, client -> target.in(client).delete()).isEmpty();
   }
 
   /**
@@ -309,18 +264,58 @@ public final class ApiClient {
       Runnable relisted,
       Consumer<WatchEvent> events) {
     String path =
-        collection(apiVersion, kind, namespace, labelSelector)
+        required(apiVersion, kind).collection(namespace)
+            + (labelSelector.isEmpty()
+                ? "?"
+                : "?labelSelector=" + ResourceType.encode(labelSelector) + "&")
             + "watch=true&allowWatchBookmarks=true&resourceVersion=";
     return Watch.start(
-        transport, path, () -> list(apiVersion, kind, namespace, labelSelector), relisted, events);
+        connection, path, () -> list(apiVersion, kind, namespace, labelSelector), relisted, events);
   }
 
-  private String collection(
-      String apiVersion, String kind, String namespace, String labelSelector) {
-    String path = required(apiVersion, kind).collection(namespace) + "?";
-    return labelSelector.isEmpty()
-        ? path
-        : path + "labelSelector=" + ResourceType.encode(labelSelector) + "&";
+  private Optional<ObjectNode> read(Target target, String verb) {
+    if (target.name().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(
+            connection.call(verb + " " + target, client -> target.in(client).get()))
+        .map(ApiClient::tree);
+  }
+
+  /** Sends the manifest as it is, so that the API judges it. Empty when the name is taken. */
+  private Optional<ObjectNode> create(
+      Target target, ObjectNode manifest, String query, String verb) {
+    String path =
+        target.type().collection(target.namespace()) + "?fieldManager=" + FIELD_MANAGER + query;
+    try {
+      return Optional.of((ObjectNode) post(path, manifest, verb + " " + target));
+    } catch (ApiFailure refusal) {
+      if (refusal.code() == 409 && refusal.reason().equals("AlreadyExists")) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
+  }
+
+  private ObjectNode patch(Target target, PatchContext context, ObjectNode patch, String verb) {
+    return tree(
+        connection.call(
+            verb + " " + target, client -> target.in(client).patch(context, patch.toString())));
+  }
+
+  private static PatchContext patchContext(PatchType type, String manager, boolean dryRun) {
+    PatchContext context = PatchContext.of(type);
+    context.setFieldManager(manager);
+    context.setForce(type == PatchType.SERVER_SIDE_APPLY ? true : null);
+    context.setDryRun(dryRun ? List.of("All") : null);
+    return context;
+  }
+
+  private Target target(ObjectNode manifest) {
+    return new Target(
+        required(manifest.path("apiVersion").asText(), manifest.path("kind").asText()),
+        manifest.at("/metadata/namespace").asText(""),
+        manifest.at("/metadata/name").asText(""));
   }
 
   private ResourceType required(String apiVersion, String kind) {
@@ -339,102 +334,8 @@ public final class ApiClient {
                         + " is installed."));
   }
 
-  /**
-   * Reads the kinds of all groups in one request if the API supports it (Kubernetes since 1.26).
-   * Otherwise each group is read on first use.
-   */
-  private synchronized void learnAll() {
-    if (askedForAll) {
-      return;
-    }
-    ApiTransport.Answer answer = transport.get("/apis", ALL_GROUPS + ",application/json");
-    askedForAll = true;
-    if (!answer.ok() || !answer.body().path("kind").asText().equals("APIGroupDiscoveryList")) {
-      return;
-    }
-    for (JsonNode group : answer.body().path("items")) {
-      String name = group.path("metadata").path("name").asText();
-      List<String> served = new ArrayList<>();
-      for (JsonNode version : group.path("versions")) {
-        String apiVersion = name + "/" + version.path("version").asText();
-        served.add(apiVersion);
-        Map<String, ResourceType> types = new ConcurrentHashMap<>();
-        for (JsonNode resource : version.path("resources")) {
-          String kind = resource.path("responseKind").path("kind").asText();
-          types.put(
-              kind,
-              new ResourceType(
-                  apiVersion,
-                  kind,
-                  resource.path("resource").asText(),
-                  resource.path("scope").asText().equals("Namespaced")));
-        }
-        if (!types.isEmpty()) {
-          discovered.put(apiVersion, types);
-        }
-      }
-      versions.put(name, List.copyOf(served));
-    }
-  }
-
-  private List<String> versionsOf(String group) {
-    ApiTransport.Answer answer = transport.get("/apis/" + ResourceType.encode(group));
-    if (answer.code() == 404) {
-      return null; // not cached
-    }
-    JsonNode body = checked(answer, "read the versions of " + group);
-    List<String> found = new ArrayList<>();
-    found.add(body.path("preferredVersion").path("groupVersion").asText());
-    for (JsonNode version : body.path("versions")) {
-      String name = version.path("groupVersion").asText();
-      if (!found.contains(name)) {
-        found.add(name);
-      }
-    }
-    return List.copyOf(found);
-  }
-
-  private Map<String, ResourceType> discover(String apiVersion) {
-    ApiTransport.Answer answer =
-        transport.get((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion);
-    Map<String, ResourceType> types = new ConcurrentHashMap<>();
-    if (answer.code() == 404) {
-      return types;
-    }
-    for (JsonNode resource : checked(answer, "read the kinds of " + apiVersion).path("resources")) {
-      String plural = resource.path("name").asText();
-      if (!plural.contains("/")) {
-        String kind = resource.path("kind").asText();
-        types.put(
-            kind,
-            new ResourceType(apiVersion, kind, plural, resource.path("namespaced").asBoolean()));
-      }
-    }
-    return types;
-  }
-
-  private static Optional<ObjectNode> found(ApiTransport.Answer answer, String subject) {
-    return answer.code() == 404
-        ? Optional.empty()
-        : Optional.of((ObjectNode) checked(answer, subject));
-  }
-
-  private static JsonNode checked(ApiTransport.Answer answer, String subject) {
-    if (answer.ok() && !answer.body().isObject()) {
-      throw new Failure(
-          "could not " + subject + ": what answered " + answer.code() + " sent no JSON object.",
-          "Something else than a management API may listen there: check the server of the"
-              + " kubeconfig.");
-    }
-    if (!answer.ok()) {
-      throw ApiFailure.of(answer.code(), answer.body(), subject);
-    }
-    return answer.body();
-  }
-
-  private static Failure goneMeanwhile(String subject) {
-    return new Failure(
-        "could not " + subject + ": it was deleted meanwhile.", "Run the command again.");
+  private static ObjectNode tree(GenericKubernetesResource object) {
+    return Connection.JSON.valueToTree(object);
   }
 
   private static ObjectNode withoutStatus(ObjectNode object) {
@@ -450,7 +351,25 @@ public final class ApiClient {
     return object.path("metadata").path("resourceVersion").asText();
   }
 
-  private static String subject(String kind, String namespace, String name) {
-    return kind + " " + (namespace.isEmpty() ? name : namespace + "/" + name);
+  /** One object of the API. */
+  private record Target(ResourceType type, String namespace, String name) {
+    Resource<GenericKubernetesResource> in(KubernetesClient client) {
+      if (name.isEmpty()) {
+        // Without a name, a request would address all objects of the kind.
+        throw new Failure(
+            "A " + type.kind() + " has no metadata.name.",
+            "Give it a name and run the command again.");
+      }
+      // With an object in hand, fabric8 patches without reading first. It encodes no names.
+      GenericKubernetesResource named = new GenericKubernetesResource();
+      named.setMetadata(new ObjectMeta());
+      named.getMetadata().setName(ResourceType.encode(name));
+      return type.in(client, namespace).resource(named);
+    }
+
+    @Override
+    public String toString() {
+      return type.kind() + " " + (namespace.isEmpty() ? name : namespace + "/" + name);
+    }
   }
 }

@@ -1,6 +1,8 @@
 package io.clusterapi.clusterctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.api.model.Status;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,9 +34,14 @@ public final class ApiFailure extends Failure {
 
   /**
    * @param subject the action, for example {@code apply Cluster default/demo}
-   * @param status the answer's body, which may be a Status object
    */
-  static ApiFailure of(int code, JsonNode status, String subject) {
+  static ApiFailure of(Status answer, String subject) {
+    int code = answer.getCode();
+    // fabric8 makes up a Status with this mark when the answer has none.
+    JsonNode status =
+        answer.getAdditionalProperties().containsKey("CLIENT_STATUS_FLAG")
+            ? MissingNode.getInstance()
+            : Connection.JSON.valueToTree(answer);
     String reason = status.path("reason").asText("");
     String message = status.path("message").asText("");
     List<String> causes = new ArrayList<>();

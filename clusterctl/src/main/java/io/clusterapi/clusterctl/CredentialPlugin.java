@@ -11,15 +11,20 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** The program of a kubeconfig's {@code exec}, which prints a token. EKS, AKS and GKE need one. */
-public final class CredentialPlugin {
+/**
+ * The program of a kubeconfig's {@code exec}, which prints a token or a client certificate. EKS,
+ * AKS, GKE, Teleport and Pinniped need one. ADR 0038 says why fabric8 does not run it.
+ */
+final class CredentialPlugin {
   private static final Duration RENEW_BEFORE = Duration.ofSeconds(30);
+  private static final int LONGEST_OUTPUT = 1 << 20;
 
   private final JsonNode exec;
   private final ObjectNode cluster;
   private final Path kubeconfig;
-  private String token;
+  private Credential credential;
   private Instant renewAt = Instant.MIN;
 
   /**
@@ -31,19 +36,28 @@ public final class CredentialPlugin {
     this.kubeconfig = kubeconfig;
   }
 
-  /** Runs the program at the first call, and again when its token is about to expire. */
-  synchronized String token(Instant now) {
+  /** Runs the program at the first call, and again when its credential is about to expire. */
+  synchronized Credential credential(Instant now) {
     if (!now.isBefore(renewAt)) {
-      JsonNode status = ApiTransport.tree(run()).path("status");
-      token = status.path("token").asText("");
-      if (!token.matches("\\p{Graph}+")) {
+      JsonNode status = Connection.parse(run()).path("status");
+      Credential printed =
+          new Credential(
+              text(status, "token").filter(token -> token.matches("\\p{Graph}+")),
+              text(status, "clientCertificateData"),
+              text(status, "clientKeyData"));
+      if (printed.token().isEmpty() && !printed.hasCertificate()) {
         throw failure(
-            "printed no status.token",
-            "Use a plugin that prints a token, or put a client certificate in the kubeconfig.");
+            "printed neither status.token nor status.clientCertificateData with status.clientKeyData",
+            "Run it yourself to see what it prints.");
       }
       renewAt = expiry(status.path("expirationTimestamp").asText("")).minus(RENEW_BEFORE);
+      credential = printed;
     }
-    return token;
+    return credential;
+  }
+
+  private static Optional<String> text(JsonNode status, String field) {
+    return Optional.of(status.path(field).asText("")).filter(text -> !text.isEmpty());
   }
 
   private Instant expiry(String text) {
@@ -76,7 +90,11 @@ public final class CredentialPlugin {
     try {
       Process process = builder.start();
       process.getOutputStream().close();
-      byte[] output = process.getInputStream().readAllBytes();
+      byte[] output = process.getInputStream().readNBytes(LONGEST_OUTPUT);
+      if (output.length == LONGEST_OUTPUT) {
+        process.destroy();
+        throw failure("printed more than 1 MiB", "Correct exec.command.");
+      }
       int code = process.onExit().join().exitValue();
       if (code != 0) {
         throw failure("ended with exit code " + code, "Log in again, then repeat the command.");

@@ -9,9 +9,11 @@ import io.clusterapi.model.manifest.ManifestText;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +25,11 @@ import java.util.stream.Stream;
  * Address of the management API and the user's credentials: one context of a kubeconfig.
  *
  * @param certificateAuthority PEM; empty to trust the JDK's authorities
- * @param clientCertificate PEM; empty when a token is used
- * @param clientKey PEM; empty when a token is used
- * @param token bearer token; empty when a client certificate is used
+ * @param stored the token and the client certificate in the file
  * @param insecure whether the server's certificate is not checked
  * @param serverName the name in the server's certificate, for a server given by its address
- * @param plugin gives the token when the file has none
+ * @param proxy an HTTP proxy
+ * @param plugin gives a credential when the file has no token
  */
 public record Kubeconfig(
     Path file,
@@ -36,12 +37,19 @@ public record Kubeconfig(
     URI server,
     String namespace,
     Optional<String> certificateAuthority,
-    Optional<String> clientCertificate,
-    Optional<String> clientKey,
-    Optional<String> token,
+    Credential stored,
     boolean insecure,
     Optional<String> serverName,
+    Optional<URI> proxy,
+    Optional<Impersonation> impersonation,
     Optional<CredentialPlugin> plugin) {
+
+  /** The credential to send at this time. */
+  Credential credential(Instant now) {
+    return plugin.isEmpty() || stored.token().isPresent()
+        ? stored
+        : stored.or(plugin.get().credential(now));
+  }
 
   /** Omits key and token. */
   @Override
@@ -127,7 +135,7 @@ public record Kubeconfig(
         userName.isEmpty()
             ? new Part(MissingNode.getInstance(), entry.file())
             : named(all, "users", "user", userName);
-    if (user.value().hasNonNull("auth-provider")) {
+    if (user.value().hasNonNull("auth-provider") && token(user).isEmpty()) {
       throw new Failure(
           "The user "
               + userName
@@ -137,7 +145,7 @@ public record Kubeconfig(
           "Use a kubeconfig with a client certificate, a token or exec.");
     }
     String server = cluster.value().path("server").asText("");
-    if (!server.startsWith("https://") && !server.startsWith("http://")) {
+    if (url(server).isEmpty()) {
       throw new Failure(
           "The cluster "
               + clusterName
@@ -152,16 +160,48 @@ public record Kubeconfig(
     return new Kubeconfig(
         entry.file(),
         wanted,
-        URI.create(server.endsWith("/") ? server.substring(0, server.length() - 1) : server),
+        url(server).orElseThrow(),
         namespace.isEmpty() ? "default" : namespace,
         pem(cluster, "certificate-authority"),
-        pem(user, "client-certificate"),
-        pem(user, "client-key"),
-        token(user),
+        new Credential(token(user), pem(user, "client-certificate"), pem(user, "client-key")),
         cluster.value().path("insecure-skip-tls-verify").asBoolean(false),
         Optional.of(cluster.value().path("tls-server-name").asText(""))
             .filter(name -> !name.isEmpty()),
+        proxy(cluster),
+        Impersonation.of(user.value()),
         plugin(user, cluster));
+  }
+
+  private static Optional<URI> proxy(Part cluster) {
+    String proxy = cluster.value().path("proxy-url").asText("");
+    if (proxy.isEmpty()) {
+      return Optional.empty();
+    }
+    // The message does not quote the address, which may hold a password.
+    return Optional.of(
+        url(proxy)
+            .filter(
+                url ->
+                    url.getScheme().equals("http")
+                        && url.getPort() > 0
+                        && url.getUserInfo() == null)
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "The proxy-url of %s is not of the form http://HOST:PORT."
+                            .formatted(cluster.file()),
+                        "Use an HTTP proxy that needs no login, or a tunnel.")));
+  }
+
+  private static Optional<URI> url(String text) {
+    try {
+      return Optional.of(new URI(text.replaceFirst("/$", "")))
+          .filter(
+              url ->
+                  text.matches("https?://.*") && url.getHost() != null && url.getPort() <= 65535);
+    } catch (URISyntaxException e) {
+      return Optional.empty();
+    }
   }
 
   private static Optional<CredentialPlugin> plugin(Part user, Part cluster) {
@@ -169,7 +209,7 @@ public record Kubeconfig(
       return Optional.empty();
     }
     ObjectNode told = cluster.value().deepCopy();
-    told.retain("server", "tls-server-name", "insecure-skip-tls-verify");
+    told.retain("server", "proxy-url", "tls-server-name", "insecure-skip-tls-verify");
     pem(cluster, "certificate-authority")
         .ifPresent(
             pem -> told.put("certificate-authority-data", pem.getBytes(StandardCharsets.UTF_8)));
@@ -229,10 +269,10 @@ public record Kubeconfig(
         URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port),
         text(token, "namespace").strip(),
         Optional.of(text(token, "ca.crt")),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(text(token, "token").strip()),
+        Credential.ofToken(text(token, "token").strip()),
         false,
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -273,6 +313,11 @@ public record Kubeconfig(
   private static Optional<String> token(Part user) {
     if (user.value().hasNonNull("token")) {
       return Optional.of(user.value().get("token").asText());
+    }
+    // kubectl renews this token in the file. Renewing it here would use up the refresh token.
+    JsonNode oidc = user.value().at("/auth-provider/config/id-token");
+    if (oidc.isTextual()) {
+      return Optional.of(oidc.asText());
     }
     return user.value().hasNonNull("tokenFile")
         ? Optional.of(text(user.file(), user.value().get("tokenFile").asText()).strip())

@@ -1,5 +1,11 @@
 package io.clusterapi.clusterctl;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
@@ -22,8 +28,23 @@ public record ResourceType(String apiVersion, String kind, String plural, boolea
         : base + "/" + plural;
   }
 
-  String object(String namespace, String name) {
-    return collection(namespace) + "/" + encode(name);
+  /** fabric8's operations on the objects of a namespace; of all namespaces when it is empty. */
+  NonNamespaceOperation<
+          GenericKubernetesResource,
+          GenericKubernetesResourceList,
+          Resource<GenericKubernetesResource>>
+      in(KubernetesClient client, String namespace) {
+    boolean inOne = namespaced && !namespace.isEmpty();
+    var all =
+        client.genericKubernetesResources(
+            new ResourceDefinitionContext.Builder()
+                .withGroup(apiVersion.replaceFirst("/?[^/]*$", ""))
+                .withVersion(apiVersion.substring(apiVersion.indexOf('/') + 1))
+                .withKind(kind)
+                .withPlural(plural)
+                .withNamespaced(inOne)
+                .build());
+    return inOne ? all.inNamespace(encode(namespace)) : all;
   }
 
   static String encode(String text) {

@@ -2,23 +2,27 @@ package io.clusterapi.clusterctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A running watch; closing it ends its thread. */
+/**
+ * A running watch; closing it ends its thread. It reads the stream itself, because fabric8's watch
+ * over HTTP breaks after the first event with text that is not ASCII (ADR 0038).
+ */
 public final class Watch implements AutoCloseable {
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 5_000;
 
-  private final ApiTransport transport;
+  private final Connection connection;
   private final String path;
   private final Supplier<Listing> list;
   private final Runnable relisted;
@@ -27,12 +31,12 @@ public final class Watch implements AutoCloseable {
   private volatile InputStream open;
 
   private Watch(
-      ApiTransport transport,
+      Connection connection,
       String path,
       Supplier<Listing> list,
       Runnable relisted,
       Consumer<WatchEvent> events) {
-    this.transport = transport;
+    this.connection = connection;
     this.path = path;
     this.list = list;
     this.relisted = relisted;
@@ -40,12 +44,12 @@ public final class Watch implements AutoCloseable {
   }
 
   static Watch start(
-      ApiTransport transport,
+      Connection connection,
       String path,
       Supplier<Listing> list,
       Runnable relisted,
       Consumer<WatchEvent> events) {
-    Watch watch = new Watch(transport, path, list, relisted, events);
+    Watch watch = new Watch(connection, path, list, relisted, events);
     Thread thread = new Thread(watch::run, "watch " + path);
     thread.setDaemon(true);
     thread.start();
@@ -83,8 +87,6 @@ public final class Watch implements AutoCloseable {
         version = ""; // after a failure, events may have been missed: list again
         pause(pause);
         pause = Math.min(LONGEST_PAUSE_MILLIS, pause * 2);
-      } catch (InterruptedException e) {
-        return;
       }
     }
   }
@@ -93,23 +95,27 @@ public final class Watch implements AutoCloseable {
    * Reads events and returns the version from which to continue; empty when the server no longer
    * has the events after it.
    */
-  private String follow(String from) throws IOException, InterruptedException {
+  private String follow(String from) throws IOException {
     String version = from;
-    HttpResponse<InputStream> response = transport.stream(path + ResourceType.encode(version));
+    HttpResponse<InputStream> response =
+        connection.get(
+            path + ResourceType.encode(version),
+            HttpRequest.Builder::forStreaming,
+            InputStream.class);
     open = response.body();
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
       if (isClosed()) {
         return version;
       }
-      if (response.statusCode() == 410) {
+      if (response.code() == 410) {
         return "";
       }
-      if (response.statusCode() != 200) {
-        throw new IOException("the watch was answered with " + response.statusCode());
+      if (response.code() != 200) {
+        throw new IOException("the watch was answered with " + response.code());
       }
       for (String line = lines.readLine(); line != null && !isClosed(); line = lines.readLine()) {
-        JsonNode event = ApiTransport.tree(line);
+        JsonNode event = Connection.parse(line);
         String type = event.path("type").asText();
         if (type.equals("ERROR") || !(event.get("object") instanceof ObjectNode object)) {
           return "";

@@ -211,7 +211,7 @@ class ApiClientTest {
       await()
           .until(
               () -> {
-                server.put(object("Machine", "team", "b", "demo"));
+                server.put(object("Machine", "team", "b", "grüße"));
                 return events.stream().anyMatch(event -> event.endsWith(" b"));
               });
       server.breakWatches();
@@ -227,6 +227,42 @@ class ApiClientTest {
 
     assertThat(events.get(0)).isEqualTo("ADDED a");
     assertThat(lists.get()).isEqualTo(1);
+  }
+
+  @Test
+  void aFailedWriteIsSentOnce() {
+    server.next = new FakeApi.Answer(502, "<html>Bad gateway</html>");
+
+    assertThatThrownBy(() -> api.create(cluster("paused: true")))
+        .hasMessage("could not create Cluster demo: the management API answered 502");
+    assertThat(server.requests).filteredOn(request -> request.startsWith("POST")).hasSize(1);
+  }
+
+  @Test
+  void aNameAddressesOneObjectOnly() {
+    api.apply(cluster("paused: true"));
+
+    assertThatThrownBy(() -> api.delete(CORE, "Cluster", "team", ""))
+        .hasMessageContaining("no metadata.name");
+    assertThat(api.delete(CORE, "Cluster", "team", "demo?a=b c")).isFalse();
+    assertThat(server.object(DEMO).path("metadata").has("deletionTimestamp")).isFalse();
+    server.put(object("Machine", "team", "system:a", "demo"));
+    assertThat(api.get(CORE, "Machine", "team", "system:a")).isPresent();
+  }
+
+  @Test
+  void aKubeconfigMayActAsAnotherUserAndHoldAnOidcToken() throws IOException {
+    Path file = folder.resolve("kubeconfig");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace(
+                "token: secret-token",
+                "as: vera, as-groups: [viewers], auth-provider: {name: oidc, config: {id-token: secret-token}}"));
+
+    assertThat(ApiClient.of(file).ready()).isTrue();
+    assertThat(server.headers.get("Impersonate-User")).containsExactly("vera");
+    assertThat(server.headers.get("Impersonate-Group")).containsExactly("viewers");
   }
 
   @Test
@@ -309,7 +345,7 @@ class ApiClientTest {
     assertThat(merged.context()).isEqualTo("x");
     assertThat(merged.server()).hasToString("https://home");
     assertThat(merged.insecure()).as("nothing of the second entry of a name counts").isFalse();
-    assertThat(merged.token()).as("paths are relative to their file").contains("of-work");
+    assertThat(merged.stored().token()).as("paths are relative to their file").contains("of-work");
   }
 
   @Test

@@ -27,21 +27,42 @@ class CredentialPluginTest {
         echo '{"status":{"token":"'$PROFILE'","expirationTimestamp":"2026-01-01T12:15:00Z"}}'
         """);
 
-    assertThat(plugin.token(NOON)).isEqualTo("prod");
-    plugin.token(NOON.plusSeconds(600));
+    assertThat(plugin.credential(NOON).token()).contains("prod");
+    plugin.credential(NOON.plusSeconds(600));
     assertThat(Files.readAllLines(folder.resolve("log in.calls")))
         .singleElement()
         .asString()
         .contains("ExecCredential", "https://127.0.0.1:1");
-    plugin.token(NOON.plusSeconds(890));
+    plugin.credential(NOON.plusSeconds(890));
     assertThat(Files.readAllLines(folder.resolve("log in.calls"))).hasSize(2);
   }
 
   @Test
+  void theTokenReachesTheServerAndArgumentsReachThePluginUnchanged() throws IOException {
+    Path script =
+        Files.writeString(
+            folder.resolve("plugin"),
+            """
+            [ "$1" = 'a;b $HOME' ] && echo '{"status":{"token":"secret-token"}}'
+            """);
+    try (FakeApi server = new FakeApi()) {
+      Path file = server.kubeconfig(folder);
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replace(
+                  "token: secret-token",
+                  "exec: {command: sh, args: ['%s', 'a;b $HOME']}".formatted(script)));
+
+      assertThat(ApiClient.of(file).serverVersion()).isEqualTo(server.gitVersion);
+    }
+  }
+
+  @Test
   void aFailureNamesThePluginAndNotItsOutput() {
-    assertThatThrownBy(() -> plugin("exit 3").token(NOON))
+    assertThatThrownBy(() -> plugin("exit 3").credential(NOON))
         .hasMessageContainingAll("\"sh\"", "exit code 3");
-    assertThatThrownBy(() -> plugin("echo a-secret").token(NOON))
+    assertThatThrownBy(() -> plugin("echo a-secret").credential(NOON))
         .hasMessageContaining("status.token")
         .hasMessageNotContaining("a-secret");
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -55,6 +56,9 @@ public final class FakeApi implements AutoCloseable {
   public volatile Answer next;
 
   public volatile String warning;
+
+  /** The headers of the last request. */
+  public volatile Headers headers;
 
   /** Creation time of new objects; null to omit it. */
   public volatile Instant created;
@@ -203,6 +207,7 @@ public final class FakeApi implements AutoCloseable {
     String path = exchange.getRequestURI().getPath();
     String query = exchange.getRequestURI().getQuery();
     requests.add(exchange.getRequestMethod() + " " + path + (query == null ? "" : "?" + query));
+    headers = exchange.getRequestHeaders();
     try {
       if (!"Bearer secret-token".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
         answer(exchange, 401, status("Unauthorized", "Unauthorized"));

@@ -3,6 +3,7 @@ package io.clusterapi.e2e;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Instant;
@@ -49,7 +50,11 @@ final class Caller implements AutoCloseable {
     // Each call is tried once: what the library would repeat is to be seen here.
     config.setRequestRetryBackoffLimit(0);
     config.setRequestTimeout(5_000);
-    KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
+    KubernetesClient client =
+        new KubernetesClientBuilder()
+            .withHttpClientFactory(new VertxHttpClientFactory())
+            .withConfig(config)
+            .build();
     return new Caller(() -> client.namespaces().list(), client::close);
   }
 

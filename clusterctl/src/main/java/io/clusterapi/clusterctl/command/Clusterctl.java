@@ -50,6 +50,8 @@ public final class Clusterctl implements Runnable {
   private boolean help;
 
   public static void main(String[] arguments) {
+    // Libraries log through SLF4J, which would print three lines about having nowhere to log.
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
     System.exit(run(Terminal.system(), arguments));
   }
 

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +55,11 @@ class InformerTest {
     // The client takes a PKCS #8 key for an RSA one unless it is told.
     config.setClientKeyAlgo("EC");
     config.setWatchReconnectInterval(200);
-    try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
+    try (KubernetesClient client =
+            new KubernetesClientBuilder()
+                .withHttpClientFactory(new VertxHttpClientFactory())
+                .withConfig(config)
+                .build();
         SharedIndexInformer<ConfigMap> informer =
             client.configMaps().inNamespace(NAMESPACE).inform(seen)) {
       await().atMost(Settings.patience()).until(informer::hasSynced);

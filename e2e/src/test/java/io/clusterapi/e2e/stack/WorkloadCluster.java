@@ -3,6 +3,7 @@ package io.clusterapi.e2e.stack;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ public final class WorkloadCluster {
   /** A client with the kubeconfig of the cluster's Secret. */
   public static KubernetesClient client(TestCluster cluster) {
     return new KubernetesClientBuilder()
+        .withHttpClientFactory(new VertxHttpClientFactory())
         .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
         .build();
   }

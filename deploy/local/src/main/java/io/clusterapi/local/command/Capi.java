@@ -51,6 +51,8 @@ public final class Capi implements Runnable {
   }
 
   public static void main(String[] arguments) {
+    // Libraries log through SLF4J, which would print three lines about having nowhere to log.
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
     Path project = Path.of(System.getProperty("capi.root", "")).toAbsolutePath().normalize();
     Capi capi = new Capi(project, Terminal.ofProcess(System.getenv()));
     System.exit(commandLine(capi).execute(arguments));

@@ -28,8 +28,6 @@ final class KafkaBroker {
   <T> T with(Capi capi, Function<Map<String, String>, T> act) {
     String address = address(capi);
     Map<String, String> client = client(capi, address);
-    // Kafka's client would log, but its exceptions tell users enough.
-    System.setProperty("slf4j.internal.verbosity", "ERROR");
     try {
       return act.apply(client);
     } catch (KafkaException e) {
