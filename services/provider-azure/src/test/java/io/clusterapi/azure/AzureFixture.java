@@ -161,6 +161,18 @@ final class AzureFixture implements ProviderFixture {
   }
 
   @Override
+  public List<HasMetadata> neighbor() {
+    String inSameGroup =
+        CLUSTER
+            .replace("\"demo\"", "\"" + NEIGHBOR + "\"")
+            .replace("\"location\"", "\"resourceGroup\":\"demo\",\"location\"");
+    return List.of(
+        object(AzureClusterIdentity.class, IDENTITY),
+        object(AzureCluster.class, inSameGroup),
+        object(AzureMachineTemplate.class, TEMPLATE));
+  }
+
+  @Override
   public Optional<List<HasMetadata>> overFailureDomains() {
     return Optional.of(declared());
   }

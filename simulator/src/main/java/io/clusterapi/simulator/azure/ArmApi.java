@@ -32,6 +32,8 @@ public final class ArmApi implements CloudApi {
       Pattern.compile("/subscriptions/([^/]+)/providers/[^/]+/locations/[^/]+/operations/([^/]+)");
   private static final Pattern SKUS =
       Pattern.compile("/subscriptions/([^/]+)/providers/Microsoft\\.Compute/skus");
+  private static final Pattern CONTENTS =
+      Pattern.compile("(/subscriptions/[^/]+/resourceGroups/[^/]+)/resources");
   private static final Pattern LOCATION = Pattern.compile("location eq '([^']*)'");
 
   /** Azure signs the addresses of operations and has the certificate in them. */
@@ -90,6 +92,9 @@ public final class ArmApi implements CloudApi {
   private static String action(CloudRequest request) {
     if (isToken(request)) {
       return "login:" + request.method() + " token";
+    }
+    if (CONTENTS.matcher(request.path()).matches()) {
+      return "resources:GET resources";
     }
     if (isBlob(request)) {
       return "storage:GET blob";
@@ -179,6 +184,13 @@ public final class ArmApi implements CloudApi {
       }
       return world.write(
           view -> store.post(call(request, id, body, view), request.path().substring(last + 1)));
+    }
+    Matcher contents = CONTENTS.matcher(request.path());
+    if (contents.matches()) {
+      ArmId group = ArmId.parse(contents.group(1));
+      return world.readAsOf(
+          verdict.moment(world.clock().instant()),
+          view -> ArmStore.contents(call(request, group, body, view)));
     }
     ArmId id = ArmId.parse(request.path());
     return switch (request.method()) {

@@ -47,6 +47,22 @@ final class ArmStore {
     return ArmAnswer.ok(shown(call, existing(call)));
   }
 
+  /** The resources of a group, of every type; Azure leaves out their properties. */
+  static ArmAnswer contents(ArmCall call) {
+    existing(call);
+    String prefix = ArmCall.groupPrefix(call.id().subscription(), call.id().group());
+    ArrayNode value = Documents.array();
+    for (AzureType type : AzureType.values()) {
+      for (Resource resource : call.list(type.arm())) {
+        if (resource.id().startsWith(prefix)) {
+          ObjectNode shown = resource.shown().deepCopy();
+          value.add(shown.without("properties"));
+        }
+      }
+    }
+    return ArmAnswer.ok(object("value", value));
+  }
+
   static Resource existing(ArmCall call) {
     if (!call.id().is(ArmId.GROUPS)) {
       group(call);

@@ -64,10 +64,10 @@ final class Declaring {
     }
     snapshot.view(
         "Cluster",
-        CLUSTER,
+        snapshot.cluster(),
         ClusterDesired.newBuilder()
-            .setMeta(meta("Cluster", CLUSTER))
-            .setInfrastructureRef(reference(clusterType(), ProviderFixture.NAME))
+            .setMeta(meta("Cluster", snapshot.cluster()))
+            .setInfrastructureRef(reference(clusterType(), snapshot.cluster()))
             .build());
   }
 
@@ -92,7 +92,7 @@ final class Declaring {
             .setId("provision-" + name)
             .setAct(act())
             .setNamespace(NAMESPACE)
-            .setCluster(CLUSTER)
+            .setCluster(snapshot.cluster())
             .setName(name)
             .setOwner(
                 Owner.newBuilder()
@@ -117,7 +117,7 @@ final class Declaring {
             .setId("deprovision-" + name)
             .setAct(act())
             .setNamespace(NAMESPACE)
-            .setCluster(CLUSTER)
+            .setCluster(snapshot.cluster())
             .setName(name)
             .setMachineUid("uid-of-" + name)
             .build());
@@ -148,9 +148,9 @@ final class Declaring {
   void stage(DeletionStage stage) {
     snapshot.view(
         "Cluster",
-        CLUSTER,
+        snapshot.cluster(),
         ClusterObserved.newBuilder()
-            .setMeta(meta("Cluster", CLUSTER))
+            .setMeta(meta("Cluster", snapshot.cluster()))
             .setDeletionStage(stage)
             .build());
   }

@@ -48,6 +48,7 @@ public final class FakeSnapshot implements ClusterSnapshot {
   /** When to plan each object again, by UID. */
   public final Map<String, Instant> wakes = new HashMap<>();
 
+  private final ClusterKey clusterKey;
   private final Clock clock;
   private final Set<Flaw> flaws;
 
@@ -59,10 +60,11 @@ public final class FakeSnapshot implements ClusterSnapshot {
   private int newsTaken;
 
   public FakeSnapshot(ServiceDefinition service, Clock clock) {
-    this(service, clock, Set.of());
+    this(service, clock, Set.of(), KEY);
   }
 
-  FakeSnapshot(ServiceDefinition service, Clock clock, Set<Flaw> flaws) {
+  FakeSnapshot(ServiceDefinition service, Clock clock, Set<Flaw> flaws, ClusterKey clusterKey) {
+    this.clusterKey = clusterKey;
     this.service = service;
     this.clock = clock;
     this.flaws = flaws;
@@ -298,7 +300,7 @@ public final class FakeSnapshot implements ClusterSnapshot {
 
   @Override
   public ClusterKey key() {
-    return KEY;
+    return clusterKey;
   }
 
   @Override

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -48,6 +49,18 @@ public abstract class ProviderContract {
   @TestFactory
   List<DynamicContainer> keepsMoreOfTheContract() {
     return families(family -> family.beyondTheSample(cases, lives));
+  }
+
+  @Tag("ci")
+  @Test
+  void deletingAClusterLeavesALaterNeighborWhole() {
+    NeighborCases.theFirstIsDeleted(fixture);
+  }
+
+  @Tag("ci")
+  @Test
+  void deletingAClusterLeavesAnEarlierNeighborWhole() {
+    NeighborCases.theSecondIsDeleted(fixture);
   }
 
   private static List<DynamicContainer> families(Function<Family, List<DynamicTest>> tests) {

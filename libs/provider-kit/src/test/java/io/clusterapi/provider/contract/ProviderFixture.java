@@ -15,6 +15,8 @@ public interface ProviderFixture extends AutoCloseable {
   /** Name of the objects that {@link #declared} returns. */
   String NAME = "demo";
 
+  String NEIGHBOR = "next";
+
   /** The service with its controllers, as in production. */
   ProviderService<?, ?, ?> service();
 
@@ -35,6 +37,18 @@ public interface ProviderFixture extends AutoCloseable {
    */
   default Optional<List<HasMetadata>> overFailureDomains() {
     return Optional.empty();
+  }
+
+  /**
+   * New objects of a second cluster, whose infrastructure cluster is named {@link #NEIGHBOR}. It
+   * shares with the first all that users can share: group, folder, network, domain, key.
+   */
+  default List<HasMetadata> neighbor() {
+    List<HasMetadata> objects = declared();
+    objects.stream()
+        .filter(service().controllers().get(0).type()::isInstance)
+        .forEach(cluster -> cluster.getMetadata().setName(NEIGHBOR));
+    return objects;
   }
 
   /** Whether a call, {@code service:Action}, changes the cloud. */

@@ -74,7 +74,7 @@ final class ProviderProcess {
     owners.addAll(snapshot.watchRequests.keySet());
     for (String owner : owners) {
       Map<String, PartWatchRequest> wanted = snapshot.watchRequests.getOrDefault(owner, Map.of());
-      observer.observe(FakeSnapshot.KEY, owner, new HashMap<>(wanted));
+      observer.observe(snapshot.key(), owner, new HashMap<>(wanted));
     }
     observed.clear();
     observed.addAll(snapshot.watchRequests.keySet());
@@ -86,7 +86,7 @@ final class ProviderProcess {
     try {
       OperationResult result =
           handler
-              .run(new OperationTry(FakeSnapshot.KEY, operation.intent(), number))
+              .run(new OperationTry(snapshot.key(), operation.intent(), number))
               .await()
               .atMost(PATIENCE);
       return new OperationState(

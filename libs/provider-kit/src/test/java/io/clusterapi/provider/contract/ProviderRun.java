@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.InfraMachineObserved;
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.Published;
 import io.clusterapi.provider.driver.PartDriver;
@@ -35,6 +36,7 @@ public final class ProviderRun {
 
   private static final Duration PATIENCE = ProviderProcess.PATIENCE;
 
+  private final String name;
   private final ProviderFixture fixture;
   private final Variant variant;
   private final PretendTime time = new PretendTime();
@@ -62,10 +64,28 @@ public final class ProviderRun {
       Variant variant,
       SimulatedCloud cloud,
       List<? extends HasMetadata> declared) {
+    this(fixture, variant, cloud, declared, ProviderFixture.NAME);
+  }
+
+  /**
+   * @param name of the Cluster and of its infrastructure cluster
+   */
+  ProviderRun(
+      ProviderFixture fixture,
+      Variant variant,
+      SimulatedCloud cloud,
+      List<? extends HasMetadata> declared,
+      String name) {
+    this.name = name;
     this.fixture = fixture;
     this.variant = variant;
     this.around = cloud.surroundings(time.clock());
-    this.snapshot = new FakeSnapshot(fixture.service(), time.clock(), variant.flaws());
+    this.snapshot =
+        new FakeSnapshot(
+            fixture.service(),
+            time.clock(),
+            variant.flaws(),
+            new ClusterKey(FakeSnapshot.KEY.namespace(), name));
     this.declaring = new Declaring(fixture.service(), snapshot, around.secrets());
     startProcess();
     declaring.declare(declared);
@@ -336,8 +356,7 @@ public final class ProviderRun {
 
   /** The published state of the infrastructure cluster. */
   public InfraClusterObserved cluster() {
-    HasMetadata object =
-        snapshot.named(declaring.clusterType(), ProviderFixture.NAME).orElseThrow();
+    HasMetadata object = snapshot.named(declaring.clusterType(), name).orElseThrow();
     return (InfraClusterObserved) published(object);
   }
 
@@ -402,7 +421,7 @@ public final class ProviderRun {
 
   /** Parts of the infrastructure cluster, by key. */
   public Map<String, PartState> clusterParts() {
-    return parts(snapshot.named(declaring.clusterType(), ProviderFixture.NAME).orElseThrow());
+    return parts(snapshot.named(declaring.clusterType(), name).orElseThrow());
   }
 
   /** Parts of a machine, by key. */
@@ -431,7 +450,7 @@ public final class ProviderRun {
   }
 
   public HasMetadata clusterObject() {
-    return snapshot.named(declaring.clusterType(), ProviderFixture.NAME).orElseThrow();
+    return snapshot.named(declaring.clusterType(), name).orElseThrow();
   }
 
   public HasMetadata machineObject(String name) {

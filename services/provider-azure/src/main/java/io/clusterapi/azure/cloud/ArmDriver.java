@@ -254,12 +254,27 @@ abstract class ArmDriver implements PartDriver {
               if (!hidden && state(found).equals("Deleting")) {
                 return Uni.createFrom().item(PartOutcome.going(id));
               }
-              return calls
-                  .delete(attempt.account(), type, id)
-                  .map(
-                      answer ->
-                          answer.status() == 202 ? PartOutcome.going(id) : PartOutcome.gone());
+              return holdsOthers(attempt, id)
+                  .flatMap(
+                      keep ->
+                          keep
+                              ? Uni.createFrom().item(PartOutcome.gone())
+                              : requestDeletion(attempt, id));
             });
+  }
+
+  private Uni<PartOutcome> requestDeletion(PartTry attempt, String id) {
+    return calls
+        .delete(attempt.account(), type, id)
+        .map(answer -> answer.status() == 202 ? PartOutcome.going(id) : PartOutcome.gone());
+  }
+
+  /**
+   * Whether the resource contains resources of another cluster. Then the owner gives it up without
+   * deleting it, and deletes its own parts one by one.
+   */
+  protected Uni<Boolean> holdsOthers(PartTry attempt, String id) {
+    return Uni.createFrom().item(false);
   }
 
   /**
@@ -282,7 +297,7 @@ abstract class ArmDriver implements PartDriver {
   /** Notes that a read has shown the resource. */
   protected void shown(String id) {}
 
-  private static OperationFailure lookingAgain(String id) {
+  protected static OperationFailure lookingAgain(String id) {
     return OperationFailure.throttled(
         "LookingAgain",
         "Azure does not show %s; the provider looks again before it treats it as deleted"

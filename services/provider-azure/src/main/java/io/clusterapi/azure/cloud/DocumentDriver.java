@@ -9,6 +9,8 @@ import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.Absences;
+import io.clusterapi.provider.driver.CloudException;
+import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.PartWatchRequest;
@@ -106,6 +108,22 @@ final class DocumentDriver extends ArmDriver {
   @Override
   protected void shown(String id) {
     absences.found(id);
+  }
+
+  // The group was just read, so a list that does not find it is outdated.
+  @Override
+  protected Uni<Boolean> holdsOthers(PartTry attempt, String id) {
+    if (type != ArmType.GROUP) {
+      return super.holdsOthers(attempt, id);
+    }
+    return calls
+        .list(attempt.account(), type, id + "/resources")
+        .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
+        .transform(failure -> lookingAgain(id))
+        .map(
+            contents ->
+                contents.stream()
+                    .anyMatch(resource -> AzureTags.isOfAnotherCluster(resource, attempt.owner())));
   }
 
   // The last machine deletes the set.

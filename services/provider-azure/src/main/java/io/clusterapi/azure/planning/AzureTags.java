@@ -1,5 +1,7 @@
 package io.clusterapi.azure.planning;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.provider.part.PartOwner;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -53,5 +55,23 @@ public final class AzureTags {
     Map<String, String> tags = of(part, role, name);
     tags.put("kubernetes.io_cluster_" + cluster, "owned");
     return tags;
+  }
+
+  /**
+   * Whether a resource belongs to another cluster than this AzureCluster's, of this provider or of
+   * upstream's. Clusters of two namespaces may have one name; the owners of their load balancers
+   * tell them apart.
+   */
+  public static boolean isOfAnotherCluster(JsonNode resource, PartOwner cluster) {
+    JsonNode tags = resource.path("tags");
+    boolean otherName =
+        tags.properties().stream()
+            .filter(
+                tag -> tag.getKey().startsWith(CLUSTER) && tag.getValue().asText().equals("owned"))
+            .anyMatch(tag -> !tag.getKey().equalsIgnoreCase(CLUSTER + cluster.cluster()));
+    boolean otherBalancer =
+        resource.path("type").asText().equalsIgnoreCase("Microsoft.Network/loadBalancers")
+            && !tags.path(OWNER_UID).asText(cluster.uid()).equals(cluster.uid());
+    return otherName || otherBalancer;
   }
 }
