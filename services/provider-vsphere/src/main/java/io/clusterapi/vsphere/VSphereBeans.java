@@ -42,6 +42,7 @@ public class VSphereBeans {
             mapping.identityNamespace(),
             mapping.username(),
             mapping.password(),
+            mapping.servers().orElse(""),
             mapping.verifyCertificates(),
             mapping.callTimeout());
     return new VSphereCalls(

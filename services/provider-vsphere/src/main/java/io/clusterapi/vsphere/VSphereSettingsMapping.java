@@ -27,6 +27,12 @@ public interface VSphereSettingsMapping {
   Optional<String> password();
 
   /**
+   * The vCenters to which that account and those of VSphereClusterIdentities may log in, separated
+   * by commas; {@code *} allows any.
+   */
+  Optional<String> servers();
+
+  /**
    * Whether a vCenter without thumbprint needs a certificate from an authority that the JDK trusts.
    */
   @WithName("verify-certificates")

@@ -119,6 +119,7 @@ final class VSphereFixture implements ProviderFixture {
             "capv-system",
             Optional.empty(),
             Optional.empty(),
+            "",
             true,
             Duration.ofSeconds(10));
     Credentials nameless =
@@ -160,6 +161,12 @@ final class VSphereFixture implements ProviderFixture {
     VSphereMachineTemplate template = template();
     template.getSpec().template.spec.folder = declarations % 2 == 0 ? "workload-clusters" : "other";
     return List.of(cluster(), template);
+  }
+
+  @Override
+  public List<HasMetadata> neighbor() {
+    declarations--; // The same folder again.
+    return ProviderFixture.super.neighbor();
   }
 
   @Override

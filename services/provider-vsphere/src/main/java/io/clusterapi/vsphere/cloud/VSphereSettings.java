@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param identityNamespace namespace of the Secrets of VSphereClusterIdentities
  * @param username the provider's own account, for clusters without identityRef
  * @param password of that account
+ * @param servers the vCenters that may get a shared password, separated by commas
  * @param verifyCertificates whether a vCenter without thumbprint needs a certificate from a trusted
  *     authority
  * @param callTimeout time after which the outcome of an unanswered call counts as unknown
@@ -21,6 +22,7 @@ public record VSphereSettings(
     String identityNamespace,
     Optional<String> username,
     Optional<String> password,
+    String servers,
     boolean verifyCertificates,
     Duration callTimeout) {
 

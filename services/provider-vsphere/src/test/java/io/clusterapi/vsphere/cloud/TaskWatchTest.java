@@ -54,6 +54,7 @@ class TaskWatchTest {
             "capv-system",
             Optional.empty(),
             Optional.empty(),
+            "*",
             true,
             Duration.ofSeconds(5));
     VCenter vcenter =

@@ -100,6 +100,7 @@ class VCenterHttpTest {
             "capv-system",
             Optional.empty(),
             Optional.empty(),
+            "*",
             verify,
             Duration.ofSeconds(20));
     try (VCenterHttp http = new VCenterHttp(vertx, proxies, address, trusted, settings)) {

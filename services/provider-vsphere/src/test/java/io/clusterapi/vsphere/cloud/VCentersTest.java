@@ -40,6 +40,7 @@ class VCentersTest {
                     "capv-system",
                     Optional.empty(),
                     Optional.empty(),
+                    "*",
                     true,
                     Duration.ofSeconds(1)),
                 asked ->
