@@ -77,7 +77,7 @@ final class StackChoice {
   /** What a reader must know of how calls to the cloud were limited. */
   String aboutLimits() {
     if (onRunning) {
-      return "The running stack's own settings applied, rate limits of real clouds among them unless capi.provider.rate-limits=false.";
+      return "The running stack's own settings applied; with simulated clouds it has no rate limits unless capi.provider.rate-limits=true.";
     }
     return rateLimits
         ? "Calls were held back to what a real AWS account allows: two RunInstances a second."

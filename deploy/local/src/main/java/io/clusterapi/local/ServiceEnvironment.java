@@ -74,10 +74,16 @@ final class ServiceEnvironment {
   /** The settings that lead a provider to its simulated cloud. */
   static Map<String, String> simulatedCloud(Component service, Options options) {
     String simulator = "http://127.0.0.1:" + port(options, Component.SIMULATOR);
-    return service
+    Map<String, String> settings = new TreeMap<>();
+    service
         .simulation()
-        .map(cloud -> cloud.settings(simulator, options.state().simulatedFederatedToken()))
-        .orElse(Map.of());
+        .ifPresent(
+            cloud -> {
+              settings.putAll(cloud.settings(simulator, options.state().simulatedFederatedToken()));
+              // The simulator has no limits. Calls still wait when a fault makes it throttle.
+              settings.put("capi.provider.rate-limits", "false");
+            });
+    return settings;
   }
 
   private static Stream<ProviderSimulation> simulations(Collection<Component> components) {

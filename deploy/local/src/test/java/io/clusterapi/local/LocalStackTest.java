@@ -218,6 +218,7 @@ class LocalStackTest {
     assertThat(simulated)
         .containsEntry(
             "CAPI_AWS_ENDPOINT", "http://127.0.0.1:" + options.ports().get(Component.SIMULATOR))
+        .containsEntry("CAPI_PROVIDER_RATE_LIMITS", "false")
         .containsEntry("AWS_PROFILE", "")
         .containsKey("AWS_ACCESS_KEY_ID");
     Map<String, String> real =

@@ -74,6 +74,16 @@ class AwsPermissionsTest extends OnSimulator<AwsFixture> {
                 .allMatch(one -> one.tags().stream().anyMatch(tag -> tag.key().equals("cost"))));
   }
 
+  @Test
+  void aRegionThatIsNoLabelOfAHostNameGetsNoCall() {
+    AWSCluster cluster = AwsFixture.oneZone();
+    cluster.getSpec().region = "example.invalid/";
+
+    untilSaid(run(cluster, AwsFixture.template()), "spec.region", "which is no region");
+
+    assertThat(cloud.simulator().faults().calls()).isEmpty();
+  }
+
   private AwsClients clients() {
     return fixture.clients(cloud.simulator());
   }

@@ -3,6 +3,7 @@ package io.clusterapi.aws.cloud;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.driver.Repetition;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
@@ -31,21 +33,17 @@ import software.amazon.awssdk.services.ssm.SsmAsyncClient;
 
 /** Makes every call to AWS: limits its rate first and classifies its failure. */
 public final class AwsCalls {
-  // Upstream's limits, which keep large accounts below EC2's own throttling.
-  private static final CallClass READING = new CallClass("read", 20, 100);
-  private static final CallClass WRITING = new CallClass("write", 5, 200);
-  private static final CallClass RUNNING = new CallClass("run-instances", 2, 5);
-  private static final CallClass AUTHORIZING = new CallClass("authorize", 20, 100);
+  private static final Pattern REGION = Pattern.compile("[a-z0-9-]+");
 
-  static final Kind READ = new Kind(READING, Repetition.READS);
+  static final Kind READ = new Kind(AwsBuckets.READING, Repetition.READS);
 
   /** For calls that set a state or remove something: repeating them makes no second resource. */
-  static final Kind WRITE = new Kind(WRITING, Repetition.SETS);
+  static final Kind WRITE = new Kind(AwsBuckets.WRITING, Repetition.SETS);
 
-  static final Kind CREATE = new Kind(WRITING, Repetition.MAKES_ANOTHER);
-  static final Kind CREATE_WITH_TOKEN = new Kind(WRITING, Repetition.HAS_TOKEN);
-  static final Kind RUN = new Kind(RUNNING, Repetition.HAS_TOKEN);
-  static final Kind AUTHORIZE = new Kind(AUTHORIZING, Repetition.SETS);
+  static final Kind CREATE = new Kind(AwsBuckets.WRITING, Repetition.MAKES_ANOTHER);
+  static final Kind CREATE_WITH_TOKEN = new Kind(AwsBuckets.WRITING, Repetition.HAS_TOKEN);
+  static final Kind RUN = new Kind(AwsBuckets.RUNNING, Repetition.HAS_TOKEN);
+  static final Kind AUTHORIZE = new Kind(AwsBuckets.WRITING, Repetition.SETS);
 
   /** The Parameter Store takes three writes a second, unless the account pays for more. */
   private static final Kind PARAMETER =
@@ -54,7 +52,7 @@ public final class AwsCalls {
   /**
    * A kind of call.
    *
-   * @param limit how often such calls may be made
+   * @param limit how often EC2 takes each such action
    * @param repetition what happens when the call is repeated
    */
   record Kind(CallClass limit, Repetition repetition) {}
@@ -79,7 +77,12 @@ public final class AwsCalls {
       Kind kind,
       String action,
       Function<Ec2AsyncClient, CompletableFuture<R>> call) {
-    return call(account, kind, action, () -> call.apply(clients.ec2(account)));
+    return call(
+        account,
+        AwsBuckets.ec2(kind.limit(), action),
+        kind,
+        action,
+        () -> call.apply(clients.ec2(account)));
   }
 
   <R> Uni<R> elb(
@@ -87,7 +90,12 @@ public final class AwsCalls {
       Kind kind,
       String action,
       Function<ElasticLoadBalancingV2AsyncClient, CompletableFuture<R>> call) {
-    return call(account, kind, action, () -> call.apply(clients.loadBalancing(account)));
+    return call(
+        account,
+        AwsBuckets.balancing("elbv2", kind.repetition()),
+        kind,
+        action,
+        () -> call.apply(clients.loadBalancing(account)));
   }
 
   <R> Uni<R> classic(
@@ -95,7 +103,12 @@ public final class AwsCalls {
       Kind kind,
       String action,
       Function<ElasticLoadBalancingAsyncClient, CompletableFuture<R>> call) {
-    return call(account, kind, action, () -> call.apply(clients.classic(account)));
+    return call(
+        account,
+        AwsBuckets.balancing("elb", kind.repetition()),
+        kind,
+        action,
+        () -> call.apply(clients.classic(account)));
   }
 
   <R> Uni<R> secrets(
@@ -103,12 +116,22 @@ public final class AwsCalls {
       Kind kind,
       String action,
       Function<SecretsManagerAsyncClient, CompletableFuture<R>> call) {
-    return call(account, kind, action, () -> call.apply(clients.secrets(account)));
+    return call(
+        account,
+        AwsBuckets.secrets(action),
+        kind,
+        action,
+        () -> call.apply(clients.secrets(account)));
   }
 
   <R> Uni<R> parameters(
       Account account, String action, Function<SsmAsyncClient, CompletableFuture<R>> call) {
-    return call(account, PARAMETER, action, () -> call.apply(clients.parameters(account)));
+    return call(
+        account,
+        PARAMETER.limit(),
+        PARAMETER,
+        action,
+        () -> call.apply(clients.parameters(account)));
   }
 
   AwsSettings settings() {
@@ -116,10 +139,23 @@ public final class AwsCalls {
   }
 
   private <R> Uni<R> call(
-      Account account, Kind kind, String action, Supplier<CompletableFuture<R>> call) {
+      Account account,
+      CallClass limit,
+      Kind kind,
+      String action,
+      Supplier<CompletableFuture<R>> call) {
+    // The region becomes a part of the host name that gets the signature and the session token.
+    if (!REGION.matcher(account.scope()).matches()) {
+      return Uni.createFrom()
+          .failure(
+              AwsFailures.exception(
+                  Category.INVALID,
+                  "spec.region is \"%s\", which is no region. Create the AWSCluster again with a region such as eu-central-1"
+                      .formatted(account.scope())));
+    }
     return limited.call(
         account,
-        kind.limit(),
+        limit,
         kind.repetition(),
         action,
         () -> clients.prepare(account).flatMap(ready -> Uni.createFrom().completionStage(call)));

@@ -1,0 +1,39 @@
+package io.clusterapi.aws.cloud;
+
+import io.clusterapi.provider.driver.Repetition;
+import io.clusterapi.provider.limit.CallClass;
+
+/** The token buckets that AWS keeps for an account in a region, as its pages on throttling say. */
+final class AwsBuckets {
+  static final CallClass READING = new CallClass("read", 20, 100);
+  static final CallClass WRITING = new CallClass("write", 5, 50);
+  static final CallClass RUNNING = new CallClass("run", 2, 5);
+
+  private AwsBuckets() {}
+
+  /**
+   * EC2 has a bucket for each action.
+   *
+   * @param call the words for the call, which begin with its action
+   */
+  static CallClass ec2(CallClass size, String call) {
+    return new CallClass("ec2:" + action(call), size.perSecond(), size.burst());
+  }
+
+  /** Each version of the load balancers' API has its own buckets, which its actions share. */
+  static CallClass balancing(String api, Repetition repetition) {
+    return repetition == Repetition.READS
+        ? new CallClass(api + ":read", 10, 40)
+        : new CallClass(api + ":write", 3, 20);
+  }
+
+  /** Secrets Manager takes 50 calls a second of each action that the provider uses. */
+  static CallClass secrets(String call) {
+    return new CallClass("secretsmanager:" + action(call), 50, 50);
+  }
+
+  private static String action(String call) {
+    int space = call.indexOf(' ');
+    return space < 0 ? call : call.substring(0, space);
+  }
+}
