@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Kubeconfig;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.StoredRows;
 import io.clusterapi.embedded.JavaCommand;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LedgerReader;
@@ -21,43 +22,53 @@ import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.deadletter.DeadLetterBox;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.schemas.EventCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * {@code ./capi upgrade} on what the first release stored: a cluster in each of the four clouds.
- */
+/** {@code ./capi upgrade} on the data that each release stored: clusters in all four clouds. */
 @Tag("ci")
 class ReleasedStoreTest {
   private static final String CORE = "cluster.x-k8s.io/v1beta2";
-  private static final Path RELEASED = Settings.root().resolve("../shared/released/68afe62");
+  private static final String MANIFESTS = "capi.manifests.v1";
 
   @TempDir Path folder;
   private Options options;
 
+  /** A row of a store's {@code objects.tsv}. */
+  private record Stored(String kind, String namespace, String name, String uid) {}
+
   @BeforeEach
-  void unpack() throws Exception {
+  void choosePorts() {
     options = Options.onFreePorts(Settings.root(), folder.resolve(".local"));
-    assumeTrue(Files.isDirectory(RELEASED), "the released store is not at " + RELEASED);
+  }
+
+  private void unpack(Path released) throws Exception {
+    assumeTrue(Files.isDirectory(released), "the released store is not at " + released);
     run(
         0,
         List.of(
-            "tar", "-xf", RELEASED.resolve("state.tar.xz").toString(), "-C", folder.toString()));
+            "tar", "-xf", released.resolve("state.tar.xz").toString(), "-C", folder.toString()));
     // The stored clusters have their addresses, which another stack may have too.
     for (String cluster : List.of("demo", "azure", "maas", "vsphere")) {
       URI server =
@@ -76,18 +87,32 @@ class ReleasedStoreTest {
     new StackRecords(options.state()).stopAll(StackListener.NONE);
   }
 
-  @Test
-  void clustersOfTheFirstReleaseLiveOn() throws Exception {
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"68afe62, 103, 4, 11, true", "e64ac5d, 132, 5, 13, false"})
+  void clustersOfAReleaseLiveOn(
+      String commit, int objects, int clusters, int machines, boolean firstTables)
+      throws Exception {
+    Path released =
+        Settings.root()
+            .resolve(System.getProperty("capi.e2e.released", "../shared/released"))
+            .resolve(commit);
+    unpack(released);
+    List<Stored> stored = readObjects(released);
+    assertThat(stored).hasSize(objects);
+
     // The trial of an upgrade on Kubernetes: it gets ready on the old tables, and leaves them
     // alone.
-    LocalStack.start(
-        options
-            .withComponents(Set.of(Component.KAFKA, Component.POSTGRES, Component.MACHINE))
-            .withServiceSettings(Map.of("capi.leadership.candidate", "false")));
+    LocalStack trial =
+        LocalStack.start(
+            options
+                .withComponents(Set.of(Component.KAFKA, Component.POSTGRES, Component.MACHINE))
+                .withServiceSettings(Map.of("capi.leadership.candidate", "false")));
+    assertEveryRecordIsReadable(trial);
     String plan = upgrade(0, "plan");
-    assertThat(plan)
-        .contains("Clusters: 4, Machines: 11")
-        .containsPattern("machine-svc +V1 +V2 first revision");
+    assertThat(plan).contains("Clusters: %d, Machines: %d".formatted(clusters, machines));
+    if (firstTables) {
+      assertThat(plan).containsPattern("machine-svc +V1 +V2 first revision");
+    }
     upgrade(0, "apply");
     if (Settings.thorough()) {
       upgrade(0, "rollback");
@@ -107,8 +132,10 @@ class ReleasedStoreTest {
                     .at("/status/availableReplicas")
                     .asInt()
                 == 3);
-    eventually(() -> clusters(api).stream().filter(ReleasedStoreTest::isAvailable).count() == 4);
-    assertSameObjects(api);
+    eventually(
+        () -> clusters(api).stream().filter(ReleasedStoreTest::isAvailable).count() == clusters);
+    assertSameObjects(api, stored);
+    assertNoMachineIsReplaced(api, stored);
     assertThat(upgrade(1, "rollback"))
         .contains("no longer matches the clouds", "default/demo-md-0");
 
@@ -124,23 +151,77 @@ class ReleasedStoreTest {
         .isEmpty();
   }
 
-  private static void assertSameObjects(ApiClient api) throws IOException {
-    List<String> rows = Files.readAllLines(RELEASED.resolve("objects.tsv"));
-    assertThat(rows.subList(1, rows.size()))
-        .hasSize(103)
+  private static List<Stored> readObjects(Path released) throws IOException {
+    return Files.readAllLines(released.resolve("objects.tsv")).stream()
+        .skip(1)
+        .map(row -> row.split("\t"))
+        .map(cell -> new Stored(cell[0], cell[1], cell[2], cell[3]))
+        .toList();
+  }
+
+  /**
+   * Decodes the topics, views and journals before any service of this build has written to them.
+   */
+  private static void assertEveryRecordIsReadable(LocalStack trial) throws SQLException {
+    List<byte[]> records =
+        TopicContents.read(
+                "127.0.0.1:" + trial.port(Component.KAFKA), topic -> topic.startsWith("capi."))
+            .stream()
+            .filter(record -> record.value() != null)
+            // A submission may be plain YAML.
+            .filter(
+                record ->
+                    !record.topic().equals(MANIFESTS) || EventCodec.looksEncoded(record.value()))
+            .map(ConsumerRecord::value)
+            .toList();
+    List<byte[]> views = payloads(trial, "view");
+    List<byte[]> journal = payloads(trial, "journal");
+    System.out.printf(
+        "%d records, %d views, %d journal entries%n", records.size(), views.size(), journal.size());
+
+    EventCodec codec = new EventCodec();
+    for (List<byte[]> values : List.of(records, views, journal)) {
+      assertThat(values).isNotEmpty();
+      values.forEach(codec::decode);
+    }
+  }
+
+  private static List<byte[]> payloads(LocalStack local, String table) throws SQLException {
+    return StoredRows.inEachSchema(
+            local, "select encode(payload, 'hex') from %s." + table + " where payload is not null")
+        .stream()
+        .map(HexFormat.of()::parseHex)
+        .toList();
+  }
+
+  private static void assertSameObjects(ApiClient api, List<Stored> stored) {
+    assertThat(stored)
         .allSatisfy(
             row -> {
-              String[] cell = row.split("\t");
               Kind kind =
                   Kinds.all().stream()
-                      .filter(one -> one.kind().equals(cell[0]))
+                      .filter(any -> any.kind().equals(row.kind()))
                       .findFirst()
                       .orElseThrow();
               assertThat(
-                      api.get(kind.apiVersion(), cell[0], cell[1], cell[2])
+                      api.get(kind.apiVersion(), row.kind(), row.namespace(), row.name())
                           .map(object -> object.at("/metadata/uid").asText()))
-                  .contains(cell[3]);
+                  .contains(row.uid());
             });
+  }
+
+  /** The only new Machine is the worker that the test asked for, and no rollout is due. */
+  private static void assertNoMachineIsReplaced(ApiClient api, List<Stored> stored) {
+    Set<String> known = stored.stream().map(Stored::uid).collect(Collectors.toSet());
+    List<ObjectNode> machines = api.list(CORE, "Machine", "").items();
+
+    assertThat(machines)
+        .filteredOn(machine -> !known.contains(machine.at("/metadata/uid").asText()))
+        .singleElement()
+        .matches(machine -> machine.at("/metadata/name").asText().startsWith("demo-md-0"));
+    assertThat(machines)
+        .noneMatch(machine -> machine.path("metadata").has("deletionTimestamp"))
+        .noneMatch(machine -> hasCondition(machine, "UpToDate", "False"));
   }
 
   private static List<ObjectNode> clusters(ApiClient api) {
@@ -148,13 +229,17 @@ class ReleasedStoreTest {
   }
 
   private static boolean isAvailable(ObjectNode cluster) {
-    return cluster
+    return hasCondition(cluster, "Available", "True");
+  }
+
+  private static boolean hasCondition(ObjectNode object, String type, String status) {
+    return object
         .at("/status/conditions")
         .valueStream()
         .anyMatch(
             one ->
-                one.path("type").asText().equals("Available")
-                    && one.path("status").asText().equals("True"));
+                one.path("type").asText().equals(type)
+                    && one.path("status").asText().equals(status));
   }
 
   private static void eventually(Callable<Boolean> fact) {

@@ -13,9 +13,9 @@ import org.apache.avro.SchemaNormalization;
 
 /**
  * Checks FULL_TRANSITIVE compatibility: the current schema of a record can read everything ever
- * written, and every released schema can read current records. Both happen, since services are
- * upgraded one by one and topics are compacted: a new reader may meet a state written a year ago,
- * and an old reader a new one.
+ * written, and every released schema can read current records. Both happen: on a compacted topic a
+ * new reader may meet a state written a year ago, and an outside consumer with an old schema meets
+ * new records.
  */
 public final class FullTransitive {
   private FullTransitive() {}

@@ -75,6 +75,20 @@ class ReleaseSchemasTest {
     }
   }
 
+  /** Any commit may be run and store records, which later commits have to read. */
+  @Test
+  void everyCurrentSchemaIsReleased() throws IOException {
+    assertThat(Topics.recordClasses().map(ReleasedSchemas::schemaOf).map(FullTransitive::name))
+        .as("current schemas; run: mvn -q -pl schemas -am compile -Prelease-schemas")
+        .isSubsetOf(ReleaseSchemas.read(RECORD).stream().map(FullTransitive::name).toList());
+  }
+
+  @Test
+  void theControlPlanesOfTheFirstReleaseCanBeRead() {
+    assertThat(new ReleasedSchemas().findByFingerprint(0x07b8c94d5b55b5a9L).getName())
+        .isEqualTo("ControlPlaneDesired");
+  }
+
   @Test
   void theServicesFindTheReleasedSchemas() throws IOException {
     assertThat(ReleasedSchemas.released())
