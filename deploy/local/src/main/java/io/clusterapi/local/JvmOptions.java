@@ -15,6 +15,10 @@ public final class JvmOptions {
     List<String> options = new ArrayList<>(JavaCommand.LOCALE);
     options.add("-XX:+UseSerialGC");
     options.add("-Djava.awt.headless=true");
+    // After an OutOfMemoryError any thread may be dead, while the probes still answer.
+    options.add("-XX:+ExitOnOutOfMemoryError");
+    // After a failover the name of the database leads elsewhere. The default is 30 s.
+    options.add("-Dsun.net.inetaddr.ttl=5");
     // Halves the CPU time of a start, and is as fast as optimized code in a new service.
     options.add("-XX:TieredStopAtLevel=1");
     // A service's classes take 100 to 120 MB. With the default of 21 MB, growing to that size would
