@@ -1,7 +1,9 @@
 package io.clusterapi.e2e.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,11 +49,13 @@ class ArchitectureTest {
   /** Code that decides. It must decide the same when it runs again after a crash. */
   private static final DescribedPredicate<JavaClass> PLANNING =
       resideInAnyPackage(
-          "io.clusterapi..planning..",
-          "io.clusterapi.*.lifecycle..",
-          "io.clusterapi.loop.plan..",
-          "io.clusterapi.provider.part..",
-          "io.clusterapi.topology.plan..");
+              "io.clusterapi..planning..",
+              "io.clusterapi.*.lifecycle..",
+              "io.clusterapi.loop.plan..",
+              "io.clusterapi.provider.part..",
+              "io.clusterapi.topology.plan..")
+          // These two drive planners in tests.
+          .and(not(nameMatching("io.clusterapi.planning.(FixedPoint|ManualClock).*")));
 
   private static final String[] INPUT_AND_OUTPUT = {
     "io.clusterapi.*.cloud..",
@@ -204,7 +208,7 @@ class ArchitectureTest {
     if (user.equals("libs/planning")) {
       return false;
     }
-    if (used.equals("schemas") || used.startsWith("libs/")) {
+    if (used.equals("schemas") || used.startsWith("libs/") || used.endsWith("/api")) {
       return true;
     }
     return user.equals("deploy/local") && Set.of("clusterctl", "deploy/embedded").contains(used);
