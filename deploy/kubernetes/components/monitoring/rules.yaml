@@ -6,6 +6,14 @@ spec:
   groups:
   - name: capi
     rules:
+    - alert: CapiNoSingleLeader
+      # A Pod that no longer answers counts as 0 for 15 minutes.
+      expr: sum by (deployment) (label_replace(capi_leading or 0 * max_over_time(capi_leading[15m]), "deployment", "$1", "pod", "(.+)-[^-]+-[^-]+")) != 1
+      for: 1m
+      labels: {severity: critical}
+      annotations:
+        summary: "{{ $value }} processes of {{ $labels.deployment }} lead, and not one."
+        description: "See whether its Pods run, and whether capi.postgres.url leads to a primary that answers."
     - alert: CapiRelayLags
       expr: capi_relay_lag > 0 and deriv(capi_relay_lag[1m]) > 0
       for: 1m

@@ -140,8 +140,9 @@ class DatabaseKillTest {
         if (ok && !method.equals("GET")) {
           accepted.incrementAndGet();
         }
-        boolean explained =
-            ok || answer.code() == 409 || (answer.code() == 503 && answer.retryAfter().isPresent());
+        // After 10 s of an outage, an answer names no time.
+        boolean told = answer.retryAfter().isPresent() || answer.text().contains("when it is back");
+        boolean explained = ok || answer.code() == 409 || (answer.code() == 503 && told);
         if (!explained) {
           run.history().violated("I1", object, method + " was answered " + answer.code());
         }

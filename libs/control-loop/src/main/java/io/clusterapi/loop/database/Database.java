@@ -8,19 +8,40 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The service's database as {@code capi.postgres.*} describes it. */
 @ApplicationScoped
 public class Database {
+  private static final Logger LOG = Logger.getLogger(Database.class);
+
+  /** A statement that fails on a server that takes no writes. */
+  public static final String REQUIRE_PRIMARY = DatabaseSettings.REQUIRE_PRIMARY;
+
   private static final int ROUNDS = 5;
+  private static final Duration TRY_AGAIN = Duration.ofMillis(500);
+  private static final Duration LOG_AGAIN = Duration.ofSeconds(10);
 
   private final DatabaseSettings settings;
+  private final PoolConnections poolConnections;
+
+  /** The server does not answer, is starting, or is not the primary. */
+  public static final class Away extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Away(String message, SQLException cause) {
+      super(message, cause);
+    }
+  }
 
   @Inject
   Database(Config config) {
@@ -37,6 +58,16 @@ public class Database {
     } catch (WrongSetting e) {
       throw new ConfigurationException(e.getMessage());
     }
+    this.poolConnections = new PoolConnections(this.settings.callTimeout());
+  }
+
+  PoolConnections poolConnections() {
+    return poolConnections;
+  }
+
+  /** Closes the pool's connections at rest, since they may lead to a former primary. */
+  public void closeIdleConnections() {
+    poolConnections.closeIdle();
   }
 
   DatabaseSettings settings() {
@@ -53,9 +84,17 @@ public class Database {
     return settings.preparation();
   }
 
-  /** Connections by JDBC, for migrations. */
+  /** Connections by JDBC, whose calls have the usual deadline. */
   public DataSource jdbc() {
+    return jdbc(settings.callTimeout());
+  }
+
+  /** Connections by JDBC, whose calls fail after this time without an answer. */
+  public DataSource jdbc(Duration callTimeout) {
     PGSimpleDataSource source = new PGSimpleDataSource();
+    source.setConnectTimeout((int) DatabaseSettings.CONNECT_TIMEOUT.toSeconds());
+    source.setSocketTimeout((int) callTimeout.toSeconds());
+    source.setTcpKeepAlive(true);
     source.setServerNames(new String[] {settings.address().host()});
     source.setPortNumbers(new int[] {settings.address().port()});
     source.setDatabaseName(settings.address().database());
@@ -77,6 +116,7 @@ public class Database {
    * Connects once and makes sure that a session is this service's own. Blocking.
    *
    * @throws WrongSetting when this cannot work until somebody changes a setting
+   * @throws Away when it may work later
    */
   public void check() {
     try (Connection first = jdbc().getConnection();
@@ -87,6 +127,52 @@ public class Database {
       }
     } catch (SQLException e) {
       throw DatabaseRefusal.explain(e, settings);
+    }
+  }
+
+  /**
+   * Runs a step of the service's start, again and again while the database is away. Blocking.
+   *
+   * @throws WrongSetting when the step cannot work until somebody changes a setting
+   */
+  public void retryWhileAway(Runnable step) {
+    // Quarkus does not end a process during its start, so a signal has to end this wait.
+    CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+    Thread onSignal = new Thread(() -> stopped.complete(true));
+    Runtime.getRuntime().addShutdownHook(onSignal);
+    try {
+      long nextLog = System.nanoTime();
+      for (var away = attempt(step); away.isPresent(); away = attempt(step)) {
+        if (System.nanoTime() - nextLog >= 0) {
+          nextLog = System.nanoTime() + LOG_AGAIN.toNanos();
+          LOG.warnf(
+              "%s. This service waits for it. Check capi.postgres.url, and whether the server runs",
+              away.get());
+        }
+        if (stopped
+            .copy()
+            .completeOnTimeout(false, TRY_AGAIN.toMillis(), TimeUnit.MILLISECONDS)
+            .join()) {
+          throw new ConfigurationException("stopped while it waited for the database");
+        }
+      }
+    } finally {
+      if (!stopped.isDone()) {
+        Runtime.getRuntime().removeShutdownHook(onSignal);
+      }
+    }
+  }
+
+  /** Runs a step, and returns the message of the outage that made it fail. */
+  private static Optional<String> attempt(Runnable step) {
+    try {
+      step.run();
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      if (e instanceof WrongSetting || !Outage.caused(e)) {
+        throw e;
+      }
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

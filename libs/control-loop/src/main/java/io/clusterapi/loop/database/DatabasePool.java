@@ -2,11 +2,13 @@ package io.clusterapi.loop.database;
 
 import io.clusterapi.schemas.kafka.PemKey;
 import io.quarkus.reactive.pg.client.PgPoolCreator;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -36,21 +39,26 @@ class DatabasePool implements PgPoolCreator {
   /** What a client sends to ask for TLS: the length of the message and the code. */
   private static final Buffer ASK_FOR_TLS = Buffer.buffer().appendInt(8).appendInt(80877103);
 
+  private static final int CONNECT_MILLIS = (int) DatabaseSettings.CONNECT_TIMEOUT.toMillis();
+
   private final DatabaseSettings settings;
+  private final PoolConnections watched;
   private ConnectionFactory connections;
 
   DatabasePool(Database database) {
     this.settings = database.settings();
+    this.watched = database.poolConnections();
   }
 
   @Override
   public Pool create(Input input) {
     Vertx vertx = input.vertx();
-    PgConnectOptions common = input.pgConnectOptionsList().get(0);
+    PgConnectOptions common = new PgConnectOptions(input.pgConnectOptionsList().get(0));
+    common.setConnectTimeout(CONNECT_MILLIS).setTcpKeepAlive(true);
     connections = PgDriver.INSTANCE.createConnectionFactory(vertx, () -> options(vertx, common));
     Pool pool =
         PgDriver.INSTANCE.createPool(vertx, () -> options(vertx, common), input.poolOptions());
-    return pool.connectionProvider(context -> connections.connect(context).compose(this::prepared));
+    return pool.connectionProvider(this::connect);
   }
 
   @PreDestroy
@@ -60,7 +68,17 @@ class DatabasePool implements PgPoolCreator {
     }
   }
 
-  private Future<SqlConnection> prepared(SqlConnection connection) {
+  /** The deadline covers the login, too: a server may accept a connection and then say nothing. */
+  private Future<SqlConnection> connect(Context context) {
+    Future<SqlConnection> login = connections.connect(context);
+    return login
+        .timeout(settings.callTimeout().toMillis(), TimeUnit.MILLISECONDS)
+        .onFailure(late -> login.onSuccess(SqlConnection::close))
+        .compose(this::prepare);
+  }
+
+  private Future<SqlConnection> prepare(SqlConnection connection) {
+    watched.watch(connection);
     return connection
         .query(settings.preparation())
         .execute()
@@ -130,7 +148,8 @@ class DatabasePool implements PgPoolCreator {
 
   /** The client's own way of preferring TLS leaves a connection open at each server without. */
   private Future<Boolean> speaksTls(Vertx vertx) {
-    NetClient client = vertx.createNetClient();
+    NetClient client =
+        vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
     return client
         .connect(settings.address().port(), settings.address().host())
         .compose(
@@ -140,6 +159,7 @@ class DatabasePool implements PgPoolCreator {
               socket.closeHandler(nothing -> answer.tryFail("the database closed the connection"));
               return socket.write(ASK_FOR_TLS).compose(nothing -> answer.future());
             })
+        .timeout(settings.callTimeout().toMillis(), TimeUnit.MILLISECONDS)
         .onComplete(answer -> client.close());
   }
 }

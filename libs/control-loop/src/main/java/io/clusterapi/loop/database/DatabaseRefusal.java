@@ -1,20 +1,36 @@
 package io.clusterapi.loop.database;
 
 import io.clusterapi.schemas.WrongSetting;
+import java.net.UnknownHostException;
 import java.sql.SQLException;
 
-/** Says of a failed connection which setting causes it. */
+/** Explains a failed connection: by the setting that causes it, or as an outage. */
 final class DatabaseRefusal {
   private DatabaseRefusal() {}
 
-  static WrongSetting explain(SQLException failure, DatabaseSettings settings) {
-    return new WrongSetting(
-        "PostgreSQL at %s: %s".formatted(settings.address(), sentence(failure, settings)), failure);
+  /** Returns a {@link Database.Away} when waiting may help, and else a {@link WrongSetting}. */
+  static RuntimeException explain(SQLException failure, DatabaseSettings settings) {
+    String sentence = wrongSetting(failure, settings);
+    String server = "PostgreSQL at %s: ".formatted(settings.address());
+    if (sentence != null) {
+      return new WrongSetting(server + sentence, failure);
+    }
+    return new Database.Away(
+        server
+            + (String.valueOf(failure.getSQLState()).startsWith("08")
+                ? "it does not answer (%s)".formatted(innermost(failure))
+                : innermost(failure).lines().findFirst().orElse("").replaceFirst("^[A-Z]+: ", "")),
+        failure);
   }
 
-  private static String sentence(SQLException failure, DatabaseSettings settings) {
+  /** Null when no setting needs to be wrong. */
+  private static String wrongSetting(SQLException failure, DatabaseSettings settings) {
     String said = innermost(failure);
     String state = String.valueOf(failure.getSQLState());
+    if (failure.getCause() instanceof UnknownHostException) {
+      // The name of a Kubernetes Service may not exist yet.
+      return null;
+    }
     if (said.contains("certification path") || said.contains("PKIX")) {
       return "its certificate is of an authority that is not trusted. Set capi.postgres.tls.ca to the PEM file with the authority's certificate.";
     }
@@ -42,10 +58,14 @@ final class DatabaseRefusal {
       case "42704" ->
           "it does not know a parameter of capi.postgres.url (%s). Take the parameter away."
               .formatted(said);
-      case "08001", "08004", "08006" ->
-          "it does not answer (%s). Check capi.postgres.url, and whether the server runs."
-              .formatted(said);
-      default -> said + " (capi.postgres.*)";
+      // The server wants a login that this client cannot give.
+      case "08004" -> said + " (capi.postgres.*)";
+      // PgBouncer has this one state for a refused login and for a server that it cannot reach.
+      case "08P01" ->
+          said.contains("authentication") || said.contains("no such")
+              ? said + " (capi.postgres.*)"
+              : null;
+      default -> Outage.isState(state) ? null : said + " (capi.postgres.*)";
     };
   }
 

@@ -1,9 +1,12 @@
 package io.clusterapi.loop.database;
 
 import io.clusterapi.schemas.WrongSetting;
+import io.quarkus.runtime.configuration.DurationConverter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,6 +22,7 @@ import java.util.function.Supplier;
  * @param certificate PEM file of the client certificate, null for none
  * @param key PEM file of its key
  * @param schema where the tables are
+ * @param callTimeout how long a call may go without an answer
  * @param session other parameters of the URL: what the server is told about each session
  */
 record DatabaseSettings(
@@ -30,8 +34,28 @@ record DatabaseSettings(
     Path certificate,
     Path key,
     String schema,
+    Duration callTimeout,
     Map<String, String> session) {
   private static final String PREFIX = "capi.postgres.";
+
+  /** A server that is there accepts a connection at once. A new attempt may find another server. */
+  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Seconds of silence before the first TCP keepalive. */
+  static final int KEEPALIVE_AFTER = 10;
+
+  /** Seconds between keepalives. */
+  static final int KEEPALIVE_EVERY = 2;
+
+  /** Unanswered keepalives that end a connection. */
+  static final int KEEPALIVES = 3;
+
+  /** Fails on a server that takes no writes. A standby grants advisory locks of its own. */
+  static final String REQUIRE_PRIMARY =
+      "do $$ begin if current_setting('transaction_read_only')::boolean then raise exception"
+          + " 'it is a standby or read-only' using errcode = '"
+          + Outage.READ_ONLY
+          + "'; end if; end $$";
 
   /**
    * @param settings the value of a key, empty when it is not set
@@ -81,7 +105,23 @@ record DatabaseSettings(
         certificate,
         key,
         set.apply(PREFIX + "schema").orElse("public"),
+        callTimeout(set.apply(PREFIX + "call-timeout").orElse("10S")),
         Map.copyOf(parameters));
+  }
+
+  private static Duration callTimeout(String text) {
+    Duration timeout;
+    try {
+      timeout = DurationConverter.parseDuration(text);
+    } catch (IllegalArgumentException e) {
+      timeout = Duration.ZERO;
+    }
+    if (timeout.toSeconds() < 1 || timeout.toHours() > 0) {
+      throw new WrongSetting(
+          "capi.postgres.call-timeout is %s; it has to be from 1S to 59M, such as 10S."
+              .formatted(text));
+    }
+    return timeout;
   }
 
   private static Supplier<String> password(
@@ -116,17 +156,25 @@ record DatabaseSettings(
     }
   }
 
-  /** The statement a session begins with. Not start-up parameters: PgBouncer refuses those. */
+  /** The statements that begin a session. Not start-up parameters: PgBouncer refuses those. */
   String preparation() {
     StringBuilder sql = new StringBuilder("set search_path to " + identifier(schema));
-    session.forEach(
+    // The server must not keep the locks of a process that is gone, or queue statements for it.
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put("idle_in_transaction_session_timeout", callTimeout.toMillis() + "ms");
+    all.put("lock_timeout", callTimeout.toMillis() + "ms");
+    all.put("tcp_keepalives_idle", Integer.toString(KEEPALIVE_AFTER));
+    all.put("tcp_keepalives_interval", Integer.toString(KEEPALIVE_EVERY));
+    all.put("tcp_keepalives_count", Integer.toString(KEEPALIVES));
+    all.putAll(session);
+    all.forEach(
         (name, value) ->
             sql.append("; set ")
                 .append(identifier(name))
                 .append(" to '")
                 .append(value.replace("'", "''"))
                 .append('\''));
-    return sql.toString();
+    return sql + "; " + REQUIRE_PRIMARY;
   }
 
   private static String identifier(String name) {

@@ -5,12 +5,10 @@ import io.quarkus.runtime.Quarkus;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.smallrye.mutiny.subscription.UniEmitter;
-import io.vertx.mutiny.sqlclient.Pool;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -50,7 +48,7 @@ public class Leadership {
    */
   private static final Duration TRUST = LockSession.SILENCE.minusSeconds(1);
 
-  private final Pool pool;
+  private final Database database;
   private final OwnAddress address;
   private final Runnable end;
   private final LockSession session;
@@ -63,18 +61,20 @@ public class Leadership {
   private volatile long term;
   private volatile boolean serving;
   private volatile boolean ended;
-  private boolean complained;
+
+  /** Null while the database answers. */
+  private volatile Long awaySince;
 
   @Inject
-  public Leadership(Database database, Pool pool, OwnAddress address) {
-    this(database, pool, address, () -> Quarkus.asyncExit(1));
+  public Leadership(Database database, OwnAddress address) {
+    this(database, address, () -> Quarkus.asyncExit(1));
   }
 
   /**
    * @param end ends this process
    */
-  Leadership(Database database, Pool pool, OwnAddress address, Runnable end) {
-    this.pool = pool;
+  Leadership(Database database, OwnAddress address, Runnable end) {
+    this.database = database;
     this.address = address;
     this.end = end;
     this.session = new LockSession(database);
@@ -124,11 +124,26 @@ public class Leadership {
    * @throws SQLException when the lock was lost or the database does not answer
    */
   public boolean raise() throws SQLException {
-    long raised = session.raise(address.url());
-    if (raised > 0) {
-      term = raised;
+    synchronized (session) {
+      long raised = session.raise(address.url());
+      if (raised > 0) {
+        term = raised;
+      }
+      return raised > 0;
     }
-    return raised > 0;
+  }
+
+  /** Whether the tables have another term than this process. Blocking. */
+  private boolean hasLostTerm() throws SQLException {
+    synchronized (session) {
+      return term > 0 && session.term() != term;
+    }
+  }
+
+  /** How long the database has not answered; zero while it does. */
+  public Duration outage() {
+    Long since = awaySince;
+    return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
   }
 
   /** The term of this process; 0 before it leads. */
@@ -170,16 +185,6 @@ public class Leadership {
         .emitOn(Infrastructure.getDefaultWorkerPool());
   }
 
-  /** Where the leader answers; empty when there is none or the database does not say. */
-  public Uni<Optional<String>> leader() {
-    return pool.query("select url from leadership")
-        .execute()
-        .map(rows -> Optional.ofNullable(rows.iterator().next().getString(0)))
-        .map(url -> url.filter(found -> !found.equals(address.url())))
-        .onFailure()
-        .recoverWithItem(Optional.empty());
-  }
-
   /** Called when the tables show a newer term. Ends this process, and answers what to fail with. */
   public RuntimeException superseded() {
     held = false;
@@ -210,8 +215,8 @@ public class Leadership {
     while (!ended) {
       try {
         session.open();
-        if (complained) {
-          complained = false;
+        if (awaySince != null) {
+          awaySince = null;
           LOG.info("the database answers again");
           if (term == 0) {
             LockSupport.parkNanos(LEADER_FIRST.toNanos());
@@ -219,7 +224,7 @@ public class Leadership {
         }
         long asked = System.nanoTime();
         boolean has = session.ask();
-        if (term > 0 && !held && session.term() != term) {
+        if (hasLostTerm()) {
           superseded();
           session.close();
           return;
@@ -232,10 +237,11 @@ public class Leadership {
         }
       } catch (SQLException e) {
         held = false;
-        if (!complained && !ended) {
-          complained = true;
+        if (awaySince == null && !ended) {
+          awaySince = System.nanoTime();
+          database.closeIdleConnections();
           LOG.warnf(
-              "the database does not answer, so this process does nothing until it does: %s",
+              "the database does not answer or takes no writes, so this process waits: %s",
               e.getMessage());
         }
       }

@@ -25,6 +25,8 @@ final class LockSession {
   private static final String ASK =
       "select pg_try_advisory_lock(hashtextextended('capi leader of ' || ?, 0))";
 
+  private static final String NO_CONNECTION = "08003";
+
   private final Database database;
   private Connection connection;
   private boolean held;
@@ -38,9 +40,8 @@ final class LockSession {
     if (connection != null) {
       return;
     }
-    connection = database.jdbc().getConnection();
+    connection = database.jdbc(SILENCE).getConnection();
     try (Statement statement = connection.createStatement()) {
-      connection.setNetworkTimeout(Runnable::run, (int) SILENCE.toMillis());
       statement.execute(database.preparation());
       statement.execute(LIMIT_SILENCE);
     } catch (SQLException e) {
@@ -49,15 +50,15 @@ final class LockSession {
     }
   }
 
-  /** Asks for the lock, and tells whether this session has it. Blocking. */
+  /** Asks for the lock, and tells whether this session has it. Fails on a standby. Blocking. */
   synchronized boolean ask() throws SQLException {
     try {
       open();
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(Database.REQUIRE_PRIMARY);
+      }
       if (held) {
         // The session still exists, and the lock with it.
-        try (Statement statement = connection.createStatement()) {
-          statement.execute("select 1");
-        }
         return true;
       }
       try (PreparedStatement statement = connection.prepareStatement(ASK)) {
@@ -87,7 +88,7 @@ final class LockSession {
    */
   synchronized long raise(String url) throws SQLException {
     if (!held) {
-      throw new SQLException("the lock of this service was lost");
+      throw new SQLException("the lock of this service was lost", NO_CONNECTION);
     }
     if (number(
             "select count(*) from pg_tables where schemaname = current_schema() and tablename = 'leadership'")
@@ -110,6 +111,9 @@ final class LockSession {
         ResultSet row = statement.executeQuery(query)) {
       row.next();
       return row.getLong(1);
+    } catch (SQLException e) {
+      close();
+      throw e;
     }
   }
 

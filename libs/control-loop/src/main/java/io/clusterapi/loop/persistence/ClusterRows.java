@@ -2,6 +2,7 @@ package io.clusterapi.loop.persistence;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.model.Kind;
@@ -10,6 +11,7 @@ import io.clusterapi.schemas.EventCodec;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
+import io.vertx.mutiny.sqlclient.RowSet;
 import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
@@ -27,11 +29,13 @@ public class ClusterRows {
   private static final Logger LOG = Logger.getLogger(ClusterRows.class);
 
   private final Pool pool;
+  private final Sessions sessions;
   private final SecretSeal seal;
   private final EventCodec codec = new EventCodec();
 
-  public ClusterRows(Pool pool, SecretSeal seal) {
+  public ClusterRows(Pool pool, Sessions sessions, SecretSeal seal) {
     this.pool = pool;
+    this.sessions = sessions;
     this.seal = seal;
   }
 
@@ -56,48 +60,57 @@ public class ClusterRows {
 
   /** Reads one cluster, without the kinds that the service does not plan with. */
   public Uni<Rows> read(ClusterKey key, Set<String> leftOut) {
-    Tuple snapshot = Tuple.of(key.namespace(), key.cluster());
-    return pool.withConnection(
-        connection ->
-            connection
-                .preparedQuery(
-                    "select c.revision as newest, r.* from clock c left join ("
-                        + "select * from resource where namespace = $1 and cluster = $2"
-                        + (leftOut.isEmpty() ? "" : " and kind <> all ($3)")
-                        + ") r on true")
-                .execute(
-                    leftOut.isEmpty()
-                        ? snapshot
-                        : Tuple.of(key.namespace(), key.cluster(), leftOut.toArray(String[]::new)))
-                .flatMap(
-                    objects ->
-                        connection
-                            .preparedQuery(
-                                "select * from view where namespace = $1 and cluster = $2")
-                            .execute(snapshot)
-                            .flatMap(
-                                views ->
-                                    connection
-                                        .preparedQuery(
-                                            "select * from operation where namespace = $1 and cluster = $2")
-                                        .execute(snapshot)
-                                        .map(
-                                            operations -> {
-                                              List<ObjectRow> objectRows = new ArrayList<>();
-                                              long newest = 0;
-                                              for (Row row : objects) {
-                                                newest = row.getLong("newest");
-                                                if (row.getString("uid") != null) {
-                                                  objectRows.add(object(row));
-                                                }
-                                              }
-                                              List<ViewRow> viewRows = new ArrayList<>();
-                                              views.forEach(row -> view(row, viewRows));
-                                              List<OperationIntent> intents = new ArrayList<>();
-                                              operations.forEach(row -> intents.add(intent(row)));
-                                              return new Rows(
-                                                  key, newest, objectRows, viewRows, intents);
-                                            }))));
+    return readObjects(key, leftOut)
+        .chain(
+            objects ->
+                readViews(key)
+                    .chain(
+                        views ->
+                            readOperations(key)
+                                .map(operations -> rows(key, objects, views, operations))));
+  }
+
+  /** One statement reads the revision and the objects, so that both belong to one snapshot. */
+  private Uni<RowSet<Row>> readObjects(ClusterKey key, Set<String> leftOut) {
+    Tuple values = Tuple.of(key.namespace(), key.cluster());
+    if (!leftOut.isEmpty()) {
+      values.addArrayOfString(leftOut.toArray(String[]::new));
+    }
+    return pool.preparedQuery(
+            "select c.revision as newest, r.* from clock c left join ("
+                + "select * from resource where namespace = $1 and cluster = $2"
+                + (leftOut.isEmpty() ? "" : " and kind <> all ($3)")
+                + ") r on true")
+        .execute(values);
+  }
+
+  private Uni<RowSet<Row>> readViews(ClusterKey key) {
+    return pool.preparedQuery("select * from view where namespace = $1 and cluster = $2")
+        .execute(Tuple.of(key.namespace(), key.cluster()));
+  }
+
+  private Uni<List<OperationIntent>> readOperations(ClusterKey key) {
+    return sessions
+        .read(
+            () ->
+                OperationEntity.<OperationEntity>list(
+                    "namespace = ?1 and cluster = ?2", key.namespace(), key.cluster()))
+        .map(rows -> rows.stream().map(OperationEntity::toIntent).toList());
+  }
+
+  private Rows rows(
+      ClusterKey key, RowSet<Row> objects, RowSet<Row> views, List<OperationIntent> operations) {
+    List<ObjectRow> objectRows = new ArrayList<>();
+    long newest = 0;
+    for (Row row : objects) {
+      newest = row.getLong("newest");
+      if (row.getString("uid") != null) {
+        objectRows.add(object(row));
+      }
+    }
+    List<ViewRow> viewRows = new ArrayList<>();
+    views.forEach(row -> view(row, viewRows));
+    return new Rows(key, newest, objectRows, viewRows, operations);
   }
 
   /**
@@ -154,15 +167,6 @@ public class ClusterRows {
           row.getString("topic"),
           e.getMessage());
     }
-  }
-
-  private static OperationIntent intent(Row row) {
-    return new OperationIntent(
-        row.getString("id"),
-        row.getString("owner_uid"),
-        row.getString("type"),
-        row.getString("token"),
-        row.getString("request"));
   }
 
   static JsonNode memory(String text) {

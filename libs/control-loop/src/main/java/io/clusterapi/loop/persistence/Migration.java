@@ -4,10 +4,12 @@ import io.clusterapi.loop.database.Database;
 import io.clusterapi.schemas.WrongSetting;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
@@ -18,6 +20,9 @@ import org.flywaydb.core.api.MigrationVersion;
  */
 @ApplicationScoped
 public class Migration {
+  /** A statement of a migration may rewrite a large table. */
+  private static final Duration LONGEST_STATEMENT = Duration.ofMinutes(5);
+
   private final Database database;
 
   @Inject
@@ -60,9 +65,11 @@ public class Migration {
    * @throws WrongSetting when a newer build wrote the tables
    */
   public void apply() {
-    Flyway flyway = flyway();
-    refuseNewer(flyway.info());
-    flyway.migrate();
+    Flyway usual = flyway(database.jdbc());
+    MigrationInfoService migrations = usual.info();
+    refuseNewer(migrations);
+    // Without a pending migration, this call only compares the checksums.
+    (migrations.pending().length == 0 ? usual : flyway(database.jdbc(LONGEST_STATEMENT))).migrate();
   }
 
   /**
@@ -71,12 +78,12 @@ public class Migration {
    * @throws WrongSetting when a newer build wrote the tables
    */
   public void refuseNewer() {
-    refuseNewer(flyway().info());
+    refuseNewer(flyway(database.jdbc()).info());
   }
 
-  private Flyway flyway() {
+  private Flyway flyway(DataSource connections) {
     return Flyway.configure()
-        .dataSource(database.jdbc())
+        .dataSource(connections)
         .schemas(database.schema())
         .createSchemas(true)
         .locations("classpath:db/capi")

@@ -1,46 +1,45 @@
 package io.clusterapi.loop.persistence;
 
+import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
-import io.vertx.mutiny.sqlclient.Row;
 import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
+import java.util.stream.Collectors;
 
-/** The tables of moves. */
+/** The tables of moves. Panache reads them; each write is a statement that checks the term. */
 @ApplicationScoped
 public class MoveRows {
   private final Pool pool;
+  private final Sessions sessions;
   private final Leadership leadership;
 
-  MoveRows(Pool pool, Leadership leadership) {
+  MoveRows(Pool pool, Sessions sessions, Leadership leadership) {
     this.pool = pool;
+    this.sessions = sessions;
     this.leadership = leadership;
   }
 
   /** Identifies the tables of this service. */
   public Uni<String> storeId() {
-    return pool.query("select id from store")
-        .execute()
-        .map(rows -> rows.iterator().next().getString(0));
+    return sessions.read(() -> StoreEntity.<StoreEntity>findById(true)).map(row -> row.identity);
   }
 
   /** The move that has not ended. There is one at most. */
   public Uni<Optional<Move>> open() {
-    return pool.query("select * from move where not ended").execute().map(MoveRows::first);
+    return sessions
+        .read(() -> MoveEntity.<MoveEntity>find("ended", false).firstResult())
+        .map(MoveRows::toMove);
   }
 
   public Uni<Optional<Move>> find(String id) {
-    return pool.preparedQuery("select * from move where id = $1")
-        .execute(Tuple.of(id))
-        .map(MoveRows::first);
+    return sessions.read(() -> MoveEntity.<MoveEntity>findById(id)).map(MoveRows::toMove);
   }
 
   public Uni<Void> insert(Move move, boolean ended) {
@@ -83,14 +82,9 @@ public class MoveRows {
 
   /** The UIDs of what the open move has brought to a namespace, by key. */
   public Uni<Map<String, String>> arrivals(String namespace) {
-    return pool.preparedQuery("select key, uid from arrival where namespace = $1")
-        .execute(Tuple.of(namespace))
-        .map(
-            rows -> {
-              Map<String, String> arrivals = new HashMap<>();
-              rows.forEach(row -> arrivals.put(row.getString(0), row.getString(1)));
-              return arrivals;
-            });
+    return sessions
+        .read(() -> ArrivalEntity.<ArrivalEntity>list("namespace", namespace))
+        .map(rows -> rows.stream().collect(Collectors.toMap(row -> row.key, row -> row.uid)));
   }
 
   /** The last revision in these namespaces, if the relay has saved a position past it; else -1. */
@@ -117,18 +111,7 @@ public class MoveRows {
         .replaceWithVoid();
   }
 
-  private static Optional<Move> first(Iterable<Row> rows) {
-    return StreamSupport.stream(rows.spliterator(), false)
-        .findFirst()
-        .map(
-            row ->
-                new Move(
-                    row.getString("id"),
-                    Move.Side.valueOf(row.getString("side")),
-                    row.getString("peer"),
-                    row.getString("peer_name"),
-                    List.of(row.getArrayOfStrings("namespaces")),
-                    Move.Phase.valueOf(row.getString("phase")),
-                    row.getBoolean("ended")));
+  private static Optional<Move> toMove(MoveEntity row) {
+    return Optional.ofNullable(row).map(MoveEntity::toMove);
   }
 }

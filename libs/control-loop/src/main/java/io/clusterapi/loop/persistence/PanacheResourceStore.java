@@ -1,6 +1,7 @@
 package io.clusterapi.loop.persistence;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kind;
 import io.clusterapi.planning.Note;

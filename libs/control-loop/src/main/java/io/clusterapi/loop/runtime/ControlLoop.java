@@ -81,8 +81,9 @@ class ControlLoop {
     this.operations = operations;
     this.standstill = standstill;
     this.vertx = vertx;
-    Gauge.builder("capi.leading", () -> leadership.isServing() ? 1 : 0)
-        .description("1 in the process that leads its service, 0 in one that waits")
+    Gauge.builder("capi.leading", () -> leadership.isServing() && leadership.isHeld() ? 1 : 0)
+        .description(
+            "1 in the process that leads its service, 0 in one that waits or is cut off from the database")
         .register(metrics);
   }
 

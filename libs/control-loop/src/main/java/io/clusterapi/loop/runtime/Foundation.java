@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import io.clusterapi.loop.database.Database;
+import io.clusterapi.loop.database.Outage;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.messaging.Consumers;
 import io.clusterapi.loop.messaging.TopicSetup;
@@ -22,8 +23,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
- * What has to be there before a process can lead: the lock of its service, tables and topics. A
- * process that finds the lock taken checks its settings, and does the rest once the lock is free.
+ * Prepares a process to lead: the lock of its service, tables and topics. A process that finds the
+ * lock taken checks its settings, and does the rest once the lock is free.
  */
 @ApplicationScoped
 class Foundation {
@@ -64,23 +65,37 @@ class Foundation {
     CompletableFuture<Void> topicsThere =
         CompletableFuture.runAsync(() -> topics.run(PATIENCE, leads::join));
     try {
-      database.check();
+      database.retryWhileAway(database::check);
       laid = candidate && leadership.seek(PREDECESSOR_ENDS);
       leads.complete(laid);
-      if (laid) {
-        prepareTables();
-      } else {
-        migration.refuseNewer();
+      laid = laid && tryToPrepareTables();
+      if (!laid) {
+        database.retryWhileAway(migration::refuseNewer);
       }
     } catch (WrongSetting e) {
       // Quarkus prints only the message of this exception.
       throw new ConfigurationException(e.getMessage());
-    } catch (SQLException e) {
-      throw new IllegalStateException("the database went away during the start", e);
     } finally {
       leads.complete(false);
     }
     topicsThere.join();
+  }
+
+  /** False when the database went away. This process then takes over as a waiting one does. */
+  private boolean tryToPrepareTables() {
+    try {
+      prepareTables();
+      return true;
+    } catch (SQLException | RuntimeException e) {
+      if (e instanceof WrongSetting wrong) {
+        throw wrong;
+      }
+      if (!Outage.caused(e)) {
+        throw new IllegalStateException("the tables cannot be prepared", e);
+      }
+      LOG.warnf("the database went away during the start: %s", e.getMessage());
+      return false;
+    }
   }
 
   /** Whether this process leads from its start on. */
@@ -95,7 +110,14 @@ class Foundation {
   void whenLaid(Runnable lead) {
     if (laid) {
       consumers.start();
-      lead.run();
+      try {
+        lead.run();
+      } catch (RuntimeException e) {
+        if (!Outage.caused(e)) {
+          throw e;
+        }
+        tryAgain(lead, e);
+      }
       return;
     }
     LOG.info("another process of this service leads; this one waits, and forwards requests to it");
@@ -120,11 +142,14 @@ class Foundation {
       LOG.error(e.getMessage());
       Quarkus.asyncExit(1);
     } catch (SQLException | RuntimeException e) {
-      LOG.warnf("this process cannot lead yet: %s", e.getMessage());
-      Executor later =
-          CompletableFuture.delayedExecutor(TRY_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
-      later.execute(() -> leadership.held().subscribe().with(held -> tryToLead(lead)));
+      tryAgain(lead, e);
     }
+  }
+
+  private void tryAgain(Runnable lead, Exception failure) {
+    LOG.warnf("this process cannot lead yet: %s", failure.getMessage());
+    Executor later = CompletableFuture.delayedExecutor(TRY_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+    later.execute(() -> leadership.held().subscribe().with(held -> tryToLead(lead)));
   }
 
   /** The term comes first, so that no predecessor writes to tables that are being changed. */

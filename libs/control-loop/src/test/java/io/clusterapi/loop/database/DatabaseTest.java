@@ -124,7 +124,15 @@ class DatabaseTest {
         Map.of("tls.mode", "disable", "tls.ca", "", "tls.certificate", "", "tls.key", ""),
         "capi.postgres.tls.mode, which is disable");
     refused(Map.of("url", right.get("url") + "x"), "no database of that name");
-    refused(Map.of("url", "postgresql://127.0.0.1:1/capi"), "does not answer");
+  }
+
+  @Test
+  void aServiceDoesNotWaitForAWrongSetting() {
+    Database wrong = database(Map.of("password", "wrong"));
+
+    assertThatThrownBy(() -> wrong.retryWhileAway(wrong::check)).isInstanceOf(WrongSetting.class);
+    assertThatThrownBy(() -> database(Map.of("call-timeout", "soon")))
+        .hasMessageContaining("capi.postgres.call-timeout is soon");
   }
 
   @Test

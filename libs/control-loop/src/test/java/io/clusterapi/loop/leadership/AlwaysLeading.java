@@ -5,7 +5,7 @@ import io.smallrye.mutiny.Uni;
 /** For tests of parts that ask who leads. Its term is that of tables in which nobody has led. */
 public final class AlwaysLeading extends Leadership {
   public AlwaysLeading() {
-    super(null, null, null, () -> {});
+    super(null, null, () -> {});
   }
 
   @Override

@@ -6,11 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.clusterapi.embedded.test.EmbeddedServers;
 import io.clusterapi.loop.database.Database;
 import io.clusterapi.loop.persistence.Migration;
-import io.vertx.core.Vertx;
-import io.vertx.mutiny.sqlclient.Pool;
-import io.vertx.pgclient.PgBuilder;
-import io.vertx.pgclient.PgConnectOptions;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,11 +30,9 @@ class LeadershipTest {
   private static final Duration AT_ONCE = Duration.ofMillis(300);
 
   private final String schema = "lead_" + UUID.randomUUID().toString().replace('-', '_');
-  private final Vertx vertx = Vertx.vertx();
   private final List<Leadership> all = new ArrayList<>();
   private final AtomicInteger ends = new AtomicInteger();
   private Database database;
-  private Pool pool;
 
   @BeforeEach
   void open(EmbeddedServers.Addresses addresses) {
@@ -49,28 +44,16 @@ class LeadershipTest {
             "capi.postgres.schema", schema);
     database = new Database(key -> Optional.ofNullable(settings.get(key)));
     new Migration(database).run();
-    pool =
-        new Pool(
-            PgBuilder.pool()
-                .connectingTo(
-                    PgConnectOptions.fromUri(addresses.reactiveUrl())
-                        .setUser(addresses.username())
-                        .setPassword(addresses.password())
-                        .addProperty("search_path", schema))
-                .using(vertx)
-                .build());
   }
 
   @AfterEach
   void close() throws Exception {
     all.forEach(Leadership::release);
-    pool.close().await().atMost(PATIENCE);
-    vertx.close();
     run("drop schema " + schema + " cascade");
   }
 
   @Test
-  void ofTwoThatStartTogetherOneLeadsAndTheOtherKnowsWhere() throws Exception {
+  void ofTwoThatStartTogetherOneLeadsAndStoresItsAddress() throws Exception {
     Leadership first = process(1);
     Leadership second = process(2);
     CompletableFuture<Boolean> leads = CompletableFuture.supplyAsync(() -> first.seek(AT_ONCE));
@@ -79,9 +62,12 @@ class LeadershipTest {
 
     Leadership leader = other ? second : first;
     leader.raise();
-    assertThat((other ? first : second).leader().await().atMost(PATIENCE))
-        .contains("http://127.0.0.%d:8080".formatted(other ? 2 : 1));
-    assertThat(leader.leader().await().atMost(PATIENCE)).as("it forwards to nobody").isEmpty();
+    try (Connection connection = database.jdbc().getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("select url from " + schema + ".leadership")) {
+      row.next();
+      assertThat(row.getString(1)).isEqualTo("http://127.0.0.%d:8080".formatted(other ? 2 : 1));
+    }
   }
 
   @Test
@@ -141,10 +127,22 @@ class LeadershipTest {
     }
   }
 
+  @Test
+  void aLeaderWhoseSessionStillStandsEndsWhenTheTermChanges() throws Exception {
+    Leadership first = process(1);
+    assertThat(first.seek(PATIENCE)).isTrue();
+    first.raise();
+
+    run("update " + schema + ".leadership set term = term + 1");
+
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(ends).hasValue(1));
+    assertThat(first.isHeld()).isFalse();
+  }
+
   private Leadership process(int number) {
     OwnAddress address =
         new OwnAddress("127.0.0." + number, 8080, Optional.empty(), Optional.empty());
-    Leadership process = new Leadership(database, pool, address, ends::incrementAndGet);
+    Leadership process = new Leadership(database, address, ends::incrementAndGet);
     all.add(process);
     return process;
   }

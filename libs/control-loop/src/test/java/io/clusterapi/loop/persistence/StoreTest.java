@@ -53,6 +53,7 @@ class StoreTest {
   @Inject Commits commits;
   @Inject Journal journal;
   @Inject Pool pool;
+  @Inject ClusterRows rows;
   @Inject MeterRegistry metrics;
 
   private final String cluster = "c-" + UUID.randomUUID();
@@ -70,7 +71,6 @@ class StoreTest {
 
   @Test
   void aSliceThatIsReadSaysWhichCommitsItHasInIt() {
-    ClusterRows rows = new ClusterRows(pool, new SecretSeal(Optional.empty()));
     StoredResource made = create("a", Map.of());
     ClusterRows.Rows read = await(rows.read(new ClusterKey("default", made.cluster()), Set.of()));
     assertThat(read.objects()).extracting(ClusterRows.ObjectRow::resource).containsExactly(made);

@@ -33,7 +33,7 @@ class ClusterStatesTest {
 
   private final class Tables extends ClusterRows {
     Tables() {
-      super(null, null);
+      super(null, null, null);
     }
 
     @Override

@@ -84,7 +84,7 @@ class LeavingTest {
 
   private final class Tables extends ClusterRows {
     Tables() {
-      super(null, null);
+      super(null, null, null);
     }
 
     @Override

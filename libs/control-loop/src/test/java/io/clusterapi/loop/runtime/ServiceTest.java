@@ -12,6 +12,7 @@ import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.Broker;
 import io.clusterapi.loop.ConfigMapService;
 import io.clusterapi.loop.ScriptedOperation;
+import io.clusterapi.loop.leadership.LeaderAddress;
 import io.clusterapi.loop.messaging.Relay;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalEntry;
@@ -78,6 +79,7 @@ class ServiceTest {
   @Inject WorkQueue queue;
   @Inject ScriptedOperation operations;
   @Inject Pool pool;
+  @Inject LeaderAddress leader;
   @Inject MeterRegistry metrics;
   @Inject KafkaClientService kafka;
 
@@ -94,6 +96,20 @@ class ServiceTest {
         .contains("by-former-name");
     assertThat(metrics.find("capi.reconcile.waiting").gauge()).isNotNull();
     assertThat(metrics.find("capi.lanes.waiting").gauge()).isNotNull();
+  }
+
+  @Test
+  void aProcessFindsTheAddressOfAnyLeaderButItself() {
+    assertThat(get(leader.find())).isEmpty();
+    String own =
+        get(pool.query("select url from leadership").execute()).iterator().next().getString(0);
+
+    get(pool.query("update leadership set url = 'http://127.0.0.2:8080'").execute());
+    try {
+      assertThat(get(leader.find())).contains("http://127.0.0.2:8080");
+    } finally {
+      get(pool.preparedQuery("update leadership set url = $1").execute(Tuple.of(own)));
+    }
   }
 
   @Test

@@ -99,7 +99,7 @@ class WorkQueueTest {
   /** Nothing is stored but what comes while it is read. */
   private final class Tables extends ClusterRows {
     Tables() {
-      super(null, null);
+      super(null, null, null);
     }
 
     @Override

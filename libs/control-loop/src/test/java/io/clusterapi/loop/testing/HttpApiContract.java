@@ -47,7 +47,7 @@ public abstract class HttpApiContract {
         .accept("text/plain")
         .get("/q/metrics")
         .then()
-        .body(containsString("capi_leading 1.0"), containsString("capi_reconcile_waiting"));
+        .body(containsString("capi_leading"), containsString("capi_reconcile_waiting"));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Events;
@@ -10,6 +11,7 @@ import io.clusterapi.http.protocol.LabelSelector;
 import io.clusterapi.loop.persistence.EventLog;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -40,6 +42,7 @@ final class EventWatching {
   private boolean reading;
   private boolean again;
   private boolean ended;
+  private Runnable forget = () -> {};
   private long bookmarkTimer;
   private long endTimer;
 
@@ -63,11 +66,12 @@ final class EventWatching {
    * @param from revision after which to begin; 0 for all that is known
    * @param timeoutSeconds after which the watch ends; 0 for the usual time
    */
-  void start(long from, long timeoutSeconds) {
+  void start(long from, long timeoutSeconds, OpenWatches watches) {
     position = from;
     response.putHeader("Content-Type", "application/json");
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);
+    forget = watches.register(this::finish);
     response.closeHandler(gone -> end());
     response.exceptionHandler(gone -> end());
     response.writeHead();
@@ -175,17 +179,19 @@ final class EventWatching {
     response.write(Buffer.buffer(Mapper.toBytes(line)).appendByte((byte) '\n'));
   }
 
-  private void finish() {
-    if (!ended) {
-      end();
-      response.end();
+  private Future<?> finish() {
+    if (ended) {
+      return Future.succeededFuture();
     }
+    end();
+    return response.end();
   }
 
   private void end() {
     if (!ended) {
       ended = true;
       unfollow.run();
+      forget.run();
       vertx.cancelTimer(endTimer);
       vertx.cancelTimer(bookmarkTimer);
     }

@@ -1,6 +1,7 @@
 package io.clusterapi.http.serving;
 
 import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.loop.database.Outage;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.move.MoveRefused;
 import io.clusterapi.loop.persistence.Fence;
@@ -8,25 +9,45 @@ import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.conversion.ConversionRefused;
 import io.clusterapi.model.manifest.ManifestInvalid;
-import io.vertx.core.VertxException;
-import io.vertx.core.impl.NoStackTraceThrowable;
-import io.vertx.pgclient.PgException;
-import io.vertx.sqlclient.ClosedConnectionException;
-import java.io.IOException;
-import java.util.Locale;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 
-/** Turns what went wrong inside into what a client may know of it. */
+/** Turns an internal failure into the Status that a client gets. */
 final class Failures {
   private static final Logger LOG = Logger.getLogger(Failures.class);
   private static final int RETRY_AFTER_SECONDS = 2;
 
+  /**
+   * After this time of an outage, answers have no Retry-After. Kubernetes' clients repeat such a
+   * request ten times, for each kind in turn: kubectl and the namespace controller would hang.
+   */
+  private static final Duration SHORT_OUTAGE = Duration.ofSeconds(10);
+
   private Failures() {}
 
   static ApiFailure of(Throwable failure) {
+    return of(failure, Duration.ZERO);
+  }
+
+  /** Whether an outage has lasted so long that clients should not wait for its end. */
+  static boolean isLong(Duration outage) {
+    return outage.compareTo(SHORT_OUTAGE) > 0;
+  }
+
+  /** The answer while the database is away. */
+  static ApiFailure databaseAway(Duration outage) {
+    String message = "the database of this service does not answer; try again ";
+    return isLong(outage)
+        ? ApiFailure.of(503, "ServiceUnavailable", message + "when it is back")
+        : ApiFailure.unavailable(RETRY_AFTER_SECONDS, message + "shortly");
+  }
+
+  /**
+   * @param outage how long the database has been away
+   */
+  static ApiFailure of(Throwable failure, Duration outage) {
     Throwable cause = failure;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();
@@ -65,51 +86,12 @@ final class Failures {
       return ApiFailure.unavailable(
           RETRY_AFTER_SECONDS, "another process of this service took over; try again");
     }
-    if (storeIsAway(cause)) {
+    if (Outage.caused(cause)) {
       LOG.warnf("the database did not answer: %s", cause.getMessage());
-      return ApiFailure.unavailable(
-          RETRY_AFTER_SECONDS, "the database of this service does not answer; try again shortly");
+      return databaseAway(outage);
     }
     String reference = UUID.randomUUID().toString();
     LOG.errorf(cause, "request failed, reference %s", reference);
     return ApiFailure.internal(reference);
-  }
-
-  /**
-   * Connection loss has no common type: refused and closed connections, pool time-outs and the
-   * server's own class 08 and 57P (shutdown) answers all mean the same to a client.
-   */
-  private static boolean storeIsAway(Throwable failure) {
-    for (Throwable t = failure; t != null; t = t.getCause()) {
-      if (t instanceof IOException
-          || t instanceof TimeoutException
-          || t instanceof ClosedConnectionException
-          || driverHadNoConnection(t)
-          || serverGoesOrComes(t)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * The driver fails a statement that it could not send by a type it has for everything, parameters
-   * that do not fit included: only its words tell that the connection was gone, as for one that was
-   * cut between the pool's handing it out and the statement (F4, one in 2,000 requests).
-   */
-  private static boolean driverHadNoConnection(Throwable failure) {
-    if (!(failure instanceof NoStackTraceThrowable || failure instanceof VertxException)) {
-      return false;
-    }
-    String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
-    return message.contains("connection") || message.contains("timeout");
-  }
-
-  private static boolean serverGoesOrComes(Throwable failure) {
-    if (!(failure instanceof PgException answer) || answer.getSqlState() == null) {
-      return false;
-    }
-    String state = answer.getSqlState();
-    return state.startsWith("08") || state.startsWith("57P") || state.equals("53300");
   }
 }

@@ -1,9 +1,11 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.loop.leadership.Leadership;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -19,6 +21,8 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Answers requests in a process that does not lead: passes them on to the leader of its service,
@@ -31,6 +35,8 @@ final class LeaderForwarding {
   /** How long a request waits while nobody leads. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
+  private static final Pattern WATCH = Pattern.compile("(^|&)watch=(?!0|false)");
+
   private static final long LOOK_AGAIN_MILLIS = 100;
   private static final int RETRY_AFTER_SECONDS = 1;
   private static final Set<String> ONE_HOP =
@@ -38,6 +44,8 @@ final class LeaderForwarding {
 
   private final Vertx vertx;
   private final Leadership leadership;
+  private final Supplier<Uni<Optional<String>>> leaderAddress;
+  private final OpenWatches watches;
   private final HttpClient client;
   private final Handler<HttpServerRequest> own;
   private final Duration patience;
@@ -49,11 +57,15 @@ final class LeaderForwarding {
   LeaderForwarding(
       Vertx vertx,
       Leadership leadership,
+      Supplier<Uni<Optional<String>>> leaderAddress,
+      OpenWatches watches,
       HttpClient client,
       Handler<HttpServerRequest> own,
       Duration patience) {
     this.vertx = vertx;
     this.leadership = leadership;
+    this.leaderAddress = leaderAddress;
+    this.watches = watches;
     this.client = client;
     this.own = own;
     this.patience = patience;
@@ -74,10 +86,17 @@ final class LeaderForwarding {
       own.handle(request);
       return;
     }
+    Duration outage = leadership.outage();
+    if (Failures.isLong(outage)) {
+      request.resume();
+      ResponseWriter.failure(
+          request.response(), Representation.JSON, Failures.databaseAway(outage));
+      return;
+    }
     Future<Optional<String>> leader =
         request.headers().contains(FORWARDED)
             ? Future.succeededFuture(Optional.empty())
-            : Future.fromCompletionStage(leadership.leader().subscribeAsCompletionStage(), context);
+            : Future.fromCompletionStage(leaderAddress.get().subscribeAsCompletionStage(), context);
     leader
         .compose(
             url ->
@@ -104,10 +123,11 @@ final class LeaderForwarding {
     return client.request(options);
   }
 
-  private static void send(HttpServerRequest request, HttpClientRequest upstream) {
+  private void send(HttpServerRequest request, HttpClientRequest upstream) {
     HttpServerResponse response = request.response();
     response.closeHandler(gone -> upstream.reset());
     response.exceptionHandler(gone -> upstream.reset());
+    boolean watch = request.query() != null && WATCH.matcher(request.query()).find();
     boolean withBody =
         request.headers().contains("Content-Length")
             || request.headers().contains("Transfer-Encoding");
@@ -117,11 +137,11 @@ final class LeaderForwarding {
       upstream.setChunked(true);
     }
     (withBody ? upstream.send(request) : upstream.send())
-        .onSuccess(answer -> stream(answer, response))
+        .onSuccess(answer -> stream(answer, response, watch))
         .onFailure(failure -> fail(request, "the leader of this service ended; try again shortly"));
   }
 
-  private static void stream(HttpClientResponse answer, HttpServerResponse response) {
+  private void stream(HttpClientResponse answer, HttpServerResponse response, boolean watch) {
     if (response.closed()) {
       answer.request().reset();
       return;
@@ -133,8 +153,27 @@ final class LeaderForwarding {
     }
     // A watcher has to learn at once that its watch stands.
     response.writeHead();
-    // An answer that was cut off must not look complete.
-    answer.pipe().endOnFailure(false).to(response).onFailure(failure -> response.reset());
+    Runnable forget = watch ? watches.register(() -> endWatch(answer, response)) : () -> {};
+    answer
+        .pipe()
+        .endOnFailure(false)
+        .to(response)
+        .onComplete(
+            piped -> {
+              forget.run();
+              if (piped.failed() && !response.ended()) {
+                // An answer that was cut off must not look complete.
+                response.reset();
+              }
+            });
+  }
+
+  private static Future<?> endWatch(HttpClientResponse answer, HttpServerResponse response) {
+    if (response.ended()) {
+      return Future.succeededFuture();
+    }
+    answer.pause();
+    return response.end().onComplete(sent -> answer.request().reset());
   }
 
   private static void copy(MultiMap from, MultiMap to) {

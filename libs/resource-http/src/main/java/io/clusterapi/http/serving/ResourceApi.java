@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Events;
@@ -21,10 +22,12 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The Kubernetes-style API of one service: understands a request, runs its verb against the store
@@ -50,6 +53,8 @@ public final class ResourceApi {
   private final Deleting deleting;
   private final Scaling scaling;
   private final Eventing eventing;
+  private final Supplier<Duration> outage;
+  private final OpenWatches watches = new OpenWatches();
 
   /**
    * The API over a store.
@@ -69,6 +74,26 @@ public final class ResourceApi {
       InternalToken token,
       long maxBody,
       Clock clock) {
+    this(vertx, store, events, service, kinds, rules, token, maxBody, clock, () -> Duration.ZERO);
+  }
+
+  /**
+   * The API over a store that may be away.
+   *
+   * @param outage how long the store has not answered
+   */
+  ResourceApi(
+      Vertx vertx,
+      ResourceStore store,
+      EventLog events,
+      String service,
+      Collection<Kind> kinds,
+      ObjectRules rules,
+      InternalToken token,
+      long maxBody,
+      Clock clock,
+      Supplier<Duration> outage) {
+    this.outage = outage;
     this.vertx = vertx;
     this.store = store;
     this.token = token;
@@ -117,14 +142,22 @@ public final class ResourceApi {
         if (watch) {
           WatchConnection.prepare(request);
           new Watching(vertx, watchCall(call), store, representing, lines, request.response())
-              .start(reading);
+              .start(reading, watches);
           return;
         }
       }
       respond(request, call);
     } catch (RuntimeException e) {
-      ResponseWriter.failure(request.response(), representation, Failures.of(e));
+      ResponseWriter.failure(request.response(), representation, explain(e));
     }
+  }
+
+  OpenWatches watches() {
+    return watches;
+  }
+
+  private ApiFailure explain(Throwable failure) {
+    return Failures.of(failure, outage.get());
   }
 
   private void respond(HttpServerRequest request, Call call) {
@@ -139,7 +172,7 @@ public final class ResourceApi {
         .onFailure(
             failure ->
                 ResponseWriter.failure(
-                    request.response(), call.representation(), Failures.of(failure)));
+                    request.response(), call.representation(), explain(failure)));
   }
 
   private void run(HttpServerRequest request, Call call, Context context, byte[] body) {
@@ -152,7 +185,7 @@ public final class ResourceApi {
                 context.runOnContext(
                     v ->
                         ResponseWriter.failure(
-                            request.response(), call.representation(), Failures.of(failure))));
+                            request.response(), call.representation(), explain(failure))));
   }
 
   private void write(HttpServerRequest request, Call call, Answer answer) {
@@ -329,7 +362,10 @@ public final class ResourceApi {
     if (ListOptions.watch(query)) {
       WatchConnection.prepare(request);
       new EventWatching(vertx, eventing, path, query, request.response())
-          .start(Call.number(query, "resourceVersion", 0), Call.number(query, "timeoutSeconds", 0));
+          .start(
+              Call.number(query, "resourceVersion", 0),
+              Call.number(query, "timeoutSeconds", 0),
+              watches);
       return;
     }
     answer(request, eventing.list(path, query));
@@ -354,7 +390,7 @@ public final class ResourceApi {
                 context.runOnContext(
                     v ->
                         ResponseWriter.failure(
-                            request.response(), Representation.JSON, Failures.of(failure))));
+                            request.response(), Representation.JSON, explain(failure))));
   }
 
   private void openApi(HttpServerRequest request) {

@@ -1,25 +1,32 @@
 package io.clusterapi.http.serving;
 
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.http.tls.InternalTls;
+import io.clusterapi.loop.leadership.LeaderAddress;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.EventLog;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.move.MoveParticipant;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.Router;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptor;
 import java.time.Clock;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -48,6 +55,8 @@ public class ResourceRoutes {
   private final long maxBody;
   private final String version;
   private final Instance<ObjectRules> rules;
+  private volatile OpenWatches watches = new OpenWatches();
+  private volatile boolean stopping;
 
   /**
    * @param tokenFile {@code capi.internal.token-file}: the secret callers must show
@@ -79,7 +88,17 @@ public class ResourceRoutes {
     this.rules = rules;
   }
 
-  void mount(@Observes Router router, MoveParticipant participant) {
+  /** Called at SIGTERM. The process serves on for {@code capi.http.shutdown-delay}. */
+  void beginToStop(@Observes ShutdownDelayInitiatedEvent event) {
+    stopping = true;
+  }
+
+  /** Called after that delay, before the control loop and the server stop. */
+  void endWatches(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) ShutdownEvent event) {
+    watches.endAll();
+  }
+
+  void mount(@Observes Router router, MoveParticipant participant, LeaderAddress leader) {
     ServiceInfo.mount(router, service.name(), version);
     ResourceApi api =
         new ResourceApi(
@@ -91,12 +110,16 @@ public class ResourceRoutes {
             rules.isResolvable() ? rules.get() : new ModelRules(),
             InternalToken.read(tokenFile),
             maxBody,
-            Clock.systemUTC());
+            Clock.systemUTC(),
+            leadership::outage);
+    watches = api.watches();
     MoveApi moves = new MoveApi(vertx, participant, InternalToken.read(tokenFile), maxBody);
     LeaderForwarding forwarding =
         new LeaderForwarding(
             vertx,
             leadership,
+            leader::find,
+            watches,
             tls.client(vertx, CONNECTIONS, MOST_CONNECTIONS),
             request -> {
               if (request.path().startsWith(MoveApi.PATH)) {
@@ -114,6 +137,10 @@ public class ResourceRoutes {
           .route(path)
           .handler(
               context -> {
+                if (stopping && context.request().version() != HttpVersion.HTTP_2) {
+                  // A caller's pooled connections would still lead here when this process ends.
+                  context.response().putHeader("Connection", "close");
+                }
                 if (tls.admits(context.request())) {
                   forwarding.handle(context.request());
                 } else {

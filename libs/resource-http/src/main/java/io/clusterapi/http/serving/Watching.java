@@ -2,6 +2,7 @@ package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.FieldSelector;
 import io.clusterapi.http.protocol.LabelSelector;
@@ -12,6 +13,7 @@ import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Mapper;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.List;
@@ -52,6 +54,7 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
   private long endTimer = -1;
   private boolean columnsSent;
   private boolean ended;
+  private Runnable forget = () -> {};
 
   Watching(
       Vertx vertx,
@@ -76,7 +79,7 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
    * Begins with the current objects when no resource version, or 0, is asked for, unless the client
    * says that it wants none of them.
    */
-  void start(Reading reading) {
+  void start(Reading reading, OpenWatches watches) {
     long from = call.number("resourceVersion", 0);
     boolean initialEvents = call.flag("sendInitialEvents");
     boolean onlyNews = !initialEvents && call.query().containsKey("sendInitialEvents");
@@ -84,6 +87,7 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
     response.putHeader("Content-Type", call.representation().contentType());
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);
+    forget = watches.register(this::finish);
     response.closeHandler(gone -> end());
     response.exceptionHandler(gone -> end());
     // Many clients that connected together should not come back together.
@@ -292,11 +296,12 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
     }
   }
 
-  private void finish() {
-    if (!ended) {
-      end();
-      response.end();
+  private Future<?> finish() {
+    if (ended) {
+      return Future.succeededFuture();
     }
+    end();
+    return response.end();
   }
 
   private void end() {
@@ -304,6 +309,7 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
       return;
     }
     ended = true;
+    forget.run();
     vertx.cancelTimer(endTimer);
     if (bookmarkTimer >= 0) {
       vertx.cancelTimer(bookmarkTimer);

@@ -14,6 +14,7 @@ public final class ApiServer implements AutoCloseable {
 
   private final Vertx vertx;
   private final HttpServer server;
+  private final ResourceApi api;
   private final InMemoryStore store = new InMemoryStore();
 
   static {
@@ -23,7 +24,7 @@ public final class ApiServer implements AutoCloseable {
 
   public ApiServer(Collection<Kind> kinds) {
     vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2).setWorkerPoolSize(2));
-    ResourceApi api =
+    api =
         new ResourceApi(
             vertx,
             store,
@@ -51,6 +52,11 @@ public final class ApiServer implements AutoCloseable {
 
   public InMemoryStore store() {
     return store;
+  }
+
+  /** Does what a service does before it stops. */
+  public void endWatches() {
+    api.watches().endAll();
   }
 
   public String url() {

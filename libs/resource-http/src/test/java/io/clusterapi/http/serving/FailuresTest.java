@@ -8,6 +8,7 @@ import io.vertx.core.impl.NoStackTraceThrowable;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.ClosedConnectionException;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.hibernate.HibernateException;
@@ -25,6 +26,8 @@ class FailuresTest {
         new VertxException("Pending requests failed to be sent due to connection has been closed."),
         server("57P01", "terminating connection due to unexpected postmaster exit"),
         server("57P03", "the database system is starting up"),
+        server("25006", "cannot execute UPDATE in a read-only transaction"),
+        server("53100", "could not extend file: No space left on device"),
         server("53300", "sorry, too many clients already"));
   }
 
@@ -36,11 +39,20 @@ class FailuresTest {
     assertThat(told.retryAfter()).isPositive();
   }
 
+  @ParameterizedTest
+  @MethodSource("theWaysADatabaseIsGone")
+  void aClientIsNotToldToWaitForTheEndOfALongOutage(Throwable gone) {
+    ApiFailure told = Failures.of(gone, Duration.ofSeconds(11));
+
+    assertThat(told.code()).isEqualTo(503);
+    assertThat(told.retryAfter()).isZero();
+  }
+
   static Stream<Throwable> theWaysAStatementIsWrong() {
     return Stream.of(
         new NoStackTraceThrowable("Parameter at position[0] can not be coerced to Number"),
         server("42601", "syntax error at or near (08"),
-        new IllegalStateException("a turn without a slice"));
+        new IllegalStateException("a planner failed"));
   }
 
   @ParameterizedTest

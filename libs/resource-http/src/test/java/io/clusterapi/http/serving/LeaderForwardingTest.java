@@ -1,7 +1,9 @@
 package io.clusterapi.http.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.loop.leadership.Leadership;
 import io.smallrye.mutiny.Uni;
@@ -27,18 +29,24 @@ class LeaderForwardingTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient client = vertx.createHttpClient();
+  private final OpenWatches watches = new OpenWatches();
   private final Process process = new Process();
 
   private static final class Process extends Leadership {
     volatile String leader;
     volatile boolean serving;
+    volatile Duration outage = Duration.ZERO;
 
     Process() {
-      super(null, null, null);
+      super(null, null);
     }
 
     @Override
-    public Uni<Optional<String>> leader() {
+    public Duration outage() {
+      return outage;
+    }
+
+    Uni<Optional<String>> leader() {
       return Uni.createFrom().item(Optional.ofNullable(leader));
     }
 
@@ -119,16 +127,44 @@ class LeaderForwardingTest {
   }
 
   @Test
+  void duringALongOutageNoClientIsToldToWait() throws Exception {
+    process.outage = Duration.ofMinutes(1);
+
+    WholeAnswer answer = ask(HttpMethod.GET, "/apis/x", null);
+
+    assertThat(answer.code()).isEqualTo(503);
+    assertThat(answer.response().getHeader("Retry-After")).isNull();
+  }
+
+  @Test
+  void aProcessThatStopsEndsTheWatchesThatItForwards() throws Exception {
+    process.leader = serve(request -> request.response().setChunked(true).write("event\n"));
+    CompletableFuture<Buffer> first = new CompletableFuture<>();
+    Future<Void> end =
+        client
+            .request(options(HttpMethod.GET, "/apis/x?watch=true"))
+            .compose(
+                request -> request.send().compose(answer -> answer.handler(first::complete).end()));
+    first.get(20, TimeUnit.SECONDS);
+
+    watches.endAll();
+
+    assertThatCode(() -> get(end)).doesNotThrowAnyException();
+  }
+
+  @Test
   void aRequestGoesOnOnlyOnce() throws Exception {
     Process other = new Process();
     other.leader = process.leader = serve(forwarding(other)::handle);
     assertThat(ask(HttpMethod.GET, "/apis/x", null).code()).isEqualTo(503);
   }
 
-  private LeaderForwarding forwarding(Leadership leadership) {
+  private LeaderForwarding forwarding(Process leadership) {
     return new LeaderForwarding(
         vertx,
         leadership,
+        leadership::leader,
+        watches,
         client,
         request ->
             request.body().onSuccess(body -> request.response().setStatusCode(202).end(body)),

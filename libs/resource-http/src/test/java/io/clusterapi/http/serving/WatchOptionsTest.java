@@ -49,6 +49,22 @@ class WatchOptionsTest {
     }
   }
 
+  @Test
+  @Timeout(20)
+  void aServiceThatStopsEndsItsWatchesProperly() throws Exception {
+    create("before");
+    HttpResponse<InputStream> response =
+        send("?watch=1", HttpResponse.BodyHandlers.ofInputStream());
+
+    server.endWatches();
+
+    try (InputStream events = response.body()) {
+      assertThat(new String(events.readAllBytes(), StandardCharsets.UTF_8))
+          .contains("before")
+          .endsWith("}\n");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -1,4 +1,4 @@
-package io.clusterapi.loop.persistence;
+package io.clusterapi.loop.database;
 
 import io.quarkus.hibernate.reactive.panache.Panache;
 import io.quarkus.vertx.core.runtime.context.VertxContextSafetyToggle;

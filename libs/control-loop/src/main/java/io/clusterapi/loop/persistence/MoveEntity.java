@@ -1,0 +1,38 @@
+package io.clusterapi.loop.persistence;
+
+import io.clusterapi.model.move.Move;
+import io.quarkus.hibernate.reactive.panache.PanacheEntityBase;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.util.List;
+import org.hibernate.annotations.Immutable;
+
+/** A move from or to this service. Only {@link MoveRows} writes it. */
+@Entity
+@Immutable
+@Table(name = "move")
+public class MoveEntity extends PanacheEntityBase {
+  @Id public String id;
+  public String side;
+  public String peer;
+
+  @Column(name = "peer_name")
+  public String peerName;
+
+  public String[] namespaces;
+  public String phase;
+  public boolean ended;
+
+  Move toMove() {
+    return new Move(
+        id,
+        Move.Side.valueOf(side),
+        peer,
+        peerName,
+        List.of(namespaces),
+        Move.Phase.valueOf(phase),
+        ended);
+  }
+}

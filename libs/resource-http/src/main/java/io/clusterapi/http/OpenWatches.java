@@ -1,0 +1,49 @@
+package io.clusterapi.http;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The watches that a server streams. A process that stops ends them properly, so that their clients
+ * watch again at another process. A stream that is cut off is an error for kubectl.
+ */
+public final class OpenWatches {
+  /** A client that does not read must not delay the stop. */
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  private final Map<Object, Supplier<CompletableFuture<?>>> open = new ConcurrentHashMap<>();
+
+  /**
+   * Adds a watch. Call it on the event loop of the watch.
+   *
+   * @param end ends the response, and is called on that event loop
+   * @return removes the watch; call it when the watch has ended
+   */
+  public Runnable register(Supplier<Future<?>> end) {
+    Context context = Vertx.currentContext();
+    Object key = new Object();
+    open.put(
+        key,
+        () -> {
+          CompletableFuture<Void> sent = new CompletableFuture<>();
+          context.runOnContext(now -> end.get().onComplete(done -> sent.complete(null)));
+          return sent;
+        });
+    return () -> open.remove(key);
+  }
+
+  /** Ends all watches, and waits up to a second until their ends are sent. Blocking. */
+  public void endAll() {
+    CompletableFuture.allOf(
+            open.values().stream().map(Supplier::get).toArray(CompletableFuture[]::new))
+        .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+}
