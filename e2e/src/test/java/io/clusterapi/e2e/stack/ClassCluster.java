@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.Terminal;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.local.Component;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
@@ -106,6 +107,10 @@ public record ClassCluster(Stack stack, TestCluster cluster) {
     Map<String, String> versions = new TreeMap<>();
     Kinds.all().stream()
         .filter(kind -> kind.namespaced())
+        .filter(
+            kind ->
+                Component.simulatedStack()
+                    .contains(Component.named(kind.owner().service()).orElseThrow()))
         .forEach(
             kind ->
                 all(kind.kind())

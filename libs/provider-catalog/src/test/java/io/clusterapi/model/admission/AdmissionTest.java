@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.Schemas;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
@@ -27,10 +28,19 @@ class AdmissionTest {
     return Objects.all();
   }
 
+  /** A provider without objects here tests its rules in its own folder. */
   @Test
-  void hasAValidObjectOfEveryKind() {
-    assertThat(objects().stream().map(Objects::kind))
-        .containsExactlyInAnyOrderElementsOf(Kinds.all());
+  void hasAValidObjectOfEveryKindOfItsOwners() {
+    List<Kind> kinds = objects().stream().map(Objects::kind).toList();
+
+    assertThat(kinds)
+        .containsExactlyInAnyOrderElementsOf(
+            Kinds.all().stream()
+                .filter(
+                    kind ->
+                        ProviderCatalog.of(kind.owner()).isEmpty()
+                            || kinds.stream().anyMatch(known -> known.owner() == kind.owner()))
+                .toList());
   }
 
   @ParameterizedTest
