@@ -4,12 +4,11 @@ import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import java.security.Security;
 
 /**
- * Cryptography in native code where there is some for this machine, Java's own elsewhere.
+ * Uses native cryptography if this platform has the library, else Java's own.
  *
- * <p>Every cluster costs five RSA-2048 key pairs and some dozen TLS handshakes. In a young JVM
- * Java's own code takes 440 to 540 ms for a key pair (60 to 110 once the second compiler has worked
- * on it for some seconds), the native one 60 ms from the first on
- * (docs/adr/0015-native-cryptography.md).
+ * <p>Every cluster costs five RSA-2048 key pairs and dozens of TLS handshakes. In a young JVM,
+ * Java's code takes 440 to 540 ms for a key pair, and 60 to 110 ms after some seconds of the second
+ * compiler. The native code takes 60 ms from the start (docs/adr/0015-native-cryptography.md).
  */
 public final class NativeCryptography {
   private static final boolean AVAILABLE = install();
@@ -17,7 +16,7 @@ public final class NativeCryptography {
   private NativeCryptography() {}
 
   /**
-   * Makes it the first choice of this process; further calls do nothing.
+   * Makes the native provider the first choice of this process. Further calls do nothing.
    *
    * @return whether there is native code for this machine
    */
@@ -26,8 +25,8 @@ public final class NativeCryptography {
   }
 
   private static boolean install() {
-    // The key store that a client's key is put into never leaves memory: stretching the password
-    // that protects it there takes 10,000 rounds, 0.3 s for the first connection of a process.
+    // The key store with a client's key never leaves memory, so its password needs no stretching.
+    // The default 10,000 rounds cost 0.3 s at the first connection of a process.
     Security.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
     AmazonCorrettoCryptoProvider provider = AmazonCorrettoCryptoProvider.INSTANCE;
     if (provider.getLoadingError() != null) {

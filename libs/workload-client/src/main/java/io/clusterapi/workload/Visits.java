@@ -9,35 +9,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Short visits to workload clusters, over connections that stay open for a while: while a cluster
- * is made it is visited some dozen times within seconds, and a handshake with client certificate
- * costs both sides more than most calls. A connection belongs to one kubeconfig; a new one (renewed
- * certificates) gets a new connection. Visits to one cluster may run at the same time.
+ * Runs short calls on connections that stay open for a while. A new cluster gets dozens of calls
+ * within seconds, and a TLS handshake costs both sides more than most calls. A changed kubeconfig,
+ * as after a renewal, gets a new connection. Calls to one cluster may run at the same time.
  */
 public final class Visits implements AutoCloseable {
   private static final Duration IDLE = Duration.ofSeconds(20);
 
   private final WorkloadClients clients;
   private final ScheduledExecutorService scheduler;
-  private final Map<String, Kept> kept = new HashMap<>();
+  private final Map<String, Cached> cache = new HashMap<>();
   private boolean sweeping;
   private boolean closed;
 
-  private static final class Kept {
+  private static final class Cached {
     final String kubeconfig;
     final WorkloadConnection connection;
     int visitors;
     long leftAt;
     boolean discarded;
 
-    Kept(String kubeconfig, WorkloadConnection connection) {
+    Cached(String kubeconfig, WorkloadConnection connection) {
       this.kubeconfig = kubeconfig;
       this.connection = connection;
     }
   }
 
   /**
-   * @param scheduler closes what has not been used for 20 s
+   * @param scheduler closes connections that were idle for 20 s
    */
   public Visits(WorkloadClients clients, ScheduledExecutorService scheduler) {
     this.clients = clients;
@@ -45,87 +44,87 @@ public final class Visits implements AutoCloseable {
   }
 
   /**
-   * Runs an act on a connection. It blocks as long as the act does. A connection on which an act
-   * failed is not used for further visits.
+   * Runs an action on a connection and waits for it. If the action fails, the connection is not
+   * used again.
    *
    * @param cluster for messages, {@code namespace/name}
    * @param kubeconfig YAML text with embedded credentials
-   * @throws WorkloadException when the kubeconfig cannot be used, or from the act
+   * @throws WorkloadException when the kubeconfig cannot be used, or the action fails
    */
-  public <T> T visit(String cluster, String kubeconfig, Function<WorkloadConnection, T> act) {
-    Kept visited = enter(cluster, kubeconfig);
-    boolean well = false;
+  public <T> T visit(String cluster, String kubeconfig, Function<WorkloadConnection, T> action) {
+    Cached visited = acquire(cluster, kubeconfig);
+    boolean succeeded = false;
     try {
-      T result = act.apply(visited.connection);
-      well = true;
+      T result = action.apply(visited.connection);
+      succeeded = true;
       return result;
     } finally {
-      leave(cluster, visited, well);
+      release(cluster, visited, succeeded);
     }
   }
 
-  private synchronized Kept enter(String cluster, String kubeconfig) {
-    Kept known = kept.get(cluster);
+  private synchronized Cached acquire(String cluster, String kubeconfig) {
+    Cached known = cache.get(cluster);
     if (known == null || !known.kubeconfig.equals(kubeconfig)) {
-      Kept next = new Kept(kubeconfig, clients.connect(cluster, kubeconfig));
+      Cached next = new Cached(kubeconfig, clients.connect(cluster, kubeconfig));
       if (known != null) {
         discard(cluster, known);
       }
       known = next;
       if (!closed) {
-        kept.put(cluster, known);
+        cache.put(cluster, known);
       }
     }
     known.visitors++;
     return known;
   }
 
-  private synchronized void leave(String cluster, Kept visited, boolean well) {
+  private synchronized void release(String cluster, Cached visited, boolean succeeded) {
     visited.visitors--;
     visited.leftAt = System.nanoTime();
-    if (!well || closed) {
+    if (!succeeded || closed) {
       discard(cluster, visited);
     } else if (visited.discarded) {
-      closeUnused(visited);
+      closeIfUnused(visited);
     }
-    if (!kept.isEmpty() && !sweeping) {
+    if (!cache.isEmpty() && !sweeping) {
       sweeping = true;
-      scheduler.schedule(this::sweep, IDLE.toMillis(), TimeUnit.MILLISECONDS);
+      scheduler.schedule(this::closeIdle, IDLE.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
-  private void discard(String cluster, Kept gone) {
-    kept.remove(cluster, gone);
-    gone.discarded = true;
-    closeUnused(gone);
+  private void discard(String cluster, Cached entry) {
+    cache.remove(cluster, entry);
+    entry.discarded = true;
+    closeIfUnused(entry);
   }
 
-  private static void closeUnused(Kept gone) {
-    if (gone.visitors == 0) {
-      gone.connection.close();
+  private static void closeIfUnused(Cached entry) {
+    if (entry.visitors == 0) {
+      entry.connection.close();
     }
   }
 
-  private synchronized void sweep() {
+  private synchronized void closeIdle() {
     sweeping = false;
     long now = System.nanoTime();
-    for (Iterator<Kept> each = kept.values().iterator(); each.hasNext(); ) {
-      Kept one = each.next();
-      if (one.visitors == 0 && now - one.leftAt >= IDLE.toNanos()) {
-        each.remove();
-        one.connection.close();
+    for (Iterator<Cached> entries = cache.values().iterator(); entries.hasNext(); ) {
+      Cached entry = entries.next();
+      if (entry.visitors == 0 && now - entry.leftAt >= IDLE.toNanos()) {
+        entries.remove();
+        entry.connection.close();
       }
     }
-    if (!kept.isEmpty() && !closed) {
+    if (!cache.isEmpty() && !closed) {
       sweeping = true;
-      scheduler.schedule(this::sweep, IDLE.toMillis(), TimeUnit.MILLISECONDS);
+      scheduler.schedule(this::closeIdle, IDLE.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
-  /** Closes what nobody uses; what is in use is closed by its last visitor. */
+  /** Closes the idle connections. The last user of a busy connection closes it. */
   @Override
   public synchronized void close() {
     closed = true;
-    Map.copyOf(kept).forEach(this::discard);
+    Map.copyOf(cache).forEach(this::discard);
   }
 }

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Opens connections to workload clusters. All of them share one Vert.x, one pool of threads for
- * callbacks and one serializer: left to itself the library makes each of these per client, a few MB
- * and a dozen threads for every one of thousands of clusters.
+ * Opens connections to workload clusters. They share one Vert.x and one thread pool for callbacks.
+ * By default fabric8 creates both for each client, which costs a few MB and a dozen threads for
+ * each of thousands of clusters.
  */
 public final class WorkloadClients implements AutoCloseable {
   static {
@@ -29,8 +29,8 @@ public final class WorkloadClients implements AutoCloseable {
   private boolean watchesAsRequests = true;
 
   /**
-   * On a Vert.x and a pool of the caller, who also closes them. With DNS servers in the settings
-   * the connections run on a Vert.x that asks those.
+   * Uses the caller's Vert.x and pool, which the caller also closes. If the settings name DNS
+   * servers, the connections run on another Vert.x that asks those servers.
    *
    * @param executor runs the callbacks of watches; needs no more threads than cores
    */
@@ -50,7 +50,7 @@ public final class WorkloadClients implements AutoCloseable {
     this.owned = owned;
   }
 
-  /** On a Vert.x and threads of its own, ended by {@link #close}. */
+  /** Creates its own Vert.x and threads, which {@link #close} ends. */
   public static WorkloadClients create(WorkloadSettings settings) {
     VertxOptions options =
         new VertxOptions()
@@ -71,11 +71,11 @@ public final class WorkloadClients implements AutoCloseable {
   }
 
   /**
-   * A connection that speaks to nobody yet; {@link WorkloadConnection#probe} tells whether it can.
+   * Sets up a connection without contacting the cluster. {@link WorkloadConnection#probe} tests it.
    *
    * @param cluster for messages, {@code namespace/name}
    * @param kubeconfig YAML text with embedded credentials
-   * @throws WorkloadException when the kubeconfig is unreadable or asks for what is not allowed
+   * @throws WorkloadException when the kubeconfig is unreadable or has a forbidden field
    */
   public WorkloadConnection connect(String cluster, String kubeconfig) {
     return new WorkloadConnection(
@@ -83,13 +83,13 @@ public final class WorkloadClients implements AutoCloseable {
         executor);
   }
 
-  /** For servers that know watches by WebSocket only. API servers know both. */
+  /** Watches by WebSocket, for test servers that support nothing else. */
   WorkloadClients watchingByWebSocket() {
     watchesAsRequests = false;
     return this;
   }
 
-  /** Ends what this object started; connections still open stop working. */
+  /** Ends the Vert.x and threads that this object created. Open connections stop working. */
   @Override
   public void close() {
     if (!owned) {

@@ -99,7 +99,7 @@ class SeveralApiServersTest {
   @Test
   void aPortForwardSkipsAnAddressThatRefusesAndKeepsTheName() {
     try (WorkloadConnection connection = connect(NAME)) {
-      assertThatThrownBy(() -> connection.apiServerCertificate(6443).end("cp1"))
+      assertThatThrownBy(() -> connection.apiServerCertificate(6443).readExpiry("cp1"))
           .isInstanceOf(WorkloadException.class);
 
       assertThat(webSocketHosts).isNotEmpty().containsOnly(NAME + ":" + port);

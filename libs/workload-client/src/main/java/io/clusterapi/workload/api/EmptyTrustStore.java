@@ -9,10 +9,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 
 /**
- * A trust store without entries. The client library adds a kubeconfig's authority to the store it
- * is given, and without one to Java's, so that each of some 140 public authorities could vouch for
- * a workload cluster, and every connection would read them all: 20 ms, and 0.2 MB for as long as it
- * stands. client-go trusts the named authority alone.
+ * A trust store without entries. fabric8 adds a kubeconfig's authority to the given store, by
+ * default to Java's. Then some 140 public authorities could vouch for a workload cluster, and each
+ * connection would spend 20 ms and 0.2 MB on them. client-go trusts only the named authority.
  */
 final class EmptyTrustStore {
   private static Path file;
@@ -20,8 +19,8 @@ final class EmptyTrustStore {
   private EmptyTrustStore() {}
 
   /**
-   * Where it is; the library takes a path only. Written again when somebody has cleared the folder
-   * of temporary files, which happens to processes that run for weeks.
+   * The path of the store, since fabric8 accepts only a path. The file is written again if the
+   * temporary folder was cleared, which happens to processes that run for weeks.
    */
   static synchronized String file() {
     if (file == null || !Files.isRegularFile(file)) {

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads a kubeconfig that somebody else may have written. Anyone who may create the Secret {@code
- * <cluster>-kubeconfig} decides its content, so what would run a program here (exec, auth-provider)
- * or read our files (paths of certificates, tokens) is refused; the library would honour both.
+ * Reads an untrusted kubeconfig. Anyone who may create the Secret {@code <cluster>-kubeconfig}
+ * decides its content. So fields that run a program (exec, auth-provider) or read our files (paths
+ * of certificates and tokens) are refused; fabric8 would honour them.
  */
 final class Kubeconfig {
   private Kubeconfig() {}
@@ -29,7 +29,7 @@ final class Kubeconfig {
     Context context = currentContext(kubeconfig);
     Cluster cluster = cluster(kubeconfig, context.getCluster());
     AuthInfo user = user(kubeconfig, context.getUser());
-    refuseForeign(cluster, user);
+    refuseUnsafeFields(cluster, user);
     int timeout = Math.toIntExact(settings.requestTimeout().toMillis());
     return new ConfigBuilder(io.fabric8.kubernetes.client.Config.empty())
         .withMasterUrl(cluster.getServer())
@@ -50,8 +50,8 @@ final class Kubeconfig {
         .withPassword(user.getPassword())
         .withConnectionTimeout(timeout)
         .withRequestTimeout(timeout)
-        // Callers decide when to try again; the library's ten silent retries would turn a 10 s
-        // limit into minutes and an eviction refused by a PodDisruptionBudget into a long wait.
+        // Callers decide when to retry. fabric8's ten silent retries would turn a 10 s limit into
+        // minutes, and would delay every eviction that a PodDisruptionBudget refuses.
         .withRequestRetryBackoffLimit(0)
         .withWatchReconnectInterval(1000)
         .build();
@@ -63,10 +63,10 @@ final class Kubeconfig {
       config = Serialization.unmarshal(text, Config.class);
     } catch (RuntimeException unreadable) {
       // The parser's message quotes its input, which holds a private key.
-      throw refuse("the kubeconfig is not readable YAML");
+      throw refusal("the kubeconfig is not readable YAML");
     }
     if (config == null) {
-      throw refuse("the kubeconfig is empty");
+      throw refusal("the kubeconfig is empty");
     }
     return config;
   }
@@ -74,14 +74,14 @@ final class Kubeconfig {
   private static Context currentContext(Config config) {
     String name = config.getCurrentContext();
     if (name == null || name.isEmpty()) {
-      throw refuse("current-context is missing in the kubeconfig");
+      throw refusal("current-context is missing in the kubeconfig");
     }
     return nullSafe(config.getContexts()).stream()
         .filter(c -> name.equals(c.getName()))
         .map(NamedContext::getContext)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(() -> refuse("current-context names no entry of contexts in the kubeconfig"));
+        .orElseThrow(() -> refusal("current-context names no entry of contexts in the kubeconfig"));
   }
 
   private static Cluster cluster(Config config, String name) {
@@ -92,9 +92,9 @@ final class Kubeconfig {
             .filter(Objects::nonNull)
             .findFirst()
             .orElseThrow(
-                () -> refuse("the context's cluster is not in clusters of the kubeconfig"));
+                () -> refusal("the context's cluster is not in clusters of the kubeconfig"));
     if (cluster.getServer() == null || cluster.getServer().isEmpty()) {
-      throw refuse("clusters[].cluster.server is missing in the kubeconfig");
+      throw refusal("clusters[].cluster.server is missing in the kubeconfig");
     }
     return cluster;
   }
@@ -105,10 +105,10 @@ final class Kubeconfig {
         .map(NamedAuthInfo::getUser)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(() -> refuse("the context's user is not in users of the kubeconfig"));
+        .orElseThrow(() -> refusal("the context's user is not in users of the kubeconfig"));
   }
 
-  private static void refuseForeign(Cluster cluster, AuthInfo user) {
+  private static void refuseUnsafeFields(Cluster cluster, AuthInfo user) {
     refuseIf(user.getExec() != null, "user.exec", "user.token or client-certificate-data");
     refuseIf(user.getAuthProvider() != null, "user.auth-provider", "user.token");
     refuseIf(present(user.getTokenFile()), "user.tokenFile", "user.token");
@@ -130,7 +130,7 @@ final class Kubeconfig {
 
   private static void refuseIf(boolean found, String field, String instead) {
     if (found) {
-      throw refuse(field + " is not allowed in a workload cluster's kubeconfig; use " + instead);
+      throw refusal(field + " is not allowed in a workload cluster's kubeconfig; use " + instead);
     }
   }
 
@@ -142,7 +142,7 @@ final class Kubeconfig {
     return list == null ? List.of() : list;
   }
 
-  private static WorkloadException refuse(String message) {
+  private static WorkloadException refusal(String message) {
     return new WorkloadException(Problem.OTHER, message);
   }
 }

@@ -22,24 +22,22 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * HTTP/2 to API servers that speak it, as they all do, HTTP/1.1 to others: requests and watches
- * share one connection. The library's own choice is HTTP/1.1, where each watch holds a connection:
- * a link is then three TLS handshakes with client certificate, after a restart of a service with a
- * thousand clusters three thousand, and three times the buffers for as long as it stands.
+ * Uses HTTP/2 where the server offers it, so that requests and watches share one connection.
+ * fabric8's default is HTTP/1.1, where each watch holds a connection. A link would then need three
+ * TLS handshakes and three times the buffers, for each of a thousand clusters after a restart.
  */
 final class MultiplexedHttp extends VertxHttpClientFactory {
   /**
-   * Connections to one API server at most, where each request needs one. The library's 8,192 are
-   * allocated ahead: 32 KB for each of thousands of clusters.
+   * Limit of HTTP/1.1 connections to one API server. fabric8's limit of 8,192 is allocated ahead,
+   * and costs 32 KB for each of thousands of clusters.
    */
-  private static final int MOST_CONNECTIONS = 32;
+  private static final int MAX_CONNECTIONS = 32;
 
   private final EndpointClient endpoint;
   private final boolean tls;
 
   /**
-   * @param tls whether the API server is reached by https; without, there is no way to agree on
-   *     HTTP/2 that API servers know
+   * @param tls whether the URL is https; API servers negotiate HTTP/2 only over TLS
    */
   MultiplexedHttp(EndpointClient endpoint, boolean tls) {
     super(endpoint.vertxForFabric8());
@@ -49,29 +47,29 @@ final class MultiplexedHttp extends VertxHttpClientFactory {
 
   @Override
   protected void additionalConfig(WebClientOptions options) {
-    options.setMaxPoolSize(MOST_CONNECTIONS).setMaxWebSockets(MOST_CONNECTIONS);
+    options.setMaxPoolSize(MAX_CONNECTIONS).setMaxWebSockets(MAX_CONNECTIONS);
     if (tls) {
       options
           .setProtocolVersion(HttpVersion.HTTP_2)
           .setUseAlpn(true)
-          .setSslEngineOptions(new Negotiating(contextOf(options.getSslEngineOptions())));
+          .setSslEngineOptions(new AlpnOptions(contextOf(options.getSslEngineOptions())));
     }
   }
 
-  /** With the kubeconfig's authority and client certificate, as the library has made it. */
-  private static SSLContext contextOf(SSLEngineOptions made) {
+  /** fabric8's TLS context, with the kubeconfig's authority and client certificate. */
+  private static SSLContext contextOf(SSLEngineOptions options) {
     try {
-      return ((JdkSslContext) made.sslContextFactory().create()).context();
+      return ((JdkSslContext) options.sslContextFactory().create()).context();
     } catch (SSLException e) {
       throw new IllegalStateException("the library's TLS settings cannot be used", e);
     }
   }
 
-  /** The library's TLS, which offers no protocols, with those that Vert.x wants offered. */
-  private final class Negotiating extends JdkSSLEngineOptions {
+  /** Adds ALPN, which fabric8 turns off, to fabric8's TLS context. */
+  private final class AlpnOptions extends JdkSSLEngineOptions {
     private final SSLContext context;
 
-    Negotiating(SSLContext context) {
+    AlpnOptions(SSLContext context) {
       this.context = context;
     }
 

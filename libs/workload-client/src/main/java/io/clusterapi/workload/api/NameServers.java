@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Vert.x instances that ask chosen DNS servers instead of the system's. One for each choice, for
- * the life of the process: the names of workload clusters may live in a DNS of their own (that of
- * MAAS), while everything else a service talks to does not.
+ * Vert.x instances that ask the given DNS servers instead of the system's. There is one instance
+ * for each list of servers, and it lives as long as the process. Workload clusters may have their
+ * own DNS, as on MAAS, which does not know the other peers of a service.
  */
 public final class NameServers {
-  /** Vert.x reads it whenever an instance is made; Quarkus sets it for its own. */
+  /**
+   * Vert.x reads this property when an instance is created. Quarkus sets it for its own instance.
+   */
   private static final String DISABLED = "vertx.disableDnsResolver";
 
   private static final Map<List<String>, Vertx> BY_SERVERS = new ConcurrentHashMap<>();
@@ -25,10 +27,10 @@ public final class NameServers {
    * @param servers {@code address} or {@code address:port}, asked in this order
    */
   public static Vertx vertx(List<String> servers) {
-    return BY_SERVERS.computeIfAbsent(List.copyOf(servers), NameServers::make);
+    return BY_SERVERS.computeIfAbsent(List.copyOf(servers), NameServers::create);
   }
 
-  private static Vertx make(List<String> servers) {
+  private static Vertx create(List<String> servers) {
     synchronized (NameServers.class) {
       String before = System.clearProperty(DISABLED);
       try {

@@ -36,7 +36,7 @@ final class WatchOutages implements Interceptor {
     body.done()
         .whenComplete(
             (done, failure) -> {
-              // The client itself ends each watch after some minutes.
+              // A cancellation is no outage: the client ends each watch after some minutes.
               if (failure != null && !(failure instanceof CancellationException)) {
                 broken.set(true);
               }

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
 public final class WorkloadException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** What kind of failure it was, which decides who can do something about it. */
+  /** The kind of failure, which decides the remedy. */
   public enum Problem {
     /** No answer: connection refused, timed out, not resolvable, or TLS not trusted. Try later. */
     UNREACHABLE,
@@ -50,7 +50,7 @@ public final class WorkloadException extends RuntimeException {
   /**
    * Classifies a failure of the client library.
    *
-   * @param action what was attempted, as in "list nodes of default/c1"
+   * @param action the failed action, as in "list nodes of default/c1"
    */
   public static WorkloadException of(String action, Throwable failure) {
     Throwable cause = unwrap(failure);
@@ -94,7 +94,8 @@ public final class WorkloadException extends RuntimeException {
         : message;
   }
 
-  // The deepest one says why: "PKIX path building failed" below "Failed to create SSL connection".
+  // The deepest cause gives the reason: "PKIX path building failed" lies below "Failed to create
+  // SSL connection".
   private static Throwable networkCause(Throwable failure) {
     Throwable deepest = null;
     for (Throwable t = failure; t != null && t != t.getCause(); t = t.getCause()) {

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param requestTimeout one request to an API server
  * @param probeTimeout one probe of {@code /}
- * @param etcdDialTimeout from nothing to an etcd member that answers
+ * @param etcdDialTimeout opening a session to an etcd member
  * @param etcdCallTimeout one etcd call
  * @param evictionBudget all evictions of one drain pass
  * @param dnsServers asked for the addresses of API servers, {@code address} or {@code
@@ -35,7 +35,7 @@ public record WorkloadSettings(
         List.of());
   }
 
-  /** The same with other DNS servers. */
+  /** A copy with other DNS servers. */
   public WorkloadSettings withDnsServers(List<String> servers) {
     return new WorkloadSettings(
         requestTimeout, probeTimeout, etcdDialTimeout, etcdCallTimeout, evictionBudget, servers);

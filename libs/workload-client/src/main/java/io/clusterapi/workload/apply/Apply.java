@@ -23,20 +23,20 @@ import java.util.stream.Collectors;
 
 /** Puts arbitrary objects into a workload cluster, as a ClusterResourceSet does. */
 public final class Apply {
-  /** What to do with objects that exist. */
+  /** How to treat objects that exist. */
   public enum Mode {
     /** Leave them as they are. */
     CREATE_IF_ABSENT,
-    /** Make the given fields ours: what an earlier apply gave and this one does not goes. */
+    /** Apply the given fields, and remove the fields that only an earlier apply gave. */
     APPLY,
     /**
-     * As {@link #APPLY}, for objects that a build without server-side apply may have applied last:
-     * what it gave counts as given by us.
+     * Like {@link #APPLY}, but first take over the fields that an older release wrote without
+     * server-side apply.
      */
     APPLY_ANEW
   }
 
-  /** What became of one object. */
+  /** The effect on one object. */
   public enum Action {
     CREATED,
     UNCHANGED,
@@ -53,9 +53,9 @@ public final class Apply {
    */
   public record Outcome(String object, Action action, Problem problem, String message) {}
 
-  // What others need comes first: a Namespace before its content, a definition before its objects.
-  // Kinds not named keep their order after these. The list is upstream's.
-  private static final List<String> FIRST =
+  // Dependencies come first: a Namespace before its content, a definition before its objects. Other
+  // kinds follow in their given order. The list is upstream's.
+  private static final List<String> KINDS_FIRST =
       List.of(
           "Namespace",
           "CustomResourceDefinition",
@@ -70,8 +70,8 @@ public final class Apply {
           "ReplicaSet",
           "Endpoint");
 
-  /** What exported manifests carry and nobody may apply. */
-  private static final List<String> SERVER_SET =
+  /** Metadata that an exported manifest carries and that only a server may set. */
+  private static final List<String> SERVER_METADATA =
       List.of("managedFields", "resourceVersion", "uid", "creationTimestamp", "generation");
 
   private final ApiConnection connection;
@@ -81,24 +81,24 @@ public final class Apply {
     this.connection = connection;
   }
 
-  /** The objects in the order in which they are to be created. */
+  /** Sorts the objects into the order of creation. */
   public static List<ObjectNode> sorted(List<ObjectNode> objects) {
     List<ObjectNode> sorted = new ArrayList<>(objects);
     sorted.sort(
         Comparator.comparingInt(
             object -> {
-              int at = FIRST.indexOf(object.path("kind").asText());
-              return at < 0 ? FIRST.size() : at;
+              int at = KINDS_FIRST.indexOf(object.path("kind").asText());
+              return at < 0 ? KINDS_FIRST.size() : at;
             }));
     return sorted;
   }
 
   /**
-   * Applies all objects, in {@link #sorted} order. One that fails does not stop the others.
+   * Applies all objects in {@link #sorted} order. A failed object does not stop the others.
    *
-   * @param objects with apiVersion, kind and metadata.name; namespaced ones without a namespace go
-   *     to {@code default}
-   * @return one outcome for each, in the order applied
+   * @param objects each with apiVersion, kind and metadata.name; the default namespace is {@code
+   *     default}
+   * @return an outcome for each object, in the order applied
    */
   public List<Outcome> apply(List<ObjectNode> objects, Mode mode) {
     List<Outcome> outcomes = new ArrayList<>();
@@ -111,52 +111,52 @@ public final class Apply {
   private Outcome applyOne(ObjectNode exported, Mode mode) {
     ObjectNode object = exported.deepCopy();
     if (object.get("metadata") instanceof ObjectNode metadata) {
-      metadata.remove(SERVER_SET);
+      metadata.remove(SERVER_METADATA);
     }
-    String described = describe(object);
+    String description = describe(object);
     try {
       Resource<GenericKubernetesResource> resource = resource(object);
-      return new Outcome(described, act(described, object, resource, mode), null, "");
+      return new Outcome(description, createOrApply(description, object, resource, mode), null, "");
     } catch (WorkloadException e) {
-      return new Outcome(described, Action.FAILED, e.problem(), e.getMessage());
+      return new Outcome(description, Action.FAILED, e.problem(), e.getMessage());
     }
   }
 
-  private Action act(
-      String described,
+  private Action createOrApply(
+      String description,
       ObjectNode object,
       Resource<GenericKubernetesResource> resource,
       Mode mode) {
     if (mode != Mode.CREATE_IF_ABSENT) {
-      return applied(described, object, resource, mode);
+      return applyFields(description, object, resource, mode);
     }
     try {
-      connection.call("create " + described, resource::create);
+      connection.call("create " + description, resource::create);
       return Action.CREATED;
     } catch (WorkloadException e) {
-      if (exists(described, resource, e.problem())) {
+      if (exists(description, resource, e.problem())) {
         return Action.UNCHANGED;
       }
       throw e;
     }
   }
 
-  private Action applied(
-      String described,
+  private Action applyFields(
+      String description,
       ObjectNode object,
       Resource<GenericKubernetesResource> resource,
       Mode mode) {
-    GenericKubernetesResource existing = connection.call("get " + described, resource::get);
+    GenericKubernetesResource existing = connection.call("get " + description, resource::get);
     if (existing != null && mode == Mode.APPLY_ANEW) {
-      FieldOwnership.takenOver(existing.getMetadata())
+      FieldOwnership.takeOverPatch(existing.getMetadata())
           .ifPresent(
               patch ->
                   connection.call(
-                      "take over " + described,
+                      "take over " + description,
                       () -> resource.patch(PatchContext.of(PatchType.JSON), patch)));
     }
     GenericKubernetesResource after =
-        connection.call("apply " + described, () -> send(object, resource, existing != null));
+        connection.call("apply " + description, () -> send(object, resource, existing != null));
     if (existing == null) {
       return Action.CREATED;
     }
@@ -191,22 +191,23 @@ public final class Apply {
   }
 
   /**
-   * Whether an object that was refused is there. An API server gives out addresses and ports before
-   * it looks: a Service that names its own is refused because it has them already.
+   * Whether an object exists whose creation was refused. An API server allocates addresses and
+   * ports before it checks the name. So an existing Service with a fixed address is refused because
+   * the address is taken.
    */
   private boolean exists(
-      String described, Resource<GenericKubernetesResource> resource, Problem refused) {
-    if (refused == Problem.CONFLICT) {
+      String description, Resource<GenericKubernetesResource> resource, Problem refusal) {
+    if (refusal == Problem.CONFLICT) {
       return true;
     }
-    return refused == Problem.OTHER && connection.call("get " + described, resource::get) != null;
+    return refusal == Problem.OTHER && connection.call("get " + description, resource::get) != null;
   }
 
   private Resource<GenericKubernetesResource> resource(ObjectNode object) {
     KubernetesClient client = connection.client();
-    String apiVersion = required(object, "apiVersion", object.path("apiVersion"));
-    String kind = required(object, "kind", object.path("kind"));
-    required(object, "metadata.name", object.path("metadata").path("name"));
+    String apiVersion = requireText(object, "apiVersion", object.path("apiVersion"));
+    String kind = requireText(object, "kind", object.path("kind"));
+    requireText(object, "metadata.name", object.path("metadata").path("name"));
     APIResource type = discover(apiVersion, kind);
     int slash = apiVersion.indexOf('/');
     boolean namespaced = Boolean.TRUE.equals(type.getNamespaced());
@@ -241,7 +242,7 @@ public final class Apply {
     if (known != null) {
       return known;
     }
-    // Asked again on every miss: a CustomResourceDefinition applied a moment ago adds kinds.
+    // Every miss repeats the discovery, because a new CustomResourceDefinition adds kinds.
     APIResourceList list =
         connection.call(
             "discover " + apiVersion, () -> connection.client().getApiResources(apiVersion));
@@ -265,7 +266,7 @@ public final class Apply {
     return found;
   }
 
-  private static String required(ObjectNode object, String field, JsonNode value) {
+  private static String requireText(ObjectNode object, String field, JsonNode value) {
     if (!value.isTextual() || value.asText().isEmpty()) {
       throw new WorkloadException(Problem.OTHER, describe(object) + ": " + field + " is missing");
     }

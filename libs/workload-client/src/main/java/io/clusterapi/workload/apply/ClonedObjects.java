@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Map;
 
-/** Objects made from templates of any kind, as Cluster API makes them: the kind less "Template". */
+/**
+ * Creates objects from templates of any kind. A clone's kind is the template's without "Template".
+ */
 public final class ClonedObjects {
   private static final String SUFFIX = "Template";
 
@@ -22,7 +24,7 @@ public final class ClonedObjects {
   }
 
   /**
-   * A template and what is made from it.
+   * A reference to a template.
    *
    * @param kind kind of the template, such as {@code Metal3RemediationTemplate}
    * @param name name of the template
@@ -34,13 +36,13 @@ public final class ClonedObjects {
   }
 
   /**
-   * Makes an object with the template's {@code spec.template}; does nothing if it exists.
+   * Creates an object from the template's {@code spec.template}; does nothing if it exists.
    *
    * @throws WorkloadException NOT_FOUND when there is no such template
    */
   public void create(
       Template template, String name, Map<String, String> labels, OwnerReference owner) {
-    GenericKubernetesResource from =
+    GenericKubernetesResource source =
         connection.call(
             "get " + template.kind() + " " + template.name(),
             () ->
@@ -48,7 +50,7 @@ public final class ClonedObjects {
                     .inNamespace(template.namespace())
                     .withName(template.name())
                     .get());
-    if (from == null) {
+    if (source == null) {
       throw new WorkloadException(
           Problem.NOT_FOUND,
           template.kind() + " " + template.namespace() + "/" + template.name() + " does not exist");
@@ -57,7 +59,7 @@ public final class ClonedObjects {
     clone.setApiVersion(template.apiVersion());
     clone.setKind(template.clonedKind());
     clone.setMetadata(
-        new ObjectMetaBuilder(metadata(from))
+        new ObjectMetaBuilder(metadata(source))
             .withName(name)
             .withNamespace(template.namespace())
             .addToLabels(labels)
@@ -67,7 +69,7 @@ public final class ClonedObjects {
                 template.kind() + "." + template.apiVersion().replaceAll("/.*", ""))
             .withOwnerReferences(owner)
             .build());
-    Object spec = from.get("spec", "template", "spec");
+    Object spec = source.get("spec", "template", "spec");
     if (spec != null) {
       clone.setAdditionalProperty("spec", spec);
     }
@@ -86,7 +88,7 @@ public final class ClonedObjects {
     }
   }
 
-  /** Deletes what was made from a template; does nothing if it is gone. */
+  /** Deletes a clone; does nothing if it is gone. */
   public void delete(Template template, String name) {
     connection.call(
         "delete " + template.clonedKind() + " " + name,

@@ -9,25 +9,25 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Optional;
 
 /**
- * Whose fields are whose in an object that we apply. Without this, fields that a build gave by
- * merge patch would be a stranger's, and stay when the source no longer has them.
+ * Takes over the fields that older releases wrote by merge patch. Otherwise another manager would
+ * own them, and they would stay after the source has dropped them.
  */
 final class FieldOwnership {
-  /** The name under which we apply. */
+  /** Our field manager. */
   static final String MANAGER = "capi-clusterresourceset";
 
-  /** The API server's name for a client that gives none: its user agent up to the slash. */
-  private static final String FORMER = "fabric8-kubernetes-client";
+  /** The field manager of older releases. The API server derived it from the user agent. */
+  private static final String FORMER_MANAGER = "fabric8-kubernetes-client";
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private FieldOwnership() {}
 
   /**
-   * A JSON patch that makes ours what the former manager wrote; empty when there is nothing of the
-   * kind, or we have applied already.
+   * A JSON patch that moves the former manager's fields to ours. Empty if the former manager owns
+   * no field, or if our manager has applied before.
    */
-  static Optional<String> takenOver(ObjectMeta metadata) {
+  static Optional<String> takeOverPatch(ObjectMeta metadata) {
     ArrayNode before = JSON.valueToTree(metadata.getManagedFields());
     ArrayNode after = JsonNodeFactory.instance.arrayNode();
     ObjectNode ours = null;
@@ -35,7 +35,7 @@ final class FieldOwnership {
       if (isOf(entry, MANAGER, "Apply")) {
         return Optional.empty();
       }
-      if (!isOf(entry, FORMER, "Update") || entry.hasNonNull("subresource")) {
+      if (!isOf(entry, FORMER_MANAGER, "Update") || entry.hasNonNull("subresource")) {
         after.add(entry);
       } else if (ours == null) {
         ours = ((ObjectNode) entry.deepCopy()).put("manager", MANAGER).put("operation", "Apply");

@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Deployment kube-system/coredns that {@code kubeadm init} makes, and its configuration. A
- * cluster with another DNS server has none.
+ * Upgrades the Deployment kube-system/coredns, which {@code kubeadm init} creates, and its
+ * configuration. A cluster with another DNS server has no such Deployment.
  */
 public final class CoreDns {
   private static final String NAME = "coredns";
   private static final String COREFILE = "Corefile";
 
-  /** Holds the configuration of the running version until the new one runs. */
+  /** Holds the Corefile of the running version until the new version runs. */
   private static final String BACKUP = "Corefile-backup";
 
   private final ApiConnection connection;
@@ -38,23 +38,23 @@ public final class CoreDns {
   }
 
   /**
-   * Upgrades it. Nothing is sent when it is as wanted or not there. Each step leaves CoreDNS with a
-   * configuration that its version reads, and can be repeated.
+   * Upgrades CoreDNS. Writes nothing if it is up to date or absent. Each step can be repeated, and
+   * leaves a Corefile that the running version can read.
    *
-   * @throws io.clusterapi.workload.coredns.CorefileException when its user has to decide
+   * @throws io.clusterapi.workload.coredns.CorefileException when the user has to resolve a problem
    */
   public void upgrade(CoreDnsImage.Wanted wanted) {
     Deployment deployment =
         connection.call("get Deployment kube-system/coredns", () -> deployment().get());
-    Optional<CoreDnsImage> now = image(deployment);
+    Optional<CoreDnsImage> current = image(deployment);
     ConfigMap configMap =
         connection.call("get ConfigMap kube-system/coredns", () -> configMap().get());
-    if (now.isEmpty() || configMap == null) {
+    if (current.isEmpty() || configMap == null) {
       return;
     }
-    CoreDnsImage next = now.get().upgraded(wanted);
+    CoreDnsImage next = current.get().upgraded(wanted);
     String volume = volumeWith(BACKUP, deployment);
-    if (next.equals(now.get()) && volume.isEmpty()) {
+    if (next.equals(current.get()) && volume.isEmpty()) {
       return;
     }
     String corefile = configMap.getData() == null ? null : configMap.getData().get(COREFILE);
@@ -66,19 +66,19 @@ public final class CoreDns {
     if (next.version().isPresent()) {
       String migrated =
           CorefileMigration.migrate(
-              corefile, now.get().version().orElseThrow(), next.version().get());
+              corefile, current.get().version().orElseThrow(), next.version().get());
       if (!migrated.equals(corefile)) {
-        write(configMap, BACKUP, corefile);
+        writeKey(configMap, BACKUP, corefile);
         String mounted = volumeWith(COREFILE, deployment);
         if (!mounted.isEmpty()) {
-          patch(template(Optional.empty(), mounted, BACKUP));
+          patch(templatePatch(Optional.empty(), mounted, BACKUP));
           volume = mounted;
         }
-        write(null, COREFILE, migrated);
+        writeKey(null, COREFILE, migrated);
       }
     }
     permitEndpointSlices();
-    patch(template(Optional.of(next), volume, COREFILE));
+    patch(templatePatch(Optional.of(next), volume, COREFILE));
   }
 
   private static Optional<CoreDnsImage> image(Deployment deployment) {
@@ -91,7 +91,7 @@ public final class CoreDns {
             .findFirst();
   }
 
-  /** Name of the volume that mounts this key of the ConfigMap; empty when none does. */
+  /** Name of the volume that mounts this key of the ConfigMap; empty if no volume does. */
   private static String volumeWith(String key, Deployment deployment) {
     for (Volume volume : deployment.getSpec().getTemplate().getSpec().getVolumes()) {
       if (volume.getConfigMap() != null && NAME.equals(volume.getConfigMap().getName())) {
@@ -104,7 +104,7 @@ public final class CoreDns {
     return "";
   }
 
-  private static ObjectNode template(Optional<CoreDnsImage> image, String volume, String key) {
+  private static ObjectNode templatePatch(Optional<CoreDnsImage> image, String volume, String key) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode pod = patch.putObject("spec").putObject("template").putObject("spec");
     image.ifPresent(
@@ -125,16 +125,17 @@ public final class CoreDns {
   }
 
   private void patch(ObjectNode patch) {
-    // Strategic: the container and the volume of these names are changed, the others stay.
+    // A strategic merge changes the named container and volume, and keeps the others.
     connection.call(
         "patch Deployment kube-system/coredns",
         () -> deployment().patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch.toString()));
   }
 
   /**
-   * @param read refuses the change if somebody else wrote since; null for the second of two changes
+   * @param read the ConfigMap as it was read, so that a concurrent change causes a conflict; null
+   *     to skip that check
    */
-  private void write(ConfigMap read, String key, String text) {
+  private void writeKey(ConfigMap read, String key, String text) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     if (read != null) {
       patch.putObject("metadata").put("resourceVersion", read.getMetadata().getResourceVersion());
@@ -145,7 +146,7 @@ public final class CoreDns {
         () -> configMap().patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
   }
 
-  /** CoreDNS reads them since v1.8.4, and clusters made before have no such rule. */
+  /** CoreDNS reads EndpointSlices since v1.8.4, and older clusters lack the permission. */
   private void permitEndpointSlices() {
     Resource<ClusterRole> role =
         connection.client().rbac().clusterRoles().withName("system:coredns");

@@ -7,22 +7,22 @@ import java.util.Set;
  * An image of CoreDNS, as {@code repository:tag}.
  *
  * @param repository registry and path, with the image's name
- * @param tag empty where there is none, as in an image pinned by its digest
+ * @param tag empty if the image has no tag or is pinned by its digest
  */
 public record CoreDnsImage(String repository, String tag) {
   private static final String OFFICIAL = "registry.k8s.io";
 
-  /** The image had other names before v1.8.0, and the older registry gets no new ones. */
+  /** The image's names before v1.8.0 and in the old registry, which gets no new images. */
   private static final Set<String> FORMER =
       Set.of("k8s.gcr.io/coredns", "k8s.gcr.io/coredns/coredns", "registry.k8s.io/coredns");
 
   /**
-   * What a ClusterConfiguration says of images; empty where it says nothing.
+   * The image settings of a ClusterConfiguration; unset fields are empty.
    *
-   * @param kubernetesVersion decides the tag unless one is given
-   * @param imageRepository of all images
-   * @param dnsRepository of this one
-   * @param dnsTag tag of this one
+   * @param kubernetesVersion decides the tag unless dnsTag is set
+   * @param imageRepository repository of all images
+   * @param dnsRepository repository of the CoreDNS image
+   * @param dnsTag tag of the CoreDNS image
    */
   public record Wanted(
       String kubernetesVersion, String imageRepository, String dnsRepository, String dnsTag) {}
@@ -35,14 +35,14 @@ public record CoreDnsImage(String repository, String tag) {
         : new CoreDnsImage(text.substring(0, tag), text.substring(tag + 1));
   }
 
-  /** Its version; empty where the tag tells none. */
+  /** The version in the tag; empty if the tag has none. */
   public Optional<CoreDnsVersion> version() {
     return CoreDnsVersion.ofTag(tag);
   }
 
   /**
-   * The image that kubeadm would install, but no older one unless that was asked for by its tag.
-   * One that nobody can compare stays.
+   * The image that kubeadm would install, unless the running image is newer or has no version. An
+   * explicit tag overrides kubeadm's choice.
    *
    * @throws CorefileException when the wanted tag is older: the configuration only migrates forward
    */

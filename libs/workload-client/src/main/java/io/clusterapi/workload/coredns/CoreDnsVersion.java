@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A version of CoreDNS, without what vendors add to it. */
+/** A version of CoreDNS, without a vendor's suffix. */
 public record CoreDnsVersion(int major, int minor, int patch)
     implements Comparable<CoreDnsVersion> {
   private static final Pattern TAG = Pattern.compile("v?([0-9]+)\\.([0-9]+)(?:\\.([0-9]+))?.*");
   private static final Pattern KUBERNETES = Pattern.compile("v?1\\.([0-9]+).*");
 
-  /** The tag kubeadm installs, from a minor version of Kubernetes on. */
+  /** The tag that kubeadm installs, by the first minor version of Kubernetes that has it. */
   private static final List<Map.Entry<Integer, String>> OF_KUBERNETES =
       List.of(
           Map.entry(36, "v1.14.2"),

@@ -3,7 +3,7 @@ package io.clusterapi.workload.coredns;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads and writes the configuration of CoreDNS. Comments are lost on the way. */
+/** Reads and writes the configuration of CoreDNS. Comments are not preserved. */
 final class Corefile {
   private static final String INDENT = "    ";
 

@@ -1,6 +1,6 @@
 package io.clusterapi.workload.coredns;
 
-/** CoreDNS cannot be upgraded as it is. The message says what its user can do. */
+/** CoreDNS cannot be upgraded. The message gives the user's remedy. */
 public final class CorefileException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Changes a Corefile so that a newer CoreDNS reads it. What a version only advises against stays;
- * what it ignores or refuses goes, or becomes what takes its place.
+ * Changes a Corefile so that a newer CoreDNS can read it. Deprecated options stay. Options that the
+ * new version ignores or refuses are removed or replaced.
  */
 public final class CorefileMigration {
-  /** Whose Corefile is understood: that of Kubernetes v1.16. */
+  /** The oldest supported version, which came with Kubernetes v1.16. */
   private static final CoreDnsVersion OLDEST = new CoreDnsVersion(1, 6, 0);
 
-  /** Later ones may refuse what is not known here. */
+  /** From this version on, CoreDNS may need changes that this class does not know. */
   private static final CoreDnsVersion FIRST_UNKNOWN = new CoreDnsVersion(1, 15, 0);
 
-  /** What a version changes in each server. */
+  /** The change that a version needs in each server block. */
   private record Step(CoreDnsVersion version, UnaryOperator<Directive> server) {}
 
   private static final List<Step> STEPS =

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * One statement of a Corefile: a server, a plugin of a server, or an option of a plugin.
  *
  * @param words its name and arguments
- * @param block what stands between its braces; empty without braces
+ * @param block the directives between its braces; empty without braces
  */
 record Directive(List<String> words, List<Directive> block) {
   Directive {

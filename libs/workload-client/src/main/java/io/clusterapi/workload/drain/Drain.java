@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Empties a Node, one pass at a time; call again until the result is complete. */
+/** Evicts the Pods of a Node, one pass at a time. Call it again until the result is complete. */
 public final class Drain {
   private static final long PAGE = 100;
   private static final int UNREACHABLE_GRACE_SECONDS = 1;
@@ -37,8 +37,8 @@ public final class Drain {
     this.settings = connection.settings();
   }
 
-  /** A Pod with what a drain does with it. */
-  record Placed(Pod pod, Rule rule) {
+  /** A Pod and the rule that applies to it. */
+  record RuledPod(Pod pod, Rule rule) {
     String name() {
       return pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
     }
@@ -49,22 +49,23 @@ public final class Drain {
   }
 
   /**
-   * Cordons the Node and evicts what has to go next. Evictions end after the settings' budget (10
-   * s); those not reached are reported as failed with that reason and are tried next time.
+   * Cordons the Node and evicts the Pods of the lowest order. Evictions stop when the budget of the
+   * settings (10 s) is used up. The remaining Pods are reported as failed for that reason, and the
+   * next pass tries them.
    *
-   * @param unreachable nothing on the Node answers: Pods already deleted are not waited for
+   * @param unreachable the kubelet does not answer, so the drain does not wait for deleted Pods
    * @throws WorkloadException NOT_FOUND when the Node does not exist
    */
   public DrainResult pass(String nodeName, DrainRules rules, boolean unreachable, Instant now) {
-    if (!new Nodes(connection).unschedulable(nodeName, true)) {
+    if (!new Nodes(connection).setUnschedulable(nodeName, true)) {
       throw new WorkloadException(
           Problem.NOT_FOUND, "Node " + nodeName + " does not exist in " + connection.cluster());
     }
     return evict(podsOn(nodeName, rules, unreachable, now), unreachable);
   }
 
-  /** The Pods of a Node, sorted by name, with what a drain does with each. */
-  List<Placed> podsOn(String nodeName, DrainRules rules, boolean unreachable, Instant now) {
+  /** The Pods of a Node with their rules, sorted by name. */
+  List<RuledPod> podsOn(String nodeName, DrainRules rules, boolean unreachable, Instant now) {
     Map<String, Map<String, String>> namespaces = new HashMap<>();
     Map<String, Boolean> daemonSets = new HashMap<>();
     PodDisposition disposition =
@@ -77,13 +78,13 @@ public final class Drain {
             rules,
             namespace -> namespaces.computeIfAbsent(namespace, this::namespaceLabels));
     return podsOn(nodeName).stream()
-        .map(pod -> new Placed(pod, disposition.of(pod)))
-        .sorted(Comparator.comparing(Placed::name))
+        .map(pod -> new RuledPod(pod, disposition.of(pod)))
+        .sorted(Comparator.comparing(RuledPod::name))
         .toList();
   }
 
-  private DrainResult evict(List<Placed> pods, boolean unreachable) {
-    // Order counts Pods still terminating too: the next order starts when the last one is gone.
+  private DrainResult evict(List<RuledPod> pods, boolean unreachable) {
+    // Terminating Pods count too: the next order starts when the last Pod of this order is gone.
     int lowest =
         pods.stream()
             .filter(p -> p.rule().behavior() != Behavior.SKIP)
@@ -97,15 +98,15 @@ public final class Drain {
     List<String> skipped = new ArrayList<>();
     Map<String, List<String>> failed = new TreeMap<>();
     long end = System.nanoTime() + settings.evictionBudget().toNanos();
-    for (Placed pod : pods) {
-      boolean now = pod.rule().order() == lowest;
+    for (RuledPod pod : pods) {
+      boolean due = pod.rule().order() == lowest;
       if (pod.rule().behavior() == Behavior.SKIP) {
         skipped.add(pod.name());
       } else if (pod.rule().behavior() == Behavior.WAIT_COMPLETED) {
-        (now ? wait : waitLater).add(pod.name());
+        (due ? wait : waitLater).add(pod.name());
       } else if (pod.terminating()) {
         terminating.add(pod.name());
-      } else if (!now) {
+      } else if (!due) {
         later.add(pod.name());
       } else if (System.nanoTime() - end > 0) {
         failed
@@ -123,9 +124,12 @@ public final class Drain {
   }
 
   private void evictOne(
-      Placed pod, boolean unreachable, List<String> terminating, Map<String, List<String>> failed) {
+      RuledPod pod,
+      boolean unreachable,
+      List<String> terminating,
+      Map<String, List<String>> failed) {
     try {
-      post(pod.pod(), unreachable);
+      postEviction(pod.pod(), unreachable);
       terminating.add(pod.name());
     } catch (WorkloadException e) {
       if (e.problem() == Problem.NOT_FOUND) {
@@ -135,21 +139,21 @@ public final class Drain {
     }
   }
 
-  // The library's own evict() answers only true or false; the PodDisruptionBudget's message is
-  // what tells a person why a machine does not go away.
-  private void post(Pod pod, boolean unreachable) {
+  // fabric8's evict() returns only true or false. The user needs the PodDisruptionBudget's message
+  // to see why a machine stays.
+  private void postEviction(Pod pod, boolean unreachable) {
     String namespace = pod.getMetadata().getNamespace();
     String name = pod.getMetadata().getName();
     ObjectNode eviction = JsonNodeFactory.instance.objectNode();
     eviction.put("apiVersion", "policy/v1").put("kind", "Eviction");
     eviction.putObject("metadata").put("namespace", namespace).put("name", name);
-    // Without it a StatefulSet's next Pod, which has the same name, could be evicted from another
+    // The UID protects a StatefulSet's next Pod, which has the same name and may run on another
     // Node.
     ObjectNode options = eviction.putObject("deleteOptions");
     options.putObject("preconditions").put("uid", pod.getMetadata().getUid());
     if (unreachable) {
-      // Nobody is there to end it gracefully, and it is not waited for from the end of its grace
-      // period on: a database that asks for an hour would hold its dead Machine for an hour.
+      // No kubelet can end the Pod gracefully, and the drain waits until its grace period is over.
+      // A database that asks for an hour would hold its dead Machine for an hour.
       options.put("gracePeriodSeconds", UNREACHABLE_GRACE_SECONDS);
     }
     connection.call(

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What one pass of draining a Node left. Pods are {@code namespace/name}, sorted, so that two
- * passes that changed nothing are equal.
+ * The Pods that are left on a Node after one pass. Pods are {@code namespace/name} and sorted, so
+ * two passes without a change have equal results.
  *
  * @param terminating evicted, in this pass or before, and not gone yet
- * @param failed why (a PodDisruptionBudget's message, an error) to the Pods that could not be
- *     evicted
- * @param later have to go, but wait for Pods of a lower order
+ * @param failed the Pods that could not be evicted, by reason: a PodDisruptionBudget's message or
+ *     an error
+ * @param later wait for Pods of a lower order before they are evicted
  * @param waitCompleted must end by themselves
  * @param waitCompletedLater must end by themselves, after Pods of a lower order
  * @param skipped do not hold the Node: DaemonSet and static Pods, and those a label or rule skips
@@ -32,7 +32,7 @@ public record DrainResult(
     skipped = List.copyOf(skipped);
   }
 
-  /** Nothing is left that would hold the Node. */
+  /** Whether no Pod holds the Node any more. */
   public boolean complete() {
     return terminating.isEmpty()
         && failed.isEmpty()

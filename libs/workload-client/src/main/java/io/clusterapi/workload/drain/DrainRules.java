@@ -4,16 +4,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What the user's MachineDrainRules say of a Pod. */
+/** Looks up the MachineDrainRule for a Pod. */
 @FunctionalInterface
 public interface DrainRules {
   /** How a Pod is treated when its Node is drained. */
   enum Behavior {
     /** Evicted in its order. */
     DRAIN,
-    /** Left alone; the Node may go while it runs. */
+    /** Not evicted. The Node may be deleted while the Pod runs. */
     SKIP,
-    /** Not evicted, but the Node stays until it ended by itself. Counts as order 0. */
+    /** Not evicted, but the Node stays until the Pod has completed. Counts as order 0. */
     WAIT_COMPLETED
   }
 

@@ -26,18 +26,19 @@ public final class NodeVolumes {
   }
 
   /**
-   * Volumes to wait for before the Node's host is deleted: all that VolumeAttachments or the Node
-   * itself report, but for those of Pods that a drain leaves on the Node.
+   * The volumes that must detach before the Node's host is deleted. These are all that
+   * VolumeAttachments or the Node report, except those of Pods that a drain leaves on the Node.
    *
-   * @return names of PersistentVolumes, or as the Node reports them if there are only those; sorted
+   * @return sorted names of PersistentVolumes; the Node's own names for them if no VolumeAttachment
+   *     is left
    */
   public List<String> attachedTo(String nodeName, DrainRules rules, Instant now) {
     Set<String> attached = new TreeSet<>(attachments(nodeName));
-    Set<String> reported = new TreeSet<>(reported(nodeName));
+    Set<String> reported = new TreeSet<>(volumesInNodeStatus(nodeName));
     if (attached.isEmpty() && reported.isEmpty()) {
       return List.of();
     }
-    for (String volume : ofRemainingPods(nodeName, rules, now)) {
+    for (String volume : volumesOfRemainingPods(nodeName, rules, now)) {
       attached.remove(volume);
       if (!reported.isEmpty()) {
         reported.remove(reportedName(volume));
@@ -52,9 +53,9 @@ public final class NodeVolumes {
             "list volume attachments",
             () -> connection.client().storage().v1().volumeAttachments().list().getItems())
         .stream()
-        .filter(one -> nodeName.equals(one.getSpec().getNodeName()))
+        .filter(attachment -> nodeName.equals(attachment.getSpec().getNodeName()))
         .filter(NodeVolumes::isAttached)
-        .map(one -> one.getSpec().getSource().getPersistentVolumeName())
+        .map(attachment -> attachment.getSpec().getSource().getPersistentVolumeName())
         .filter(Objects::nonNull)
         .toList();
   }
@@ -64,7 +65,7 @@ public final class NodeVolumes {
         && Boolean.TRUE.equals(attachment.getStatus().getAttached());
   }
 
-  private List<String> reported(String nodeName) {
+  private List<String> volumesInNodeStatus(String nodeName) {
     Node node =
         connection.call(
             "get node " + nodeName, () -> connection.client().nodes().withName(nodeName).get());
@@ -73,7 +74,7 @@ public final class NodeVolumes {
         : node.getStatus().getVolumesAttached().stream().map(AttachedVolume::getName).toList();
   }
 
-  /** As a Node reports a volume of a CSI driver; empty for other volumes. */
+  /** The name under which a Node reports a CSI volume; empty for other volumes. */
   private String reportedName(String volumeName) {
     PersistentVolume volume =
         connection.call(
@@ -87,12 +88,12 @@ public final class NodeVolumes {
             + volume.getSpec().getCsi().getVolumeHandle();
   }
 
-  private Set<String> ofRemainingPods(String nodeName, DrainRules rules, Instant now) {
+  private Set<String> volumesOfRemainingPods(String nodeName, DrainRules rules, Instant now) {
     Set<String> volumes = new HashSet<>();
     new Drain(connection)
         .podsOn(nodeName, rules, false, now).stream()
-            .filter(placed -> placed.rule().behavior() == Behavior.SKIP)
-            .flatMap(placed -> volumesOf(placed.pod()))
+            .filter(ruled -> ruled.rule().behavior() == Behavior.SKIP)
+            .flatMap(ruled -> volumesOf(ruled.pod()))
             .forEach(volumes::add);
     return volumes;
   }

@@ -14,7 +14,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Decides what a drain does with each Pod: the filters of upstream's drain, in its order, as pure
+ * Decides how a drain treats each Pod. These are upstream's filters in upstream's order, as pure
  * functions.
  */
 final class PodDisposition {
@@ -32,10 +32,10 @@ final class PodDisposition {
   private final Function<String, Map<String, String>> namespaceLabels;
 
   /**
-   * @param nodeUnreachable nothing on the Node confirms deletions, so Pods deleted a second ago are
-   *     not waited for
+   * @param nodeUnreachable no kubelet confirms deletions, so the drain waits only a second for a
+   *     deleted Pod
    * @param daemonSetExists by namespace and name
-   * @param namespaceLabels of a namespace; asked only when rules need it
+   * @param namespaceLabels reads the labels of a namespace; called only when a rule needs them
    */
   PodDisposition(
       boolean nodeUnreachable,
@@ -52,7 +52,7 @@ final class PodDisposition {
 
   Rule of(Pod pod) {
     Rule rule = ofRunning(pod);
-    // A Job keeps its Pods after they completed, and nothing else will happen to them.
+    // A Job keeps its completed Pods, so waiting for their deletion would never end.
     return rule.behavior() == Behavior.WAIT_COMPLETED && finished(pod) ? SKIP : rule;
   }
 

@@ -17,8 +17,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The certificate that the API server of one Node serves with. kubeadm makes all certificates of a
- * Node together, so its end is theirs.
+ * Reads the serving certificate of a Node's API server. kubeadm creates all certificates of a Node
+ * together, so they expire together.
  */
 public final class ApiServerCertificate {
   private final EtcdTunnels tunnels;
@@ -30,11 +30,11 @@ public final class ApiServerCertificate {
   }
 
   /**
-   * When it ends.
+   * Reads when the certificate expires.
    *
    * @throws WorkloadException UNREACHABLE when the API server does not answer
    */
-  public Instant end(String nodeName) {
+  public Instant readExpiry(String nodeName) {
     try (EtcdTunnels.Tunnel tunnel = tunnels.open(nodeName);
         Socket socket = new Socket()) {
       int millis = Math.toIntExact(timeout.toMillis());
@@ -47,8 +47,8 @@ public final class ApiServerCertificate {
                   .getSocketFactory()
                   .createSocket(socket, "localhost", tunnel.localPort(), true)) {
         tls.startHandshake();
-        X509Certificate served = (X509Certificate) tls.getSession().getPeerCertificates()[0];
-        return served.getNotAfter().toInstant();
+        X509Certificate certificate = (X509Certificate) tls.getSession().getPeerCertificates()[0];
+        return certificate.getNotAfter().toInstant();
       }
     } catch (IOException e) {
       throw new WorkloadException(
@@ -67,7 +67,7 @@ public final class ApiServerCertificate {
     }
   }
 
-  /** Nothing is sent or believed here, and an ended certificate is to be read too. */
+  /** Trusts any certificate, also an expired one. This is safe because no request is sent. */
   private static final class AnyCertificate extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

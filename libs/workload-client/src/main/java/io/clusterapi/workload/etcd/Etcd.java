@@ -21,8 +21,8 @@ import java.util.function.Function;
 
 /**
  * The etcd cluster of a stacked control plane. Every call opens a session to the first member that
- * answers and closes it: member operations happen a few times in a control plane's life, and an
- * idle session would cost two sockets and three threads per cluster.
+ * answers, and closes it afterwards. Such calls are rare, and an idle session would cost two
+ * sockets and three threads per cluster.
  */
 public final class Etcd {
   private static final RangeRequest ANY_KEY =
@@ -60,7 +60,7 @@ public final class Etcd {
   public EtcdView view(List<String> nodeNames) {
     List<EtcdView> withoutQuorum = new ArrayList<>();
     try {
-      return withAny(
+      return callAnyMember(
           nodeNames,
           session -> {
             EtcdView view = view(session);
@@ -77,8 +77,8 @@ public final class Etcd {
   }
 
   /**
-   * Names of the Nodes whose member answers itself, votes, and knows a leader. What others say of a
-   * member does not tell whether it lives.
+   * Asks each member directly, because the member list does not show whether a member runs. Returns
+   * the Nodes whose member answers, votes and knows a leader.
    */
   public Set<String> answering(List<String> nodeNames) {
     Set<String> answering = new TreeSet<>();
@@ -89,7 +89,7 @@ public final class Etcd {
           answering.add(nodeName);
         }
       } catch (WorkloadException silent) {
-        // That is what was to be found out.
+        // A silent member is left out of the result.
       }
     }
     return answering;
@@ -111,8 +111,8 @@ public final class Etcd {
             .orElseThrow(
                 () ->
                     new WorkloadException(Problem.OTHER, "etcd of " + cluster + " has no leader"));
-    // Only the leader itself takes this request.
-    withAny(
+    // Only the leader accepts this request.
+    callAnyMember(
         List.of(leader.name()),
         session ->
             session.maintenance(
@@ -125,15 +125,15 @@ public final class Etcd {
   /**
    * Removes a member.
    *
-   * @param nodeNames as for {@link #view}; leave out the Node of the member that goes
+   * @param nodeNames as for {@link #view}, without the Node of the member to remove
    * @return false when there was no such member
    */
   public boolean removeMember(List<String> nodeNames, long memberId) {
-    return withAny(
+    return callAnyMember(
         nodeNames,
         session -> {
-          // Not looked up first: a member that lags would not know one that was added a moment ago.
-          // The removal itself is agreed upon by all.
+          // The member is not looked up first, because a lagging member would not know a new
+          // member. The removal itself goes through consensus.
           try {
             session.cluster(
                 "remove etcd member " + Long.toHexString(memberId),
@@ -152,7 +152,7 @@ public final class Etcd {
   private static EtcdView view(EtcdSession session) {
     // etcd fails the reads that are under way when the leader changes, so one failure proves
     // nothing.
-    boolean quorate = linearizableRead(session, true);
+    boolean quorate = readLinearizably(session, true);
     MemberListResponse list = memberList(session);
     List<EtcdView.Alarm> alarms =
         session
@@ -175,17 +175,17 @@ public final class Etcd {
         alarms);
   }
 
-  // A member answers the list from what it has applied, so one that lags would give an old list;
-  // asking it for the whole cluster's view is not in this version of the protocol's Java classes. A
-  // linearizable read first makes it catch up with every change committed before.
-  private static boolean linearizableRead(EtcdSession session, boolean mayRetry) {
+  // A lagging member returns an old member list, and these Java classes of the protocol cannot ask
+  // for a linearizable list. A linearizable read first makes the member catch up with every
+  // committed change.
+  private static boolean readLinearizably(EtcdSession session, boolean mayRetry) {
     try {
       session.keys("read from etcd", stub -> stub.range(ANY_KEY));
       return true;
     } catch (WorkloadException failure) {
       return mayRetry
           && failure.getMessage().contains("leader changed")
-          && linearizableRead(session, false);
+          && readLinearizably(session, false);
     }
   }
 
@@ -194,7 +194,7 @@ public final class Etcd {
         "list etcd members", stub -> stub.memberList(MemberListRequest.getDefaultInstance()));
   }
 
-  private <T> T withAny(List<String> nodeNames, Function<EtcdSession, T> work) {
+  private <T> T callAnyMember(List<String> nodeNames, Function<EtcdSession, T> work) {
     List<String> failures = new ArrayList<>();
     WorkloadException refusal = null;
     for (String nodeName : nodeNames) {
@@ -208,8 +208,7 @@ public final class Etcd {
       try (session) {
         return work.apply(session);
       } catch (WorkloadException refused) {
-        // A learner only knows itself, and a member without a connection to the others changes
-        // nothing.
+        // Another member may accept the call: a learner or an isolated member refuses it.
         refusal = refusal == null ? refused : refusal;
       }
     }

@@ -1,7 +1,7 @@
 package io.clusterapi.workload.etcd;
 
 /**
- * Who we are to etcd, as PEM text.
+ * Our credentials for etcd, as PEM text.
  *
  * @param authorities trusted to sign the members' certificates
  * @param certificate our client certificate, signed by the etcd authority

@@ -6,7 +6,7 @@ import java.util.List;
  * A member of an etcd cluster.
  *
  * @param id unsigned, print with {@link #hexId}
- * @param name the Node's name; empty for one that was added and never started
+ * @param name the Node's name; empty if the member was added and never started
  * @param learner does not vote yet
  */
 public record EtcdMember(
@@ -16,7 +16,7 @@ public record EtcdMember(
     clientUrls = List.copyOf(clientUrls);
   }
 
-  /** As etcdctl prints it. */
+  /** The id as etcdctl prints it. */
   public String hexId() {
     return Long.toHexString(id);
   }

@@ -50,8 +50,8 @@ final class EtcdSession implements AutoCloseable {
     try {
       channel =
           NettyChannelBuilder.forAddress("127.0.0.1", tunnel.localPort())
-              // kubeadm's serving certificates name localhost and the Node; the port we dial
-              // belongs to neither.
+              // kubeadm's serving certificates name localhost and the Node, but not the tunnel's
+              // address.
               .overrideAuthority("localhost")
               .sslContext(tls)
               .executor(executor)
@@ -78,7 +78,7 @@ final class EtcdSession implements AutoCloseable {
     return nodeName;
   }
 
-  /** Of the member when the session was opened. */
+  /** The member's status when the session was opened. */
   StatusResponse status() {
     return status;
   }
@@ -105,7 +105,8 @@ final class EtcdSession implements AutoCloseable {
     }
   }
 
-  // etcd too answers UNAVAILABLE, for instance without quorum; its own words begin with its name.
+  // etcd itself also answers UNAVAILABLE, for example without quorum. Its messages begin with its
+  // name.
   private static Problem problem(Status status) {
     boolean byEtcd =
         status.getDescription() != null && status.getDescription().startsWith("etcdserver:");
@@ -125,7 +126,7 @@ final class EtcdSession implements AutoCloseable {
       text.append("no answer in ").append(timeout.toSeconds()).append(" s");
     } else {
       String description = failure.getStatus().getDescription();
-      // gRPC appends the channel's handlers on further lines, which tell a person nothing.
+      // gRPC lists the channel's handlers on further lines, which do not help the user.
       text.append(
           description == null
               ? failure.getStatus().getCode().name()

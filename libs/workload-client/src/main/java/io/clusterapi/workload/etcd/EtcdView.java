@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param answeredBy the Node whose member was asked
  * @param leaderId 0 when there is no leader
- * @param quorate whether a linearizable read succeeded. If so the members are those of the whole
- *     cluster at that time; if not they are what this member last knew
+ * @param quorate whether a linearizable read succeeded. If so, the member list is current. If not,
+ *     it is the last list that this member knew
  * @param alarms raised by any member
  */
 public record EtcdView(

@@ -23,7 +23,7 @@ public final class PodTunnels implements EtcdTunnels {
   @Override
   public Tunnel open(String nodeName) {
     String pod = component.podName(nodeName);
-    // Bound to the loopback address explicitly: left out, the library listens on every interface.
+    // Without the loopback address, fabric8 would listen on every interface.
     LocalPortForward forward =
         connection.call(
             "port-forward to pod kube-system/" + pod,

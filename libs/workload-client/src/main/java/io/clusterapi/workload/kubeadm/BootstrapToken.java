@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A kubeadm bootstrap token: with it a machine that knows nothing else joins the cluster.
+ * A kubeadm bootstrap token, with which a new machine joins the cluster.
  *
  * @param id public part, 6 characters of a-z and 0-9
- * @param secret 16 characters of the same
+ * @param secret secret part, 16 characters of a-z and 0-9
  */
 public record BootstrapToken(String id, String secret) {
   private static final Pattern FORM = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
@@ -27,7 +27,7 @@ public record BootstrapToken(String id, String secret) {
   /**
    * Reads {@code id.secret}.
    *
-   * @throws IllegalArgumentException without repeating the text
+   * @throws IllegalArgumentException with a message that does not quote the token
    */
   public static BootstrapToken parse(String token) {
     Matcher matcher = FORM.matcher(token);

@@ -29,8 +29,8 @@ public final class BootstrapTokens {
   private static final String EXPIRATION = "expiration";
   private static final String TOKEN_SECRET = "token-secret";
 
-  /** A clock that is further off than this is not that of the cluster's API server. */
-  private static final Duration SAME_TIME = Duration.ofSeconds(30);
+  /** A larger difference between our clock and the API server's is corrected. */
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(30);
 
   private final ApiConnection connection;
 
@@ -39,14 +39,13 @@ public final class BootstrapTokens {
   }
 
   /**
-   * Makes a token valid. Repeating it after a crash, with the same token, only extends its life.
+   * Creates a token. A repeated call with the same token, as after a crash, only extends its life.
    *
-   * <p>When it ends is judged by the API server's clock. A caller whose clock is an hour behind
-   * would make tokens that end before they begin, and no machine could join; so the end is put
-   * right by the time the server made the Secret at.
+   * <p>The API server's clock decides when a token expires. If our clock were an hour behind, every
+   * token would be expired and no machine could join. So the Secret's creation time corrects the
+   * expiry.
    *
-   * @throws WorkloadException CONFLICT when the id is taken by a token with another secret: draw a
-   *     new one
+   * @throws WorkloadException CONFLICT when a token with another secret has this id
    */
   public void create(BootstrapToken token, Instant now, Duration ttl) {
     Map<String, String> data = new LinkedHashMap<>();
@@ -67,31 +66,31 @@ public final class BootstrapTokens {
             .withData(data)
             .build();
     try {
-      Secret made =
+      Secret created =
           connection.call(
               "create bootstrap token " + token.id(),
               () -> connection.client().secrets().resource(secret).create());
-      Instant there = madeAt(made).orElse(now);
-      if (Duration.between(now, there).abs().compareTo(SAME_TIME) > 0) {
-        refresh(token.id(), there, ttl);
+      Instant serverTime = createdAt(created).orElse(now);
+      if (Duration.between(now, serverTime).abs().compareTo(MAX_CLOCK_SKEW) > 0) {
+        refresh(token.id(), serverTime, ttl);
       }
     } catch (WorkloadException e) {
-      if (e.problem() != Problem.CONFLICT || !extended(token, now, ttl)) {
+      if (e.problem() != Problem.CONFLICT || !extendIfSame(token, now, ttl)) {
         throw e;
       }
     }
   }
 
-  private boolean extended(BootstrapToken token, Instant now, Duration ttl) {
+  private boolean extendIfSame(BootstrapToken token, Instant now, Duration ttl) {
     Secret existing = read(token.id());
     if (existing == null || !value(existing, TOKEN_SECRET).equals(token.secret())) {
       return false;
     }
-    Instant there = madeAt(existing).filter(now::isBefore).orElse(now);
-    return refresh(token.id(), there, ttl);
+    Instant serverTime = createdAt(existing).filter(now::isBefore).orElse(now);
+    return refresh(token.id(), serverTime, ttl);
   }
 
-  private static Optional<Instant> madeAt(Secret secret) {
+  private static Optional<Instant> createdAt(Secret secret) {
     return Optional.ofNullable(secret.getMetadata().getCreationTimestamp()).map(Instant::parse);
   }
 
@@ -114,7 +113,7 @@ public final class BootstrapTokens {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
   }
 
-  /** When a token ends; empty when it does not exist (any more) or never ends. */
+  /** When a token expires; empty if it does not exist or never expires. */
   public Optional<Instant> expiration(String id) {
     Secret secret = read(id);
     String text = secret == null ? "" : value(secret, EXPIRATION);

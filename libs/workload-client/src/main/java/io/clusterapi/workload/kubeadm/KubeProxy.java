@@ -10,8 +10,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
 /**
- * The DaemonSet kube-system/kube-proxy that {@code kubeadm init} makes. Clusters whose network does
- * without it have none.
+ * Upgrades the DaemonSet kube-system/kube-proxy, which {@code kubeadm init} creates. Some network
+ * plug-ins replace it, so a cluster may have none.
  */
 public final class KubeProxy {
   private static final String NAME = "kube-proxy";
@@ -23,10 +23,10 @@ public final class KubeProxy {
   }
 
   /**
-   * Gives it the image of a version of Kubernetes. Nothing is sent when it has that or is not
-   * there.
+   * Sets the image for a version of Kubernetes. Writes nothing if kube-proxy is up to date or
+   * absent.
    *
-   * @param repository registry and path to take it from; empty for those it is taken from now
+   * @param repository the image's registry and path; empty keeps the current repository
    */
   public void upgrade(String repository, String version) {
     DaemonSet daemonSet =
@@ -45,16 +45,15 @@ public final class KubeProxy {
     }
   }
 
-  static String image(String now, String repository, String version) {
-    // A user who pinned the image by digest has to change it: nobody here knows the digest of
-    // another version.
-    if (now.contains("@")) {
-      return now;
+  static String image(String current, String repository, String version) {
+    // The digest of another version is unknown here, so the user has to change a pinned image.
+    if (current.contains("@")) {
+      return current;
     }
-    int name = now.lastIndexOf('/') + 1;
-    int tag = now.indexOf(':', name);
-    String untagged = tag < 0 ? now : now.substring(0, tag);
-    // Versions may have a +, tags may not; kubeadm names its images so too.
+    int name = current.lastIndexOf('/') + 1;
+    int tag = current.indexOf(':', name);
+    String untagged = tag < 0 ? current : current.substring(0, tag);
+    // A version may contain a +, but a tag may not. kubeadm replaces it in the same way.
     return (repository.isEmpty() ? untagged : repository + "/" + untagged.substring(name))
         + ":"
         + version.replace('+', '_');
@@ -70,7 +69,7 @@ public final class KubeProxy {
         .addObject()
         .put("name", NAME)
         .put("image", image);
-    // Strategic: the container of this name is changed, a merge would replace all of them by it.
+    // A strategic merge changes the named container. A JSON merge would replace all containers.
     return resource().patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch.toString());
   }
 

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The ConfigMap kube-system/kubeadm-config: the ClusterConfiguration that every kubeadm run on a
- * joining machine reads. Its existence says the control plane was initialized.
+ * The ConfigMap kube-system/kubeadm-config. It holds the ClusterConfiguration that {@code kubeadm
+ * join} reads, and it exists once the control plane is initialized.
  */
 public final class KubeadmConfigMap {
   private static final String NAME = "kubeadm-config";
@@ -49,7 +49,7 @@ public final class KubeadmConfigMap {
   /**
    * Changes the ClusterConfiguration. Nothing is written when the change alters nothing.
    *
-   * @param change gets a copy it may modify; may run again when somebody else wrote meanwhile
+   * @param change gets a copy that it may modify; runs again after a conflict
    * @return whether something was written
    * @throws WorkloadException NOT_FOUND before initialization
    */
@@ -117,12 +117,12 @@ public final class KubeadmConfigMap {
     throw unreadable("is missing or no mapping");
   }
 
-  private WorkloadException unreadable(String what) {
+  private WorkloadException unreadable(String problem) {
     return new WorkloadException(
         Problem.OTHER,
         "ConfigMap kube-system/kubeadm-config of "
             + connection.cluster()
             + ": key ClusterConfiguration "
-            + what);
+            + problem);
   }
 }

@@ -7,9 +7,9 @@ import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 
 /**
- * What {@code kubeadm init} and {@code kubeadm upgrade} permit in a cluster and {@code kubeadm
- * join} takes for granted. A control plane is upgraded by machines that join: without this their
- * API servers may not speak to kubelets, and there are no logs, no exec and no way to etcd.
+ * The permissions that {@code kubeadm init} and {@code kubeadm upgrade} grant and {@code kubeadm
+ * join} expects. Cluster API upgrades only by joins. Without these permissions the new API servers
+ * cannot call kubelets, so logs, exec and the tunnel to etcd fail.
  */
 public final class KubeadmPermissions {
   private static final String GROUP = "rbac.authorization.k8s.io";
@@ -20,11 +20,12 @@ public final class KubeadmPermissions {
     this.connection = connection;
   }
 
-  /** Grants what is missing; what is there stays as it is. */
+  /** Creates the missing bindings and leaves existing bindings unchanged. */
   public void grant() {
-    // Since v1.29 kubeadm's certificates are of this group instead of system:masters.
+    // Since v1.29, kubeadm's certificates have this group instead of system:masters.
     bind("kubeadm:cluster-admins", "cluster-admin", "Group", "kubeadm:cluster-admins");
-    // Since v1.37 and v1.33.12, v1.34.8, v1.35.5, v1.36.1 that of API servers is of no group.
+    // Since v1.37, v1.33.12, v1.34.8, v1.35.5 and v1.36.1, the API server's client certificate has
+    // no group.
     bind(
         "kubeadm:apiserver-kubelet-client",
         "system:kubelet-api-admin",

@@ -20,7 +20,7 @@ public enum Component {
     return podPrefix + "-" + nodeName;
   }
 
-  /** Which component's Pod this is on that Node, if any. */
+  /** The component that this Pod runs on that Node, if any. */
   static Optional<Component> ofPod(String podName, String nodeName) {
     for (Component component : values()) {
       if (component.podName(nodeName).equals(podName)) {

@@ -7,8 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Health of one control-plane Pod, in the words of the condition a KubeadmControlPlane's Machine
- * carries.
+ * Health of one control-plane Pod, as status, reason and message of a Machine's condition.
  *
  * @param status True, False or Unknown
  * @param reason Running, DoesNotExist, Provisioning, Failed or InspectionFailed
@@ -18,7 +17,7 @@ public record ComponentHealth(String status, String reason, String message) {
   public static final ComponentHealth MISSING =
       new ComponentHealth("False", "DoesNotExist", "Pod does not exist");
 
-  /** The kubelet stopped reporting, so the Pod's state is what it last was, not what it is. */
+  /** The kubelet has stopped reporting, so the Pod's state may be stale. */
   public static final ComponentHealth STALE =
       new ComponentHealth(
           "Unknown",
@@ -65,8 +64,8 @@ public record ComponentHealth(String status, String reason, String message) {
       }
     }
     if (!waiting.isEmpty()) {
-      // A container that never ran and cannot pull its image looks like one still being started:
-      // the kubelet gives nothing that would tell them apart.
+      // The kubelet's report does not distinguish a container that is starting from a container
+      // that never ran because its image cannot be pulled.
       String message = String.join(", ", waiting);
       return failedBefore ? failed(message) : provisioning(message);
     }

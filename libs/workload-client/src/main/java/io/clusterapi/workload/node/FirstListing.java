@@ -8,23 +8,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Completes when the handler has received every object of an informer's first listing. The
- * library's own "started" only means that the objects are listed: other threads then hand them over
- * one by one. A caller that treats the objects handled so far as complete would treat the others as
- * deleted.
+ * Completes when the handler has received every object of an informer's first listing. fabric8's
+ * "started" only means that the objects are listed; other threads deliver them later. A caller that
+ * took the first few for the whole list would treat the others as deleted.
  */
 final class FirstListing {
   private final CompletableFuture<Void> complete = new CompletableFuture<>();
-  private final Set<String> heardBefore = new HashSet<>();
+  private final Set<String> handledEarly = new HashSet<>();
   private Set<String> awaited;
 
-  /** An object was handed over, or it is gone. */
-  void heard(HasMetadata object) {
+  /** Records that the handler has received an object or its deletion. */
+  void markHandled(HasMetadata object) {
     String name = object.getMetadata().getName();
     boolean last;
     synchronized (this) {
       if (awaited == null) {
-        heardBefore.add(name);
+        handledEarly.add(name);
         return;
       }
       last = awaited.remove(name) && awaited.isEmpty();
@@ -35,17 +34,17 @@ final class FirstListing {
   }
 
   /**
-   * The listing has been taken into the informer's store.
+   * Starts waiting for the objects that the informer has listed.
    *
-   * @return completes when all of it has been heard of
+   * @return completes when the handler has received them all
    */
-  CompletionStage<Void> listed(List<? extends HasMetadata> store) {
+  CompletionStage<Void> awaitHandled(List<? extends HasMetadata> store) {
     boolean all;
     synchronized (this) {
       awaited = new HashSet<>();
-      store.forEach(each -> awaited.add(each.getMetadata().getName()));
-      awaited.removeAll(heardBefore);
-      heardBefore.clear();
+      store.forEach(object -> awaited.add(object.getMetadata().getName()));
+      awaited.removeAll(handledEarly);
+      handledEarly.clear();
       all = awaited.isEmpty();
     }
     if (all) {

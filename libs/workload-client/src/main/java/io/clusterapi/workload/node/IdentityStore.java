@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Keeps of each watched object only who it is. A Node is 10 to 30 KB as Java objects, mostly image
- * lists and managed fields that nobody reads; with 1 000 clusters of 10 Nodes that is 200 MB.
+ * Keeps only the identity of each watched object. A whole Node takes 10 to 30 KB, mostly for image
+ * lists and managed fields that we do not read. That is 200 MB for 1,000 clusters of 10 Nodes.
  */
 final class IdentityStore<T extends HasMetadata> implements ItemStore<T> {
   private final Map<String, T> items = new ConcurrentHashMap<>();

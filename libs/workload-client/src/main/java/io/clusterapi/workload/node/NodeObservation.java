@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What others need to know of a Node. Holds nothing that changes without meaning (heartbeat times,
- * image lists), so that two equal facts mean "nothing happened".
+ * The state of a Node that planners need. It leaves out heartbeat times and image lists, so two
+ * equal observations mean that nothing happened.
  *
- * @param uid tells a Node apart from an earlier one of the same name
+ * @param uid distinguishes the Node from an earlier Node of the same name
  * @param providerId empty until a cloud controller or the kubelet sets it
  * @param ready the condition of that type
  * @param conditions all conditions, by type, Ready included
@@ -57,7 +57,7 @@ public record NodeObservation(
   /** A taint; value may be empty. */
   public record Taint(String key, String value, String effect) {}
 
-  /** Of the Node's machine and software, as the kubelet reports them. */
+  /** The Node's machine and software, as the kubelet reports them. */
   public record Info(
       String machineId,
       String systemUuid,
@@ -84,14 +84,14 @@ public record NodeObservation(
   }
 
   /**
-   * The Node reported before and does so no more: what is known of it and its Pods may be stale. A
-   * Node that has not reported yet is not meant.
+   * Whether the kubelet has stopped reporting, so that the state of the Node and its Pods may be
+   * stale. False for a Node that has not reported yet.
    */
   public boolean silent() {
     return conditions.containsKey("Ready") && ready.status().equals("Unknown");
   }
 
-  /** {@link #silent}, or the cluster's own controllers found that it cannot be reached. */
+  /** Whether the Node is {@link #silent} or has the taint {@code unreachable}. */
   public boolean unreachable() {
     return silent()
         || taints.stream().anyMatch(t -> t.key().equals("node.kubernetes.io/unreachable"));
@@ -117,7 +117,7 @@ public record NodeObservation(
         health);
   }
 
-  /** The fact of a Node object, without the health of its components. */
+  /** The observation of a Node object, without the health of its components. */
   public static NodeObservation of(Node node) {
     var meta = node.getMetadata();
     var spec = Optional.ofNullable(node.getSpec());

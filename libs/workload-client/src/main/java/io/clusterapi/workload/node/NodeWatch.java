@@ -15,14 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Follows the Nodes of a cluster and the static Pods of its control plane. The listener hears of a
- * Node when something about it changed, not at every heartbeat. A broken watch is opened again by
- * itself; what was missed meanwhile is delivered then.
+ * Watches the Nodes of a cluster and the static Pods of its control plane. The listener is called
+ * when a Node changes, but not for heartbeats. A broken watch reopens by itself and delivers the
+ * missed changes.
  */
 public final class NodeWatch implements AutoCloseable {
-  /**
-   * Hears facts, one call at a time and in order. Called on shared threads: hand over and return.
-   */
+  /** Receives changes one at a time and in order. It runs on shared threads and must not block. */
   public interface Listener {
     /** A Node appeared or changed. */
     void changed(NodeObservation node);
@@ -57,12 +55,12 @@ public final class NodeWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Completes with all Nodes once the first listing of Nodes and Pods has been taken in. */
+  /** Completes with all Nodes once the first listings of Nodes and Pods are processed. */
   public CompletionStage<List<NodeObservation>> synced() {
     return synced.copy();
   }
 
-  /** The Nodes as last heard. */
+  /** The last known state of all Nodes. */
   public synchronized List<NodeObservation> nodes() {
     return List.copyOf(nodes.values());
   }
@@ -76,11 +74,12 @@ public final class NodeWatch implements AutoCloseable {
             .withLabel("tier", "control-plane")
             .runnableInformer(0)
             .itemStore(new IdentityStore<>())
-            .exceptionHandler((started, failure) -> retry("watch control-plane pods", failure))
+            .exceptionHandler(
+                (started, failure) -> reportAndRetry("watch control-plane pods", failure))
             .addEventHandler(
                 handler(
-                    pod -> podChanged(pod, ComponentHealth.of(pod)),
-                    pod -> podChanged(pod, null),
+                    pod -> onPodChanged(pod, ComponentHealth.of(pod)),
+                    pod -> onPodChanged(pod, null),
                     firstPods));
     nodeInformer =
         connection
@@ -88,20 +87,20 @@ public final class NodeWatch implements AutoCloseable {
             .nodes()
             .runnableInformer(0)
             .itemStore(new IdentityStore<>())
-            .exceptionHandler((started, failure) -> retry("watch nodes", failure))
-            .addEventHandler(handler(this::nodeChanged, this::nodeGone, firstNodes));
-    // Pods first: a control-plane Node would otherwise be reported as missing all four components,
-    // and healthy only a moment later.
+            .exceptionHandler((started, failure) -> reportAndRetry("watch nodes", failure))
+            .addEventHandler(handler(this::onNodeChanged, this::onNodeGone, firstNodes));
+    // Pods are listed first. Otherwise a control-plane Node would lack all four components for a
+    // moment.
     podInformer
         .start()
-        .thenCompose(v -> firstPods.listed(podInformer.getStore().list()))
-        .thenAccept(v -> podsListed())
+        .thenCompose(v -> firstPods.awaitHandled(podInformer.getStore().list()))
+        .thenAccept(v -> markPodsListed())
         .thenCompose(v -> nodeInformer.start())
-        .thenCompose(v -> firstNodes.listed(nodeInformer.getStore().list()))
+        .thenCompose(v -> firstNodes.awaitHandled(nodeInformer.getStore().list()))
         .whenComplete((v, failure) -> finishSync(failure));
   }
 
-  private synchronized void podsListed() {
+  private synchronized void markPodsListed() {
     podsListed = true;
   }
 
@@ -114,7 +113,7 @@ public final class NodeWatch implements AutoCloseable {
     }
   }
 
-  private boolean retry(String action, Throwable failure) {
+  private boolean reportAndRetry(String action, Throwable failure) {
     synchronized (this) {
       if (closed) {
         return false;
@@ -124,7 +123,7 @@ public final class NodeWatch implements AutoCloseable {
     return true;
   }
 
-  private synchronized void nodeChanged(Node node) {
+  private synchronized void onNodeChanged(Node node) {
     if (closed) {
       return;
     }
@@ -136,14 +135,14 @@ public final class NodeWatch implements AutoCloseable {
     publish(observation, before);
   }
 
-  private synchronized void nodeGone(Node node) {
+  private synchronized void onNodeGone(Node node) {
     NodeObservation before = nodes.remove(node.getMetadata().getName());
     if (before != null && !closed) {
       listener.gone(before.name(), before.uid());
     }
   }
 
-  private synchronized void podChanged(Pod pod, ComponentHealth health) {
+  private synchronized void onPodChanged(Pod pod, ComponentHealth health) {
     String nodeName = pod.getSpec() == null ? null : pod.getSpec().getNodeName();
     if (nodeName == null || closed) {
       return;
@@ -168,10 +167,10 @@ public final class NodeWatch implements AutoCloseable {
   }
 
   private void publish(NodeObservation observation, NodeObservation before) {
-    NodeObservation now = observation.with(health(observation));
-    if (!now.equals(before)) {
-      nodes.put(now.name(), now);
-      listener.changed(now);
+    NodeObservation current = observation.with(health(observation));
+    if (!current.equals(before)) {
+      nodes.put(current.name(), current);
+      listener.changed(current);
     }
   }
 
@@ -209,24 +208,24 @@ public final class NodeWatch implements AutoCloseable {
     return new ResourceEventHandler<>() {
       @Override
       public void onAdd(T object) {
-        told(changed, object);
+        deliver(changed, object);
       }
 
       @Override
       public void onUpdate(T before, T object) {
-        told(changed, object);
+        deliver(changed, object);
       }
 
       @Override
       public void onDelete(T object, boolean unknownFinalState) {
-        told(gone, object);
+        deliver(gone, object);
       }
 
-      private void told(Change<T> change, T object) {
+      private void deliver(Change<T> change, T object) {
         try {
           change.accept(object);
         } finally {
-          first.heard(object);
+          first.markHandled(object);
         }
       }
     };

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Reading and changing Nodes. Changes are patches of what differs; nothing is sent otherwise. */
+/** Reads and changes Nodes. A change patches only the fields that differ. */
 public final class Nodes {
-  // Taints can only be replaced as a whole list, so a change of them is tied to the version it was
-  // computed from; the kubelet and cloud controllers write Nodes too, mostly while they start.
+  // Taints can only be replaced as a whole list, so their patch names the resource version. It may
+  // conflict with the kubelet and cloud controllers, mostly while a Node starts.
   private static final int CONFLICT_ATTEMPTS = 5;
 
   private final ApiConnection connection;
@@ -72,17 +72,17 @@ public final class Nodes {
   /**
    * Applies a change.
    *
-   * @return the Node as it then is, empty when there is no such Node
+   * @return the changed Node; empty when there is no such Node
    * @throws WorkloadException CONFLICT when others kept changing the Node's taints
    */
   public Optional<NodeObservation> change(String name, Change change) {
-    return change(name, now -> change);
+    return change(name, current -> change);
   }
 
   /**
-   * Applies a change that depends on what the Node is like now.
+   * Applies a change that is computed from the Node's current state.
    *
-   * @return the Node as it then is, empty when there is no such Node
+   * @return the changed Node; empty when there is no such Node
    * @throws WorkloadException CONFLICT when others kept changing the Node's taints
    */
   public Optional<NodeObservation> change(String name, Function<NodeObservation, Change> wanted) {
@@ -109,17 +109,18 @@ public final class Nodes {
   }
 
   /**
-   * Forbids (or allows again) new Pods on a Node.
+   * Cordons or uncordons a Node.
    *
    * @return false when there is no such Node
    */
-  public boolean unschedulable(String name, boolean unschedulable) {
+  public boolean setUnschedulable(String name, boolean unschedulable) {
     Node node = read(name);
     if (node == null) {
       return false;
     }
-    boolean now = node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
-    if (now == unschedulable) {
+    boolean current =
+        node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
+    if (current == unschedulable) {
       return true;
     }
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -139,26 +140,26 @@ public final class Nodes {
   }
 
   /**
-   * Tells Kubernetes which machine of its cloud a Node is, where no cloud controller does.
+   * Sets a Node's spec.providerID, for clouds without a cloud controller.
    *
    * @return false when there is no such Node
-   * @throws WorkloadException CONFLICT when the Node is another machine already: Kubernetes lets
-   *     nobody change it then
+   * @throws WorkloadException CONFLICT when the Node has another provider ID, which Kubernetes lets
+   *     nobody change
    */
   public boolean providerId(String name, String providerId) {
     Node node = read(name);
     if (node == null) {
       return false;
     }
-    String now = node.getSpec() == null ? null : node.getSpec().getProviderID();
-    if (providerId.equals(now)) {
+    String current = node.getSpec() == null ? null : node.getSpec().getProviderID();
+    if (providerId.equals(current)) {
       return true;
     }
-    if (now != null && !now.isEmpty()) {
+    if (current != null && !current.isEmpty()) {
       throw new WorkloadException(
           Problem.CONFLICT,
           "node %s of %s is %s, wanted %s: delete the Node so that its kubelet registers again"
-              .formatted(name, connection.cluster(), now, providerId));
+              .formatted(name, connection.cluster(), current, providerId));
     }
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("spec").put("providerID", providerId);
@@ -212,7 +213,7 @@ public final class Nodes {
         if (!taint.value().isEmpty()) {
           entry.put("value", taint.value());
         }
-        // When it was added matters for evictions of type NoExecute and is the server's to say.
+        // The server sets timeAdded, and NoExecute evictions depend on it.
         originalTimeAdded(node, taint).ifPresent(time -> entry.put("timeAdded", time));
       }
     }
@@ -260,17 +261,17 @@ public final class Nodes {
   }
 
   private static ObjectNode difference(
-      Map<String, String> current, Map<String, String> set, Set<String> remove) {
-    Map<String, String> now = current == null ? Map.of() : current;
+      Map<String, String> stored, Map<String, String> set, Set<String> remove) {
+    Map<String, String> current = stored == null ? Map.of() : stored;
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     for (String key : remove) {
-      if (now.containsKey(key) && !set.containsKey(key)) {
+      if (current.containsKey(key) && !set.containsKey(key)) {
         patch.putNull(key);
       }
     }
     set.forEach(
         (key, value) -> {
-          if (!value.equals(now.get(key))) {
+          if (!value.equals(current.get(key))) {
             patch.put(key, value);
           }
         });

@@ -24,7 +24,7 @@ class FieldOwnershipTest {
   @Test
   void whatEarlierBuildsWroteBecomesOurs() throws IOException {
     String patch =
-        FieldOwnership.takenOver(
+        FieldOwnership.takeOverPatch(
                 metadata(FORMER.formatted("a") + "," + KUBECTL + "," + FORMER.formatted("b")))
             .orElseThrow();
 
@@ -39,9 +39,9 @@ class FieldOwnershipTest {
 
   @Test
   void whatIsOursOrAStrangersIsLeftAlone() throws IOException {
-    assertThat(FieldOwnership.takenOver(metadata(KUBECTL))).isEmpty();
+    assertThat(FieldOwnership.takeOverPatch(metadata(KUBECTL))).isEmpty();
     assertThat(
-            FieldOwnership.takenOver(
+            FieldOwnership.takeOverPatch(
                 metadata(
                     FORMER.formatted("a")
                         + ","
@@ -49,7 +49,7 @@ class FieldOwnershipTest {
                             .replace("kubectl-edit", FieldOwnership.MANAGER)
                             .replace("Update", "Apply"))))
         .isEmpty();
-    assertThat(FieldOwnership.takenOver(new ObjectMeta())).isEmpty();
+    assertThat(FieldOwnership.takeOverPatch(new ObjectMeta())).isEmpty();
   }
 
   private static ObjectMeta metadata(String managed) throws IOException {

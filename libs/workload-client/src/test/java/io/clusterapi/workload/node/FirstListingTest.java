@@ -12,20 +12,21 @@ class FirstListingTest {
 
   @Test
   void itIsWholeWhenTheLastListedWasHeardOf() {
-    listing.heard(node("early"));
-    var whole = listing.listed(List.of(node("early"), node("a"), node("b"))).toCompletableFuture();
+    listing.markHandled(node("early"));
+    var whole =
+        listing.awaitHandled(List.of(node("early"), node("a"), node("b"))).toCompletableFuture();
     assertThat(whole).isNotDone();
-    listing.heard(node("a"));
-    listing.heard(node("a"));
-    listing.heard(node("of no listing"));
+    listing.markHandled(node("a"));
+    listing.markHandled(node("a"));
+    listing.markHandled(node("of no listing"));
     assertThat(whole).isNotDone();
-    listing.heard(node("b"));
+    listing.markHandled(node("b"));
     assertThat(whole).isCompleted();
   }
 
   @Test
   void anEmptyOneIsWhole() {
-    assertThat(listing.listed(List.of())).isCompleted();
+    assertThat(listing.awaitHandled(List.of())).isCompleted();
   }
 
   private static Node node(String name) {

@@ -106,7 +106,7 @@ class NodesTest {
   void missingNodesAreNoError() {
     assertThat(connection.nodes().get("none")).isEmpty();
     assertThat(connection.nodes().delete("none")).isFalse();
-    assertThat(connection.nodes().unschedulable("none", true)).isFalse();
+    assertThat(connection.nodes().setUnschedulable("none", true)).isFalse();
     assertThat(
             connection
                 .nodes()
@@ -121,7 +121,7 @@ class NodesTest {
   void nodesAreListedCordonedAndDeleted() {
     create(new NodeBuilder().withNewMetadata().withName("n1").endMetadata().build());
 
-    assertThat(connection.nodes().unschedulable("n1", true)).isTrue();
+    assertThat(connection.nodes().setUnschedulable("n1", true)).isTrue();
     assertThat(connection.nodes().list())
         .extracting(NodeObservation::unschedulable)
         .containsExactly(true);

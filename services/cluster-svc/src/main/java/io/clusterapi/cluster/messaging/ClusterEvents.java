@@ -19,7 +19,7 @@ import io.clusterapi.schemas.Topics;
 import java.util.HashMap;
 import java.util.List;
 
-/** How Clusters appear on the event stream. Pure mappings. */
+/** Maps Clusters to their records on the event stream. */
 public final class ClusterEvents {
   private ClusterEvents() {}
 

@@ -86,10 +86,10 @@ class ApplyResource implements OperationHandler {
 
   private OperationResult apply(
       JsonNode request, Map<String, String> contents, Optional<Secret> kubeconfigSecret) {
-    List<ObjectNode> objects = objects(request, contents);
+    List<ObjectNode> objects = parseObjects(request, contents);
     String kubeconfig =
         kubeconfigSecret
-            .map(secret -> decoded(secret.getData()).get("value"))
+            .map(secret -> decodeValues(secret.getData()).get("value"))
             .orElseThrow(
                 () ->
                     OperationFailure.transientProblem(
@@ -102,7 +102,7 @@ class ApplyResource implements OperationHandler {
             kubeconfig)) {
       List<Apply.Outcome> outcomes = connection.apply().apply(objects, mode(request));
       List<Apply.Outcome> failed =
-          outcomes.stream().filter(one -> one.action() == Apply.Action.FAILED).toList();
+          outcomes.stream().filter(outcome -> outcome.action() == Apply.Action.FAILED).toList();
       if (!failed.isEmpty()) {
         throw OperationFailure.transientProblem(
             "ApplyFailed",
@@ -132,7 +132,7 @@ class ApplyResource implements OperationHandler {
     return request.path("again").asBoolean() ? Apply.Mode.APPLY_ANEW : Apply.Mode.APPLY;
   }
 
-  private static List<ObjectNode> objects(JsonNode request, Map<String, String> contents) {
+  private static List<ObjectNode> parseObjects(JsonNode request, Map<String, String> contents) {
     List<ObjectNode> objects = new ArrayList<>();
     contents.forEach(
         (key, text) -> {
@@ -156,7 +156,9 @@ class ApplyResource implements OperationHandler {
   }
 
   private static Map<String, String> ofSecret(Optional<Secret> secret, String name) {
-    return secret.map(found -> decoded(found.getData())).orElseThrow(() -> missing("Secret", name));
+    return secret
+        .map(found -> decodeValues(found.getData()))
+        .orElseThrow(() -> missing("Secret", name));
   }
 
   private static Map<String, String> ofConfigMap(Optional<ConfigMap> configMap, String name) {
@@ -167,7 +169,7 @@ class ApplyResource implements OperationHandler {
               if (found.getData() != null) {
                 contents.putAll(found.getData());
               }
-              contents.putAll(decoded(found.getBinaryData()));
+              contents.putAll(decodeValues(found.getBinaryData()));
               return contents;
             })
         .orElseThrow(() -> missing("ConfigMap", name));
@@ -178,7 +180,7 @@ class ApplyResource implements OperationHandler {
         "SourceMissing", kind + " " + name + " no longer exists", null);
   }
 
-  private static Map<String, String> decoded(Map<String, String> data) {
+  private static Map<String, String> decodeValues(Map<String, String> data) {
     Map<String, String> contents = new TreeMap<>();
     if (data != null) {
       data.forEach(

@@ -12,7 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One ClusterClass: shows its variables. Its Clusters plan themselves when it changes. */
+/**
+ * Shows the variables of a ClusterClass in its status. A change of the class also replans its
+ * Clusters.
+ */
 public final class ClusterClassController implements Controller<ClusterClass> {
 
   @Override
@@ -51,7 +54,7 @@ public final class ClusterClassController implements Controller<ClusterClass> {
     return ResourcePlan.of(object).build();
   }
 
-  /** A class with wrong variables is refused, so those that are stored are right. */
+  /** Admission refuses a class with invalid variables, so a stored class is valid. */
   private static Condition positive(ClusterReason reason) {
     return Conditions.of(reason.name(), true, reason.name(), "");
   }
@@ -71,7 +74,7 @@ public final class ClusterClassController implements Controller<ClusterClass> {
     }
     Stream<ClusterClassStatus.StatusVariable> all =
         spec.variables.stream().map(ClusterClassController::variable);
-    return all.sorted(Comparator.comparing(one -> one.name)).toList();
+    return all.sorted(Comparator.comparing(variable -> variable.name)).toList();
   }
 
   private static ClusterClassStatus.StatusVariable variable(ClusterClassSpec.Variable variable) {

@@ -23,35 +23,35 @@ import java.util.function.Function;
 
 /** Conditions and phase of a Cluster, as upstream's Cluster controller sets them. */
 final class ClusterConditions {
-  /** A link that broke is a problem only after this long. */
+  /** A broken link makes RemoteConnectionProbe false only after this time. */
   private static final Duration PROBE_GRACE = Duration.ofSeconds(50);
 
   private static final String NOT_INITIALIZED = "Control plane not yet initialized";
 
   private ClusterConditions() {}
 
-  static void paused(Cluster cluster, Instant now) {
+  static void setPaused(Cluster cluster, Instant now) {
     set(cluster, now, Conditions.of("Paused", true, ClusterReason.Paused.name(), ""));
-    phase(cluster);
+    setPhase(cluster);
   }
 
-  /** A Cluster whose class does not exist yet has nothing else to tell. */
-  static void pending(Cluster cluster, Instant now) {
+  /** Sets the few conditions that a Cluster has while its class does not exist. */
+  static void setPending(Cluster cluster, Instant now) {
     set(cluster, now, Conditions.of("Paused", false, ClusterReason.NotPaused.name(), ""));
     set(cluster, now, available(cluster));
-    phase(cluster);
+    setPhase(cluster);
     cluster.getStatus().observedGeneration = cluster.getMetadata().getGeneration();
   }
 
-  static void deleting(Cluster cluster, Instant now, ClusterReason reason, String message) {
+  static void setDeleting(Cluster cluster, Instant now, ClusterReason reason, String message) {
     set(cluster, now, Conditions.of("Deleting", true, reason.name(), message));
   }
 
-  static void compute(Cluster cluster, ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
+  static void update(Cluster cluster, ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
     Instant now = summary.now();
     set(cluster, now, Conditions.of("Paused", false, ClusterReason.NotPaused.name(), ""));
-    set(cluster, now, infrastructure(cluster, summary));
-    set(cluster, now, initialized(cluster, summary));
+    set(cluster, now, infrastructureReady(cluster, summary));
+    set(cluster, now, controlPlaneInitialized(cluster, summary));
     set(cluster, now, controlPlaneAvailable(cluster, summary));
     for (String type :
         List.of(
@@ -59,22 +59,22 @@ final class ClusterConditions {
             "ControlPlaneMachinesReady",
             "WorkerMachinesReady",
             "WorkerMachinesUpToDate")) {
-      set(cluster, now, ofWorkers(summary, type));
+      set(cluster, now, workersCondition(summary, type));
     }
-    set(cluster, now, ofControlPlaneMachines(summary, "ControlPlaneMachinesUpToDate"));
+    set(cluster, now, controlPlaneMachinesCondition(summary, "ControlPlaneMachinesUpToDate"));
     for (String type : List.of("RollingOut", "ScalingUp", "ScalingDown", "Remediating")) {
-      set(cluster, now, activity(cluster, summary, type));
+      set(cluster, now, activityCondition(cluster, summary, type));
     }
-    set(cluster, now, probe(summary, plan));
+    set(cluster, now, probeCondition(summary, plan));
     if (cluster.getMetadata().getDeletionTimestamp() == null) {
       set(cluster, now, Conditions.of("Deleting", false, ClusterReason.NotDeleting.name(), ""));
     }
     set(cluster, now, available(cluster));
-    phase(cluster);
+    setPhase(cluster);
     cluster.getStatus().observedGeneration = cluster.getMetadata().getGeneration();
   }
 
-  private static Condition infrastructure(Cluster cluster, ClusterSummary summary) {
+  private static Condition infrastructureReady(Cluster cluster, ClusterSummary summary) {
     String type = "InfrastructureReady";
     if (cluster.getSpec().infrastructureRef == null) {
       return Conditions.of(type, true, ClusterReason.Ready.name(), "");
@@ -83,7 +83,7 @@ final class ClusterConditions {
     boolean provisioned =
         Boolean.TRUE.equals(ClusterController.initialization(cluster).infrastructureProvisioned);
     if (!summary.infrastructureExists()) {
-      return Referenced.missing(type, kind, provisioned, staying(cluster));
+      return Referenced.missing(type, kind, provisioned, kindUnlessDeleting(cluster));
     }
     return summary
         .infrastructure()
@@ -98,7 +98,7 @@ final class ClusterConditions {
                     provisioned ? "" : kind + " status.initialization.provisioned is false"));
   }
 
-  private static Condition initialized(Cluster cluster, ClusterSummary summary) {
+  private static Condition controlPlaneInitialized(Cluster cluster, ClusterSummary summary) {
     String type = "ControlPlaneInitialized";
     if (Boolean.TRUE.equals(ClusterController.initialization(cluster).controlPlaneInitialized)) {
       return Conditions.of(type, true, ClusterReason.Initialized.name(), "");
@@ -142,7 +142,7 @@ final class ClusterConditions {
     }
     String kind = cluster.getSpec().controlPlaneRef.kind;
     if (!summary.controlPlaneExists()) {
-      return Referenced.missing(type, kind, initialized, staying(cluster));
+      return Referenced.missing(type, kind, initialized, kindUnlessDeleting(cluster));
     }
     return summary
         .controlPlane()
@@ -159,21 +159,21 @@ final class ClusterConditions {
                         : kind + " status.initialization.controlPlaneInitialized is false"));
   }
 
-  /** The Cluster's kind while it is to stay. */
-  private static String staying(Cluster cluster) {
+  /** "Cluster", or null if the Cluster is being deleted. */
+  private static String kindUnlessDeleting(Cluster cluster) {
     return cluster.getMetadata().getDeletionTimestamp() == null ? "Cluster" : null;
   }
 
-  /** What the Machines say of themselves; whether they are up to date their control plane knows. */
-  private static Condition ofControlPlaneMachines(ClusterSummary summary, String type) {
+  /** Prefers the control plane's report, because it knows which of its Machines are up to date. */
+  private static Condition controlPlaneMachinesCondition(ClusterSummary summary, String type) {
     return summary
         .controlPlane()
         .flatMap(control -> find(control.getConditions(), "MachinesUpToDate"))
         .map(condition -> mirrored(type, condition, ClusterReason.UpToDate))
-        .orElseGet(() -> ofWorkers(summary, type));
+        .orElseGet(() -> workersCondition(summary, type));
   }
 
-  private static Condition ofWorkers(ClusterSummary summary, String type) {
+  private static Condition workersCondition(ClusterSummary summary, String type) {
     return summary
         .workers()
         .flatMap(workers -> find(workers.getConditions(), type))
@@ -186,9 +186,9 @@ final class ClusterConditions {
                 "machine-svc has not reported the Machines yet"));
   }
 
-  /** True if either side is busy with it. */
-  private static Condition activity(Cluster cluster, ClusterSummary summary, String type) {
-    List<Condition> told = new ArrayList<>();
+  /** True if the control plane or the workers report this activity. */
+  private static Condition activityCondition(Cluster cluster, ClusterSummary summary, String type) {
+    List<Condition> reports = new ArrayList<>();
     summary
         .controlPlane()
         .flatMap(control -> find(control.getConditions(), type))
@@ -203,15 +203,15 @@ final class ClusterConditions {
                                 cluster.getSpec().controlPlaneRef.kind,
                                 cluster.getSpec().controlPlaneRef.name,
                                 List.of(condition)))))
-        .ifPresent(told::add);
+        .ifPresent(reports::add);
     summary
         .workers()
         .flatMap(workers -> find(workers.getConditions(), type))
         .map(condition -> mirrored(type, condition, null))
-        .ifPresent(told::add);
+        .ifPresent(reports::add);
     for (String status : List.of(Conditions.TRUE, Conditions.UNKNOWN)) {
       List<String> lines =
-          told.stream()
+          reports.stream()
               .filter(condition -> condition.getStatus().equals(status))
               .map(Condition::getMessage)
               .toList();
@@ -226,7 +226,8 @@ final class ClusterConditions {
     return Conditions.of(type, false, "Not" + type, "");
   }
 
-  private static Condition probe(ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
+  private static Condition probeCondition(
+      ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
     String type = "RemoteConnectionProbe";
     Optional<WorkloadObserved> link = summary.workload();
     if (link.map(WorkloadObserved::getConnected).orElse(false)) {
@@ -284,7 +285,7 @@ final class ClusterConditions {
         .condition("Available", cluster.getStatus().conditions);
   }
 
-  /** A cluster works while it is upgraded. */
+  /** A running upgrade does not make a cluster unavailable. */
   private static boolean isUpgrade(Condition condition) {
     return condition.getType().equals(TopologyStep.CONDITION)
         && condition.getStatus().equals(Conditions.FALSE)
@@ -292,7 +293,7 @@ final class ClusterConditions {
         && !condition.getReason().equals(ClusterReason.ClusterClassNotReconciled.name());
   }
 
-  private static void phase(Cluster cluster) {
+  private static void setPhase(Cluster cluster) {
     ClusterStatus status = cluster.getStatus();
     if (cluster.getMetadata().getDeletionTimestamp() != null) {
       status.phase = "Deleting";
@@ -314,14 +315,17 @@ final class ClusterConditions {
   }
 
   /**
-   * @param good the reason for True when the source has none: the old condition form leaves it out
-   *     while all is well, the new one always has one
+   * @param trueReason the reason for True if the source has none. A v1beta1 condition omits the
+   *     reason of True, and a v1beta2 condition requires it
    */
   private static Condition mirrored(
-      String type, io.clusterapi.events.Condition source, ClusterReason good) {
+      String type, io.clusterapi.events.Condition source, ClusterReason trueReason) {
     String reason = source.getReason();
-    if (reason.isEmpty() && good != null) {
-      reason = source.getStatus() == ConditionStatus.TRUE ? good.name() : "Not" + good.name();
+    if (reason.isEmpty() && trueReason != null) {
+      reason =
+          source.getStatus() == ConditionStatus.TRUE
+              ? trueReason.name()
+              : "Not" + trueReason.name();
     }
     return Conditions.of(
         type,

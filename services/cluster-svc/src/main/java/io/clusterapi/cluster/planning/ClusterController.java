@@ -20,15 +20,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One Cluster: takes over what infrastructure and control plane report, keeps the link to the
- * workload cluster, and walks through deletion stage by stage (workers, control plane,
- * infrastructure).
+ * Plans one Cluster. It copies the reports of infrastructure and control plane, and requests the
+ * link to the workload cluster. It deletes in stages: workers, control plane, infrastructure.
  */
 public final class ClusterController implements Controller<Cluster> {
   public static final String FINALIZER = "cluster.cluster.x-k8s.io";
   static final String PAUSED = "cluster.x-k8s.io/paused";
 
-  /** Name of the interest that keeps the link to the workload cluster. */
+  /** Name of the watch request for the link to the workload cluster. */
   public static final String WORKLOAD = "workload";
 
   @Override
@@ -58,34 +57,34 @@ public final class ClusterController implements Controller<Cluster> {
     }
     ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
     if (!deleting) {
-      finalizer(cluster, true);
+      setFinalizer(cluster, true);
     }
     if (isPaused(cluster)) {
-      watchRequest(cluster, summary, plan);
-      ClusterConditions.paused(cluster, snapshot.now());
+      requestLink(cluster, summary, plan);
+      ClusterConditions.setPaused(cluster, snapshot.now());
       return plan.build();
     }
-    memory = memory.seen(summary.controlPlaneExists(), summary.infrastructureExists());
+    memory = memory.withSeen(summary.controlPlaneExists(), summary.infrastructureExists());
     if (waitsForClass(cluster) && !deleting) {
-      ClusterConditions.pending(cluster, snapshot.now());
+      ClusterConditions.setPending(cluster, snapshot.now());
       plan.effect(new Effect.Remember(cluster, memory));
       return plan.build();
     }
-    infrastructure(cluster, summary, plan);
-    controlPlane(cluster, summary, plan);
-    // With the endpoint that was just taken over: another one would be another link.
-    watchRequest(cluster, summary, plan);
-    counts(cluster, summary);
+    copyInfrastructureStatus(cluster, summary, plan);
+    copyControlPlaneStatus(cluster, summary, plan);
+    // This follows the copy of the endpoint, because a changed endpoint replaces the link.
+    requestLink(cluster, summary, plan);
+    copyReplicaCounts(cluster, summary);
     TopologyStep.upgradePlans(cluster, memory);
     if (deleting && !TopologyStep.isBusy(cluster, snapshot)) {
       memory = ClusterDeletion.plan(cluster, summary, memory, plan);
     }
-    ClusterConditions.compute(cluster, summary, plan);
+    ClusterConditions.update(cluster, summary, plan);
     plan.effect(new Effect.Remember(cluster, memory));
     return plan.build();
   }
 
-  /** Without a class nobody knows what the Cluster will refer to. */
+  /** The Cluster gets its references only once its class exists. */
   private static boolean waitsForClass(Cluster cluster) {
     return cluster.getSpec().topology != null
         && (cluster.getSpec().infrastructureRef == null
@@ -98,7 +97,7 @@ public final class ClusterController implements Controller<Cluster> {
             && cluster.getMetadata().getAnnotations().containsKey(PAUSED));
   }
 
-  static void finalizer(Cluster cluster, boolean wanted) {
+  static void setFinalizer(Cluster cluster, boolean wanted) {
     List<String> finalizers =
         new ArrayList<>(
             cluster.getMetadata().getFinalizers() == null
@@ -111,12 +110,12 @@ public final class ClusterController implements Controller<Cluster> {
     cluster.getMetadata().setFinalizers(finalizers);
   }
 
-  /** The link is wanted from the kubeconfig's birth until the control plane's end. */
-  private static void watchRequest(
+  /** Requests the link from the creation of the kubeconfig until the control plane is gone. */
+  private static void requestLink(
       Cluster cluster, ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
-    // Without a control plane object, the user provides the kubeconfig of control-plane Machines
-    // under the usual name. Without it nobody would see their Nodes, and the cluster would never
-    // count as initialized.
+    // Without a control plane object, the user provides the kubeconfig under the usual name. The
+    // link is needed then too: the cluster counts as initialized only when a control-plane Machine
+    // has its Node.
     Optional<String> kubeconfig =
         cluster.getSpec().controlPlaneRef == null
             ? Optional.of(cluster.getMetadata().getName() + "-kubeconfig")
@@ -138,21 +137,22 @@ public final class ClusterController implements Controller<Cluster> {
     return endpoint == null ? "" : endpoint.host + ":" + endpoint.port;
   }
 
-  private static void infrastructure(
+  private static void copyInfrastructureStatus(
       Cluster cluster, ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
-    ClusterStatus.Initialization done = initialization(cluster);
+    ClusterStatus.Initialization initialization = initialization(cluster);
     if (cluster.getSpec().infrastructureRef == null) {
-      done.infrastructureProvisioned = true;
+      initialization.infrastructureProvisioned = true;
       return;
     }
     summary
         .infrastructure()
         .ifPresent(
             infra -> {
-              takeEndpoint(cluster, infra.getControlPlaneEndpoint(), plan);
-              takeFailureDomains(cluster, infra);
-              if (infra.getProvisioned() && !Boolean.TRUE.equals(done.infrastructureProvisioned)) {
-                done.infrastructureProvisioned = true;
+              copyEndpoint(cluster, infra.getControlPlaneEndpoint(), plan);
+              copyFailureDomains(cluster, infra);
+              if (infra.getProvisioned()
+                  && !Boolean.TRUE.equals(initialization.infrastructureProvisioned)) {
+                initialization.infrastructureProvisioned = true;
                 plan.because(
                     Note.of(
                         ClusterReason.InfrastructureReady,
@@ -163,27 +163,28 @@ public final class ClusterController implements Controller<Cluster> {
             });
   }
 
-  private static void controlPlane(
+  private static void copyControlPlaneStatus(
       Cluster cluster, ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
-    ClusterStatus.Initialization done = initialization(cluster);
-    if (Boolean.TRUE.equals(done.controlPlaneInitialized)) {
+    ClusterStatus.Initialization initialization = initialization(cluster);
+    if (Boolean.TRUE.equals(initialization.controlPlaneInitialized)) {
       return;
     }
     summary
         .controlPlane()
-        .ifPresent(control -> takeEndpoint(cluster, control.getControlPlaneEndpoint(), plan));
+        .ifPresent(
+            controlPlane -> copyEndpoint(cluster, controlPlane.getControlPlaneEndpoint(), plan));
     boolean initialized =
         cluster.getSpec().controlPlaneRef == null
             ? summary.workers().map(WorkersObserved::getControlPlaneMachineHasNode).orElse(false)
             : summary.controlPlane().map(ControlPlaneObserved::getInitialized).orElse(false);
     if (initialized) {
-      done.controlPlaneInitialized = true;
+      initialization.controlPlaneInitialized = true;
       plan.because(
           new Note(ClusterReason.ControlPlaneInitialized, "the control plane answers requests"));
     }
   }
 
-  private static void takeEndpoint(
+  private static void copyEndpoint(
       Cluster cluster, Endpoint endpoint, ResourcePlan.Builder<Cluster> plan) {
     if (isValid(cluster.getSpec().controlPlaneEndpoint)
         || endpoint == null
@@ -211,10 +212,10 @@ public final class ClusterController implements Controller<Cluster> {
         && endpoint.port > 0;
   }
 
-  private static void takeFailureDomains(Cluster cluster, InfraClusterObserved infra) {
+  private static void copyFailureDomains(Cluster cluster, InfraClusterObserved infra) {
     if (infra.getFailureDomains().isEmpty()) {
       if (infra.getProvisioned()) {
-        // Machines would be asked for in one that no longer exists.
+        // Otherwise new Machines would be placed in a domain that no longer exists.
         cluster.getStatus().failureDomains = null;
       }
       return;
@@ -233,17 +234,17 @@ public final class ClusterController implements Controller<Cluster> {
             .toList();
   }
 
-  private static void counts(Cluster cluster, ClusterSummary summary) {
+  private static void copyReplicaCounts(Cluster cluster, ClusterSummary summary) {
     summary
         .controlPlane()
         .ifPresent(
-            control -> {
+            controlPlane -> {
               ClusterStatus.ControlPlane counts = new ClusterStatus.ControlPlane();
-              counts.desiredReplicas = control.getCounts().getDesired();
-              counts.replicas = control.getCounts().getReplicas();
-              counts.readyReplicas = control.getCounts().getReady();
-              counts.availableReplicas = control.getCounts().getAvailable();
-              counts.upToDateReplicas = control.getCounts().getUpToDate();
+              counts.desiredReplicas = controlPlane.getCounts().getDesired();
+              counts.replicas = controlPlane.getCounts().getReplicas();
+              counts.readyReplicas = controlPlane.getCounts().getReady();
+              counts.availableReplicas = controlPlane.getCounts().getAvailable();
+              counts.upToDateReplicas = controlPlane.getCounts().getUpToDate();
               cluster.getStatus().controlPlane = counts;
             });
     summary

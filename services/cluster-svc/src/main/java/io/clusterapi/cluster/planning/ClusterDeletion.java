@@ -11,15 +11,14 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Deletion of a Cluster: workers, then the control plane, then the infrastructure. The stage is
- * published with the Cluster; the owner of each kind deletes its own when the stage names it, and
- * the next stage begins when that is seen to be done. The stage is kept in the Deleting condition's
- * reason.
+ * Deletes a Cluster in stages: workers, control plane, infrastructure. The stage is stored as the
+ * reason of the Deleting condition, and published with the Cluster. Each service deletes its
+ * objects when their stage comes. The next stage begins when they are gone.
  */
 public final class ClusterDeletion {
 
-  /** How long to wait for word of an object that is referred to and was never heard of. */
-  private static final Duration HEARSAY = Duration.ofSeconds(10);
+  /** How long to wait for the first record of a referenced object, which may be on its way. */
+  private static final Duration FIRST_RECORD_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Map<String, DeletionStage> STAGE_BY_REASON =
       Map.of(
@@ -30,7 +29,7 @@ public final class ClusterDeletion {
 
   private ClusterDeletion() {}
 
-  /** Stage of a Cluster as it is stored. */
+  /** The stored stage of a Cluster. */
   public static DeletionStage stage(Cluster cluster) {
     if (cluster.getStatus() == null
         || !Conditions.isTrue(cluster.getStatus().conditions, "Deleting")) {
@@ -46,32 +45,35 @@ public final class ClusterDeletion {
       ClusterMemory known,
       ResourcePlan.Builder<Cluster> plan) {
     DeletionStage stage = stage(cluster);
-    // A stage that began at a time to come: the clock was set back, and what is waited for would
-    // be waited for until that time.
+    // A start in the future means that the clock was set back. The wait must not last until that
+    // time.
     long now = summary.now().toEpochMilli();
-    ClusterMemory memory = known.stageSince() > now ? known.stageSince(now) : known;
+    ClusterMemory memory = known.stageSince() > now ? known.withStageSince(now) : known;
     return switch (stage) {
-      case NONE -> goOn(cluster, DeletionStage.WORKERS, summary, memory, plan);
+      case NONE -> advanceTo(cluster, DeletionStage.WORKERS, summary, memory, plan);
       case WORKERS ->
           workersGone(summary)
-              ? goOn(cluster, DeletionStage.CONTROL_PLANE, summary, memory, plan)
-              : waiting(cluster, stage, summary, memory);
+              ? advanceTo(cluster, DeletionStage.CONTROL_PLANE, summary, memory, plan)
+              : stayIn(cluster, stage, summary, memory);
       case CONTROL_PLANE ->
           controlPlaneGone(cluster, summary, memory, plan)
-              ? goOn(cluster, DeletionStage.INFRASTRUCTURE, summary, memory, plan)
-              : waiting(cluster, stage, summary, memory);
+              ? advanceTo(cluster, DeletionStage.INFRASTRUCTURE, summary, memory, plan)
+              : stayIn(cluster, stage, summary, memory);
       case INFRASTRUCTURE, DONE -> {
         if (!infrastructureGone(cluster, summary, memory, plan)) {
-          yield waiting(cluster, stage, summary, memory);
+          yield stayIn(cluster, stage, summary, memory);
         }
-        ClusterController.finalizer(cluster, false);
+        ClusterController.setFinalizer(cluster, false);
         yield enter(cluster, DeletionStage.DONE, summary, memory, plan);
       }
     };
   }
 
-  /** The next stage, which may have nothing to wait for: then no news would come to end it. */
-  private static ClusterMemory goOn(
+  /**
+   * Enters a stage and plans it at once. If it has nothing to delete, no event would come to end
+   * it.
+   */
+  private static ClusterMemory advanceTo(
       Cluster cluster,
       DeletionStage stage,
       ClusterSummary summary,
@@ -80,7 +82,7 @@ public final class ClusterDeletion {
     return plan(cluster, summary, enter(cluster, stage, summary, memory, plan), plan);
   }
 
-  /** Nothing is left, said by one who knows that the Cluster is to go. */
+  /** Whether machine-svc has seen the Cluster's deletion and reports no workers. */
   private static boolean workersGone(ClusterSummary summary) {
     return summary
         .workers()
@@ -101,7 +103,7 @@ public final class ClusterDeletion {
     }
     return cluster.getSpec().controlPlaneRef == null
         || memory.controlPlaneSeen()
-        || hearsayOver(summary, memory, plan);
+        || firstRecordTimedOut(summary, memory, plan);
   }
 
   private static boolean infrastructureGone(
@@ -114,12 +116,12 @@ public final class ClusterDeletion {
     }
     return cluster.getSpec().infrastructureRef == null
         || memory.infrastructureSeen()
-        || hearsayOver(summary, memory, plan);
+        || firstRecordTimedOut(summary, memory, plan);
   }
 
-  private static boolean hearsayOver(
+  private static boolean firstRecordTimedOut(
       ClusterSummary summary, ClusterMemory memory, ResourcePlan.Builder<Cluster> plan) {
-    Instant deadline = Instant.ofEpochMilli(memory.stageSince()).plus(HEARSAY);
+    Instant deadline = Instant.ofEpochMilli(memory.stageSince()).plus(FIRST_RECORD_TIMEOUT);
     if (summary.now().isBefore(deadline)) {
       plan.wakeAt(deadline);
       return false;
@@ -134,14 +136,14 @@ public final class ClusterDeletion {
       ClusterMemory memory,
       ResourcePlan.Builder<Cluster> plan) {
     ClusterReason reason = reason(stage);
-    plan.because(new Note(reason, "deletion continues with: " + words(stage)));
-    ClusterConditions.deleting(cluster, summary.now(), reason, message(cluster, stage, summary));
-    return memory.stageSince(summary.now().toEpochMilli());
+    plan.because(new Note(reason, "deletion continues with: " + stageName(stage)));
+    ClusterConditions.setDeleting(cluster, summary.now(), reason, message(cluster, stage, summary));
+    return memory.withStageSince(summary.now().toEpochMilli());
   }
 
-  private static ClusterMemory waiting(
+  private static ClusterMemory stayIn(
       Cluster cluster, DeletionStage stage, ClusterSummary summary, ClusterMemory memory) {
-    ClusterConditions.deleting(
+    ClusterConditions.setDeleting(
         cluster, summary.now(), reason(stage), message(cluster, stage, summary));
     return memory;
   }
@@ -155,7 +157,7 @@ public final class ClusterDeletion {
     };
   }
 
-  private static String words(DeletionStage stage) {
+  private static String stageName(DeletionStage stage) {
     return switch (stage) {
       case NONE, WORKERS -> "workers";
       case CONTROL_PLANE -> "control plane";
@@ -171,7 +173,7 @@ public final class ClusterDeletion {
           summary
               .workers()
               .filter(workers -> workers.getSeenStage() != DeletionStage.NONE)
-              .map(ClusterDeletion::remaining)
+              .map(ClusterDeletion::describeRemaining)
               .orElse("* waiting for machine-svc to see the deletion");
       case CONTROL_PLANE ->
           cluster.getSpec().controlPlaneRef == null
@@ -185,7 +187,7 @@ public final class ClusterDeletion {
     };
   }
 
-  private static String remaining(WorkersObserved workers) {
+  private static String describeRemaining(WorkersObserved workers) {
     int shown = Math.min(5, workers.getRemainingWorkers().size());
     int more = workers.getRemainingWorkerCount() - shown;
     return "* "

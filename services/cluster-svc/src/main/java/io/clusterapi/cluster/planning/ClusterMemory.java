@@ -1,12 +1,13 @@
 package io.clusterapi.cluster.planning;
 
 /**
- * What the Cluster planner remembers.
+ * The Cluster planner's stored memory.
  *
- * @param controlPlaneSeen the control plane object was heard of
- * @param infrastructureSeen the infrastructure object was heard of
+ * @param controlPlaneSeen a record of the control plane object has arrived
+ * @param infrastructureSeen a record of the infrastructure object has arrived
  * @param stageSince epoch milliseconds when the current stage of deletion began, 0 before
- * @param topology what came of applying its topology; null if it has none or was never applied
+ * @param topology the outcome of applying the topology; null without a topology or before the first
+ *     apply
  */
 public record ClusterMemory(
     boolean controlPlaneSeen,
@@ -15,7 +16,7 @@ public record ClusterMemory(
     TopologyOutcome topology) {
   static final ClusterMemory NOTHING = new ClusterMemory(false, false, 0, null);
 
-  ClusterMemory seen(boolean controlPlane, boolean infrastructure) {
+  ClusterMemory withSeen(boolean controlPlane, boolean infrastructure) {
     return new ClusterMemory(
         controlPlaneSeen || controlPlane,
         infrastructureSeen || infrastructure,
@@ -23,7 +24,7 @@ public record ClusterMemory(
         topology);
   }
 
-  ClusterMemory stageSince(long at) {
+  ClusterMemory withStageSince(long at) {
     return new ClusterMemory(controlPlaneSeen, infrastructureSeen, at, topology);
   }
 

@@ -2,7 +2,9 @@ package io.clusterapi.cluster.planning;
 
 import io.clusterapi.planning.Reason;
 
-/** Words of cluster-svc for why it acts, waits or reports; upstream's where upstream has one. */
+/**
+ * The reasons in cluster-svc's conditions and events. They are upstream's where upstream has them.
+ */
 public enum ClusterReason implements Reason {
   Provisioned,
   Ready,

@@ -14,13 +14,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What others say that concerns one Cluster.
+ * The records of other services about one Cluster.
  *
- * @param infrastructureExists the infrastructure object is there
- * @param infrastructure its state
- * @param controlPlaneExists the control plane object is there
- * @param controlPlaneDesired what was declared of it
- * @param controlPlane its state
+ * @param infrastructureExists the infrastructure object exists
+ * @param infrastructure the infrastructure object's observed state
+ * @param controlPlaneExists the control plane object exists
+ * @param controlPlaneDesired the control plane's desired state
+ * @param controlPlane the control plane's observed state
  * @param workers all machines, summed up
  * @param workload the link to the workload cluster, as last published
  * @param now instant of planning
@@ -67,11 +67,11 @@ record ClusterSummary(
         snapshot.now());
   }
 
-  /** What is known of the link without looking. */
+  /** The stored state of the link, which counts until the link is opened. */
   WorkloadWatchRequest.Known known() {
     boolean settled =
         workers.map(all -> isSettled(all.getWorkers())).orElse(true)
-            && controlPlane.map(own -> isSettled(own.getCounts())).orElse(true);
+            && controlPlane.map(plane -> isSettled(plane.getCounts())).orElse(true);
     return workload
         .map(
             link ->

@@ -3,13 +3,12 @@ package io.clusterapi.cluster.planning;
 import java.time.Instant;
 
 /**
- * State of the link to a workload cluster, as its keeper sees it. Not stored; published when it
- * changes.
+ * State of the link to a workload cluster. It is not stored, and it is published when it changes.
  *
  * @param connected the API server answers and accepts our credentials
- * @param message why not; empty when connected
- * @param lastProbeSuccess when it last answered, null if never; while connected, when the link came
- *     up
+ * @param message why the link is down; empty when connected
+ * @param lastProbeSuccess when the API server last answered, null if never; while connected, when
+ *     the link came up
  * @param kubeadmConfigPresent kubeadm finished its first init
  */
 public record LinkObservation(

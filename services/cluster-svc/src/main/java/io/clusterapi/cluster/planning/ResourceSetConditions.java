@@ -14,22 +14,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says on ClusterResourceSets how it goes with one of the clusters they select.
+ * Reports one cluster's outcome in the conditions of the ClusterResourceSets that select it.
  *
- * <p>A problem replaces success, and the same cluster's success ends it. Of several clusters with a
- * problem the first stays named: a change of the set is news to all of them, and they would name
- * themselves in turn without end.
+ * <p>A problem replaces success, and only the same cluster's success clears it. If several clusters
+ * have a problem, the first stays named. A change of the set replans all of them, so they would
+ * otherwise overwrite each other without end.
  */
 final class ResourceSetConditions {
   private static final String TYPE = "ResourcesApplied";
   private static final String PAUSED = "Paused";
 
   /**
-   * @param reason upstream's word; only {@code Applied} is good
-   * @param message what is wrong, without the cluster
+   * @param reason upstream's reason; only {@code Applied} means success
+   * @param message the problem, without the cluster's name
    */
   record Outcome(ClusterReason reason, String message) {
-    /** Not reported, unless the set still reports an earlier problem with the cluster. */
+    /** Reported only to replace an earlier problem of the same cluster. */
     static final Outcome UNDER_WAY = new Outcome(ClusterReason.NotApplied, "not applied yet");
   }
 
@@ -41,32 +41,37 @@ final class ResourceSetConditions {
     this.prefix = "Cluster " + cluster.getMetadata().getName() + ": ";
   }
 
-  /** Nothing of a paused set is applied. */
+  /** A paused set applies no resource. */
   static boolean isPaused(ClusterResourceSet set) {
     return set.getMetadata().getAnnotations() != null
         && set.getMetadata().getAnnotations().containsKey(ClusterController.PAUSED);
   }
 
-  Optional<Effect> say(ClusterResourceSet set, Outcome outcome) {
+  Optional<Effect> report(ClusterResourceSet set, Outcome outcome) {
     boolean failed = isFailed(set);
-    boolean mine = failed && isMine(set);
-    if ((failed && !mine) || (outcome == Outcome.UNDER_WAY && !mine)) {
-      return isPaused(set) == isSaidToBePaused(set)
+    boolean thisCluster = failed && namesThisCluster(set);
+    if ((failed && !thisCluster) || (outcome == Outcome.UNDER_WAY && !thisCluster)) {
+      return isPaused(set) == hasPausedCondition(set)
           ? Optional.empty()
-          : Optional.of(updated(set, new Note(pause(set), prefix + pause(set).name())));
+          : Optional.of(
+              updateConditions(set, new Note(pauseReason(set), prefix + pauseReason(set).name())));
     }
     return outcome.reason() == ClusterReason.Applied
-        ? said(set, outcome, prefix + "applied")
-        : said(
+        ? setApplied(set, outcome, prefix + "applied")
+        : setApplied(
             set,
             new Outcome(outcome.reason(), prefix + outcome.message()),
             prefix + outcome.message());
   }
 
-  /** Nothing of the set is to be applied to the cluster any more, so nobody else would end it. */
-  Optional<Effect> released(ClusterResourceSet set) {
-    return isFailed(set) && isMine(set)
-        ? said(set, new Outcome(ClusterReason.Applied, ""), prefix + "nothing is left to apply")
+  /**
+   * Clears this cluster's problem when the set no longer applies to it. No other cluster would
+   * clear it.
+   */
+  Optional<Effect> clearProblem(ClusterResourceSet set) {
+    return isFailed(set) && namesThisCluster(set)
+        ? setApplied(
+            set, new Outcome(ClusterReason.Applied, ""), prefix + "nothing is left to apply")
         : Optional.empty();
   }
 
@@ -74,21 +79,21 @@ final class ResourceSetConditions {
     return set.getStatus() != null && Conditions.isFalse(set.getStatus().conditions, TYPE);
   }
 
-  private boolean isMine(ClusterResourceSet set) {
+  private boolean namesThisCluster(ClusterResourceSet set) {
     return Conditions.message(set.getStatus().conditions, TYPE).startsWith(prefix);
   }
 
-  private static boolean isSaidToBePaused(ClusterResourceSet set) {
+  private static boolean hasPausedCondition(ClusterResourceSet set) {
     return set.getStatus() != null && Conditions.isTrue(set.getStatus().conditions, PAUSED);
   }
 
-  private static ClusterReason pause(ClusterResourceSet set) {
+  private static ClusterReason pauseReason(ClusterResourceSet set) {
     return isPaused(set) ? ClusterReason.Paused : ClusterReason.NotPaused;
   }
 
-  private Optional<Effect> said(ClusterResourceSet set, Outcome outcome, String because) {
+  private Optional<Effect> setApplied(ClusterResourceSet set, Outcome outcome, String because) {
     return Optional.of(
-        updated(
+        updateConditions(
             set,
             new Note(outcome.reason(), because),
             Conditions.of(
@@ -98,13 +103,13 @@ final class ResourceSetConditions {
                 outcome.message())));
   }
 
-  private Effect updated(ClusterResourceSet set, Note because, Condition... changes) {
+  private Effect updateConditions(ClusterResourceSet set, Note because, Condition... changes) {
     ClusterResourceSet next = Mapper.copy(set, ClusterResourceSet.class);
     if (next.getStatus() == null) {
       next.setStatus(new ClusterResourceSetStatus());
     }
     List<Condition> all = new ArrayList<>(List.of(changes));
-    all.add(Conditions.of(PAUSED, isPaused(set), pause(set).name(), ""));
+    all.add(Conditions.of(PAUSED, isPaused(set), pauseReason(set).name(), ""));
     next.getStatus().conditions =
         Conditions.setAll(
             next.getStatus().conditions, all, next.getMetadata().getGeneration(), now);

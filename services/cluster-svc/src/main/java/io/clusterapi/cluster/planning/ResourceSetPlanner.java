@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 
 /**
  * Applies the ConfigMaps and Secrets of matching ClusterResourceSets to a cluster once its API
- * answers, and records that in the cluster's ClusterResourceSetBinding. ApplyOnce creates absent
- * objects and never looks again. Reconcile applies them again when the contents change, and removes
- * what the contents no longer have.
+ * answers, and records them in the cluster's ClusterResourceSetBinding. ApplyOnce creates absent
+ * objects once. Reconcile applies them again when the contents change, and removes the fields that
+ * the contents no longer have.
  */
 public final class ResourceSetPlanner implements ClusterPlanner {
   public static final String OPERATION = "apply-resource";
@@ -46,7 +46,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
   public List<Effect> plan(ClusterSnapshot snapshot) {
     Optional<Cluster> found = snapshot.all(Cluster.class).stream().findFirst();
     if (found.isEmpty()) {
-      // The record of a cluster goes with it, though the sets, which own it too, live on.
+      // The binding is deleted with its Cluster, although the sets also own it and still exist.
       return snapshot.all(ClusterResourceSetBinding.class).stream()
           .<Effect>map(
               binding ->
@@ -56,8 +56,8 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     }
     Cluster cluster = found.get();
     PlanningScope<Cluster, Void> scope = new PlanningScope<>(cluster, snapshot, Void.class, null);
-    // Upstream's vSphere template labels its set with the cluster's name, which makes it one of
-    // this cluster's objects instead of one for all clusters of the namespace.
+    // Upstream's vSphere template labels its set with the cluster's name. Such a set belongs to the
+    // cluster's own objects, not to the shared objects of the namespace.
     List<ClusterResourceSet> all =
         Stream.concat(
                 snapshot.shared(ClusterResourceSet.class).stream(),
@@ -66,7 +66,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
             .toList();
     ResourceSetConditions conditions = new ResourceSetConditions(cluster, snapshot.now());
     if (cluster.getMetadata().getDeletionTimestamp() != null) {
-      all.forEach(set -> conditions.released(set).ifPresent(scope::effect));
+      all.forEach(set -> conditions.clearProblem(set).ifPresent(scope::effect));
       return scope.build().effects();
     }
     List<ClusterResourceSet> sets = all.stream().filter(set -> matches(set, cluster)).toList();
@@ -78,24 +78,24 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     ClusterResourceSetBinding binding =
         before
             .map(known -> Mapper.copy(known, ClusterResourceSetBinding.class))
-            .orElseGet(() -> empty(cluster));
+            .orElseGet(() -> newBinding(cluster));
     List<ResourceSetBinding> rows = rows(binding, sets);
     binding.getSpec().bindings = rows;
-    Map<String, String> failures = takeOutcomes(rows, sets, scope);
+    Map<String, String> failures = recordOutcomes(rows, sets, scope);
     all.stream()
         .filter(set -> !sets.contains(set))
-        .forEach(set -> conditions.released(set).ifPresent(scope::effect));
+        .forEach(set -> conditions.clearProblem(set).ifPresent(scope::effect));
     for (ClusterResourceSet set : sets) {
       ResourceSetBinding row = row(rows, set);
-      missingRows(row, set);
-      conditions.say(set, outcome(set, row, failures, snapshot)).ifPresent(scope::effect);
+      addMissingRows(row, set);
+      conditions.report(set, outcome(set, row, failures, snapshot)).ifPresent(scope::effect);
     }
-    if (reachable(cluster, snapshot) && !ClusterController.isPaused(cluster)) {
+    if (isReachable(cluster, snapshot) && !ClusterController.isPaused(cluster)) {
       sets.stream()
           .filter(set -> !ResourceSetConditions.isPaused(set))
-          .forEach(set -> begin(set, rows, scope));
+          .forEach(set -> applyOutdated(set, rows, scope));
     }
-    owners(binding, cluster, sets);
+    setOwners(binding, cluster, sets);
     Note because = new Note(ClusterReason.ResourcesApplied, "the record of the applied resources");
     scope.effect(
         before.isPresent()
@@ -112,14 +112,14 @@ public final class ResourceSetPlanner implements ClusterPlanner {
             set.getSpec().clusterSelector, labels == null ? Map.of() : labels);
   }
 
-  private static boolean reachable(Cluster cluster, ClusterSnapshot snapshot) {
+  private static boolean isReachable(Cluster cluster, ClusterSnapshot snapshot) {
     return cluster.getStatus() != null
         && cluster.getStatus().initialization != null
         && Boolean.TRUE.equals(cluster.getStatus().initialization.controlPlaneInitialized)
         && snapshot.view(WorkloadObserved.class).map(WorkloadObserved::getConnected).orElse(false);
   }
 
-  private static ClusterResourceSetBinding empty(Cluster cluster) {
+  private static ClusterResourceSetBinding newBinding(Cluster cluster) {
     ClusterResourceSetBinding binding = new ClusterResourceSetBinding();
     binding.setMetadata(
         new ObjectMetaBuilder()
@@ -132,7 +132,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     return binding;
   }
 
-  /** One row for every matching set; rows of sets that match no more go. */
+  /** One row for every matching set. Rows of sets that no longer match are dropped. */
   private static List<ResourceSetBinding> rows(
       ClusterResourceSetBinding binding, List<ClusterResourceSet> sets) {
     List<ResourceSetBinding> rows = new ArrayList<>();
@@ -157,9 +157,9 @@ public final class ResourceSetPlanner implements ClusterPlanner {
   /**
    * Records the outcomes of operations.
    *
-   * @return why something of a set could not be applied, by name of the set
+   * @return the first failure of each set, by the set's name
    */
-  private static Map<String, String> takeOutcomes(
+  private static Map<String, String> recordOutcomes(
       List<ResourceSetBinding> rows,
       List<ClusterResourceSet> sets,
       PlanningScope<Cluster, Void> scope) {
@@ -167,18 +167,19 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     Map<String, String> failures = new HashMap<>();
     for (Operation operation : scope.operations(OPERATION)) {
       OperationState state = operation.state().orElseThrow();
-      ObjectNode request = tree(state.intent().request());
+      ObjectNode request = parseRequest(state.intent().request());
       String set = request.path("set").asText();
       switch (state.phase()) {
         case SUCCEEDED -> {
           rows.stream()
-              .filter(one -> one.clusterResourceSetName.equals(set))
-              .forEach(one -> applied(one, request, snapshot));
+              .filter(entry -> entry.clusterResourceSetName.equals(set))
+              .forEach(entry -> markApplied(entry, request, snapshot));
           operation.forget();
         }
         case FAILED, RETRYING -> {
-          // Kept while it is wanted: a failed one that is forgotten would be begun again at once.
-          // What a set names no more must not reach a cluster that answers again next week.
+          // A failed operation is kept while it is wanted, or it would begin again at once. It is
+          // dropped when the set no longer names its resource, which must not reach a cluster that
+          // comes back later.
           if (isNamed(request, sets, snapshot) && isCurrent(request, snapshot)) {
             failures.putIfAbsent(set, operation.problem().orElseThrow());
           } else {
@@ -195,24 +196,24 @@ public final class ResourceSetPlanner implements ClusterPlanner {
 
   private static ResourceSetBinding row(List<ResourceSetBinding> rows, ClusterResourceSet set) {
     return rows.stream()
-        .filter(one -> one.clusterResourceSetName.equals(set.getMetadata().getName()))
+        .filter(entry -> entry.clusterResourceSetName.equals(set.getMetadata().getName()))
         .findFirst()
         .orElseThrow();
   }
 
-  /** Records also what a set names and the cluster does not have. */
-  private static void missingRows(ResourceSetBinding row, ClusterResourceSet set) {
+  /** Adds a row for each resource that the set names and that is not applied yet. */
+  private static void addMissingRows(ResourceSetBinding row, ClusterResourceSet set) {
     List<ResourceBinding> resources =
         new ArrayList<>(row.resources == null ? List.of() : row.resources);
     resources.removeIf(
-        one ->
-            !Boolean.TRUE.equals(one.applied)
-                && set.getSpec().resources.stream().noneMatch(named -> isOf(one, named)));
-    for (ResourceRef named : set.getSpec().resources) {
-      if (resources.stream().noneMatch(one -> isOf(one, named))) {
+        entry ->
+            !Boolean.TRUE.equals(entry.applied)
+                && set.getSpec().resources.stream().noneMatch(reference -> isOf(entry, reference)));
+    for (ResourceRef reference : set.getSpec().resources) {
+      if (resources.stream().noneMatch(entry -> isOf(entry, reference))) {
         ResourceBinding missing = new ResourceBinding();
-        missing.kind = named.kind;
-        missing.name = named.name;
+        missing.kind = reference.kind;
+        missing.name = reference.name;
         missing.applied = false;
         resources.add(missing);
       }
@@ -220,44 +221,47 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     row.resources = resources;
   }
 
-  private static boolean isOf(ResourceBinding row, ResourceRef named) {
-    return row.kind.equals(named.kind) && row.name.equals(named.name);
+  private static boolean isOf(ResourceBinding row, ResourceRef reference) {
+    return row.kind.equals(reference.kind) && row.name.equals(reference.name);
   }
 
-  /** How it goes with one set: what stands in the way first, as upstream looks at it. */
+  /** The outcome of one set. The first problem counts, in upstream's order of checks. */
   private static ResourceSetConditions.Outcome outcome(
       ClusterResourceSet set,
       ResourceSetBinding row,
       Map<String, String> failures,
       ClusterSnapshot snapshot) {
-    for (ResourceRef named : set.getSpec().resources) {
-      Optional<ResourceChanged> source = source(named.kind, named.name, snapshot);
+    for (ResourceRef reference : set.getSpec().resources) {
+      Optional<ResourceChanged> source = source(reference.kind, reference.name, snapshot);
       if (source.isEmpty()) {
         return new ResourceSetConditions.Outcome(
             ClusterReason.InternalError,
-            named.kind + " " + named.name + " does not exist in the namespace of the Cluster");
+            reference.kind
+                + " "
+                + reference.name
+                + " does not exist in the namespace of the Cluster");
       }
-      if (isOfWrongType(named, source.get())) {
+      if (isOfWrongType(reference, source.get())) {
         return new ResourceSetConditions.Outcome(
             ClusterReason.WrongSecretType,
             "Secret %s has type \"%s\", only %s is applied"
-                .formatted(named.name, source.get().getType(), SECRET_TYPE));
+                .formatted(reference.name, source.get().getType(), SECRET_TYPE));
       }
     }
     String failure = failures.get(set.getMetadata().getName());
     if (failure != null) {
       return new ResourceSetConditions.Outcome(ClusterReason.NotApplied, failure);
     }
-    return row.resources.stream().allMatch(one -> Boolean.TRUE.equals(one.applied))
+    return row.resources.stream().allMatch(entry -> Boolean.TRUE.equals(entry.applied))
         ? new ResourceSetConditions.Outcome(ClusterReason.Applied, "")
         : ResourceSetConditions.Outcome.UNDER_WAY;
   }
 
-  private static boolean isOfWrongType(ResourceRef named, ResourceChanged source) {
-    return named.kind.equals("Secret") && !source.getType().equals(SECRET_TYPE);
+  private static boolean isOfWrongType(ResourceRef reference, ResourceChanged source) {
+    return reference.kind.equals("Secret") && !source.getType().equals(SECRET_TYPE);
   }
 
-  /** Whether a set that selects the cluster still names what is applied, and that is there. */
+  /** Whether a matching set still names the operation's resource, and the resource exists. */
   private static boolean isNamed(
       ObjectNode request, List<ClusterResourceSet> sets, ClusterSnapshot snapshot) {
     String kind = request.path("kind").asText();
@@ -270,8 +274,8 @@ public final class ResourceSetPlanner implements ClusterPlanner {
   }
 
   /**
-   * What a set names. A chart may give all its objects the cluster's label, and what has it is told
-   * among the cluster's own.
+   * Finds a set's resource. A chart may put the cluster's label on all its objects, so the resource
+   * may be among the cluster's own records or the shared records.
    */
   private static Optional<ResourceChanged> source(
       String kind, String name, ClusterSnapshot snapshot) {
@@ -286,14 +290,14 @@ public final class ResourceSetPlanner implements ClusterPlanner {
         .orElse(false);
   }
 
-  private static void applied(
+  private static void markApplied(
       ResourceSetBinding row, ObjectNode request, ClusterSnapshot snapshot) {
     List<ResourceBinding> resources =
         new ArrayList<>(row.resources == null ? List.of() : row.resources);
     resources.removeIf(
-        one ->
-            one.kind.equals(request.path("kind").asText())
-                && one.name.equals(request.path("name").asText()));
+        entry ->
+            entry.kind.equals(request.path("kind").asText())
+                && entry.name.equals(request.path("name").asText()));
     ResourceBinding done = new ResourceBinding();
     done.kind = request.path("kind").asText();
     done.name = request.path("name").asText();
@@ -304,7 +308,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     row.resources = resources;
   }
 
-  private static void begin(
+  private static void applyOutdated(
       ClusterResourceSet set, List<ResourceSetBinding> rows, PlanningScope<Cluster, Void> scope) {
     ResourceSetBinding row = row(rows, set);
     boolean once = !"Reconcile".equals(set.getSpec().strategy);
@@ -315,19 +319,19 @@ public final class ResourceSetPlanner implements ClusterPlanner {
       }
       String digest = source.get().getDigest();
       Optional<ResourceBinding> done =
-          row.resources.stream().filter(one -> isOf(one, resource)).findFirst();
+          row.resources.stream().filter(entry -> isOf(entry, resource)).findFirst();
       boolean current =
-          done.filter(one -> Boolean.TRUE.equals(one.applied))
-              .map(one -> once || ("sha256:" + digest).equals(one.hash))
+          done.filter(entry -> Boolean.TRUE.equals(entry.applied))
+              .map(entry -> once || ("sha256:" + digest).equals(entry.hash))
               .orElse(false);
       if (!current) {
-        boolean again = done.filter(one -> Boolean.TRUE.equals(one.applied)).isPresent();
-        apply(set, resource, digest, once, again, scope);
+        boolean again = done.filter(entry -> Boolean.TRUE.equals(entry.applied)).isPresent();
+        beginApply(set, resource, digest, once, again, scope);
       }
     }
   }
 
-  private static void apply(
+  private static void beginApply(
       ClusterResourceSet set,
       ResourceRef resource,
       String digest,
@@ -356,7 +360,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
                 name));
   }
 
-  private static void owners(
+  private static void setOwners(
       ClusterResourceSetBinding binding, Cluster cluster, List<ClusterResourceSet> sets) {
     List<OwnerReference> owners = new ArrayList<>();
     owners.add(
@@ -378,7 +382,7 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     binding.getMetadata().setOwnerReferences(owners);
   }
 
-  private static ObjectNode tree(String text) {
+  private static ObjectNode parseRequest(String text) {
     try {
       return (ObjectNode) Mapper.json().readTree(text);
     } catch (IOException e) {

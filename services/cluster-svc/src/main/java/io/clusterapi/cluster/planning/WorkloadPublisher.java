@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Publishes what the link to a workload cluster sees: the link itself and every Node. */
+/** Publishes the state of the link to a workload cluster, and every Node. */
 public final class WorkloadPublisher implements ClusterPlanner {
 
   @Override
@@ -40,9 +40,8 @@ public final class WorkloadPublisher implements ClusterPlanner {
       return retractAll(snapshot);
     }
     List<Effect> effects = new ArrayList<>();
-    // Of this Cluster's own link: what the link to an earlier one of its name saw stays in the
-    // cluster while anything is stored there, and told kubeadm's first init of a cluster to be
-    // made.
+    // Observations are read by the Cluster's UID. Those of an earlier Cluster of this name may
+    // still be held, and would report a new cluster as initialized.
     String uid = cluster.get().getMetadata().getUid();
     snapshot
         .observation(LinkObservation.class, uid)
@@ -51,10 +50,10 @@ public final class WorkloadPublisher implements ClusterPlanner {
                 effects.add(
                     new Effect.Publish(
                         Topics.WORKLOAD_OBSERVED.name(),
-                        workload(cluster.get(), link, published(cluster.get(), snapshot)))));
+                        workloadRecord(cluster.get(), link, published(cluster.get(), snapshot)))));
     snapshot
         .observation(NodesObservation.class, uid)
-        .ifPresent(nodes -> nodes(cluster.get(), nodes, snapshot, effects));
+        .ifPresent(nodes -> publishNodes(cluster.get(), nodes, snapshot, effects));
     return effects;
   }
 
@@ -74,18 +73,18 @@ public final class WorkloadPublisher implements ClusterPlanner {
     return effects;
   }
 
-  private static void nodes(
+  private static void publishNodes(
       Cluster cluster,
       NodesObservation observation,
       ClusterSnapshot snapshot,
       List<Effect> effects) {
-    Set<String> living = new HashSet<>();
+    Set<String> existing = new HashSet<>();
     for (NodeObservation node : observation.nodes()) {
-      living.add(node.name());
-      effects.add(new Effect.Publish(Topics.NODE_OBSERVED.name(), node(cluster, node)));
+      existing.add(node.name());
+      effects.add(new Effect.Publish(Topics.NODE_OBSERVED.name(), nodeRecord(cluster, node)));
     }
     snapshot.views(NodeObserved.class).stream()
-        .filter(node -> !living.contains(node.getMeta().getName()))
+        .filter(node -> !existing.contains(node.getMeta().getName()))
         .forEach(node -> effects.add(retract(node)));
   }
 
@@ -101,15 +100,16 @@ public final class WorkloadPublisher implements ClusterPlanner {
   }
 
   /**
-   * What a link tells, with what an earlier process told where this one knows nothing yet: a
-   * restart is no change of the cluster, so it publishes nothing of a link that answers as before,
-   * and takes nothing back of one that does not answer.
+   * Merges the link's state with the published record, which an earlier process may have written. A
+   * restart does not change the cluster. So a link that still answers publishes nothing new, and a
+   * broken link keeps its last success and its kubeadm-config.
    */
-  private static WorkloadObserved workload(
+  private static WorkloadObserved workloadRecord(
       Cluster cluster, LinkObservation link, Optional<WorkloadObserved> before) {
-    boolean asBefore = link.connected() && before.map(WorkloadObserved::getConnected).orElse(false);
+    boolean stillConnected =
+        link.connected() && before.map(WorkloadObserved::getConnected).orElse(false);
     Instant lastSuccess =
-        asBefore || link.lastProbeSuccess() == null
+        stillConnected || link.lastProbeSuccess() == null
             ? before.map(WorkloadObserved::getLastProbeSuccess).orElse(link.lastProbeSuccess())
             : link.lastProbeSuccess();
     return WorkloadObserved.newBuilder()
@@ -134,7 +134,7 @@ public final class WorkloadPublisher implements ClusterPlanner {
         .build();
   }
 
-  private static NodeObserved node(Cluster cluster, NodeObservation node) {
+  private static NodeObserved nodeRecord(Cluster cluster, NodeObservation node) {
     Map<String, String> conditions = new TreeMap<>();
     Map<String, Instant> since = new TreeMap<>();
     node.conditions()

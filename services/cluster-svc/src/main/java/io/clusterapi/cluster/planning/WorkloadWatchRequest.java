@@ -1,31 +1,31 @@
 package io.clusterapi.cluster.planning;
 
 /**
- * Wish for a standing link to a workload cluster.
+ * A request for a standing link to a workload cluster.
  *
  * @param kubeconfigSecret Secret with the kubeconfig, in the Cluster's namespace
- * @param endpoint host and port it leads to; another endpoint is another link
- * @param known what is stored of the link and of those who wait for it
+ * @param endpoint host and port of the API server; a changed endpoint replaces the link
+ * @param known the stored state of the link and of the cluster's machines
  */
 public record WorkloadWatchRequest(String kubeconfigSecret, String endpoint, Known known) {
   /**
-   * What is known before the link is opened, as after a restart of the service.
+   * The stored state, which counts until the link is opened, as after a restart of the service.
    *
    * @param answered the API server answered when it was last asked
    * @param kubeadmConfig kubeadm finished its first init
-   * @param settled all machines are there and ready: nobody waits for news of the cluster's Nodes
+   * @param settled all machines exist and are ready, so no planner waits for Node events
    */
   public record Known(boolean answered, boolean kubeadmConfig, boolean settled) {
     public static final Known NOTHING = new Known(false, false, false);
 
-    /** Whether what is stored may stand for a while without being looked at again. */
-    public boolean mayStand() {
+    /** Whether the link may open later, because the stored state is good enough until then. */
+    public boolean allowsDelay() {
       return answered && settled;
     }
   }
 
-  /** Whether both are served by the same link. */
-  public boolean leadsAs(WorkloadWatchRequest other) {
+  /** Whether the same link serves both requests. */
+  public boolean hasSameTarget(WorkloadWatchRequest other) {
     return kubeconfigSecret.equals(other.kubeconfigSecret) && endpoint.equals(other.endpoint);
   }
 }

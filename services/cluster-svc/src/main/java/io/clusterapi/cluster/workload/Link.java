@@ -24,26 +24,24 @@ import java.util.concurrent.ExecutorService;
 import org.jboss.logging.Logger;
 
 /**
- * The link to one workload cluster: connects, watches Nodes, notices when it breaks, connects
- * again. All state changes run under the object's lock; nothing in here waits.
+ * The link to one workload cluster. It connects, watches Nodes, detects a broken connection and
+ * reconnects. All state changes hold the object's lock and never block.
  */
 final class Link {
   private static final Logger LOG = Logger.getLogger(Link.class);
 
-  /**
-   * A control plane that is being made answers within seconds; asking costs one refused connection.
-   */
+  /** A new control plane answers within seconds, and a probe costs only one refused connection. */
   private static final Duration FIRST_RETRY = Duration.ofMillis(150);
 
-  private static final Duration LONGEST_RETRY_BEFORE = Duration.ofSeconds(2);
-  private static final Duration LONGEST_RETRY_AFTER = Duration.ofSeconds(30);
+  private static final Duration MAX_RETRY_NEW_CLUSTER = Duration.ofSeconds(2);
+  private static final Duration MAX_RETRY = Duration.ofSeconds(30);
 
   /**
-   * How long a kubeconfig serves for asking an API server that has not answered yet. To read it and
-   * to set up TLS again for each of some dozen refused connections of a cluster in the making costs
-   * more than the asking.
+   * How long a kubeconfig is reused for an API server that has not answered yet. A new cluster
+   * refuses dozens of probes. Reading the Secret and setting up TLS for each would cost more than
+   * the probes.
    */
-  private static final Duration KUBECONFIG_KEPT = Duration.ofSeconds(10);
+  private static final Duration KUBECONFIG_REUSE = Duration.ofSeconds(10);
 
   private static final long NOT_DEFERRED = -1;
 
@@ -62,20 +60,20 @@ final class Link {
   private NodeWatch watch;
   private Probes probes;
   private Pings pings;
-  private LinkObservation told;
-  private Duration retry = FIRST_RETRY;
+  private LinkObservation reported;
+  private Duration retryDelay = FIRST_RETRY;
   private boolean everConnected;
-  private boolean kubeadmConfig;
+  private boolean kubeadmConfigPresent;
   private Instant lastSuccess;
   private long kubeconfigReadAt;
-  private long deferred = NOT_DEFERRED;
+  private long deferralTimer = NOT_DEFERRED;
   private boolean nodesKnown;
   private boolean closed;
 
   /**
-   * @param clusterUid key of the facts told: a Cluster made anew has a link of its own
-   * @param interest a cluster that answered when it was last asked counts as answering when this
-   *     link begins: that the service was away is not the cluster's failure
+   * @param clusterUid key of the observations, so that a recreated Cluster has its own link
+   * @param watchRequest if the cluster answered its last probe, it counts as answering now: the
+   *     service's downtime is not the cluster's failure
    */
   Link(
       ClusterKey clusterKey,
@@ -98,67 +96,70 @@ final class Link {
     this.clock = clock;
     this.observations = observations;
     this.pace = pace;
-    this.kubeadmConfig = watchRequest.known().kubeadmConfig();
+    this.kubeadmConfigPresent = watchRequest.known().kubeadmConfig();
     if (watchRequest.known().answered()) {
       this.everConnected = true;
       this.lastSuccess = clock.instant();
     }
   }
 
-  /** Opens it at its place within the interval, or when somebody waits for it. */
+  /**
+   * Opens the link at its place within the interval, unless {@link #openIfDeferred} comes first.
+   */
   synchronized void openWithin(Duration interval) {
     long delay = Math.max(1, (long) (interval.toMillis() * ProbePace.phase(clusterKey.toString())));
-    deferred = vertx.setTimer(delay, timer -> hasten());
+    deferralTimer = vertx.setTimer(delay, timer -> openIfDeferred());
   }
 
-  /** Whether it waits for its place within the interval. */
+  /** Whether the link waits for its place within the interval. */
   synchronized boolean isDeferred() {
-    return deferred != NOT_DEFERRED && !closed;
+    return deferralTimer != NOT_DEFERRED && !closed;
   }
 
-  /** Opens it now if it was put off. */
-  void hasten() {
+  /** Opens the link now if it is deferred. */
+  void openIfDeferred() {
     synchronized (this) {
-      if (deferred == NOT_DEFERRED || closed) {
+      if (deferralTimer == NOT_DEFERRED || closed) {
         return;
       }
-      vertx.cancelTimer(deferred);
-      deferred = NOT_DEFERRED;
+      vertx.cancelTimer(deferralTimer);
+      deferralTimer = NOT_DEFERRED;
     }
     open();
   }
 
   void open() {
-    guarded(
+    runGuarded(
         () ->
             secrets
                 .secret(clusterKey.namespace(), secretName)
                 .emitOn(workers)
                 .subscribe()
                 .with(
-                    secret -> guarded(() -> connect(secret)),
-                    failure -> failed(failure.getMessage())));
+                    secret -> runGuarded(() -> connect(secret)),
+                    failure -> disconnectAndRetry(failure.getMessage())));
   }
 
   /**
-   * A step nobody expected to fail must not end the link: nobody would open it again before the
-   * service is restarted. What is wrong may stay wrong, so the next try is not hurried.
+   * Reopens the link after an unexpected exception; otherwise it would stay down until a restart.
+   * The cause may last, so the retry waits.
    */
-  private void guarded(Runnable step) {
+  private void runGuarded(Runnable step) {
     try {
       step.run();
     } catch (RuntimeException unexpected) {
       LOG.errorf(unexpected, "reopening the link to workload cluster %s", clusterKey);
       synchronized (this) {
-        retry = LONGEST_RETRY_BEFORE;
-        failed("the link failed unexpectedly: " + unexpected.getClass().getSimpleName());
+        retryDelay = MAX_RETRY_NEW_CLUSTER;
+        disconnectAndRetry(
+            "the link failed unexpectedly: " + unexpected.getClass().getSimpleName());
       }
     }
   }
 
   synchronized void close() {
     closed = true;
-    vertx.cancelTimer(deferred);
+    vertx.cancelTimer(deferralTimer);
     disconnect();
   }
 
@@ -172,139 +173,145 @@ final class Link {
             .map(data -> data.get("value"))
             .map(value -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
     if (kubeconfig.isEmpty()) {
-      failed("Secret " + clusterKey.namespace() + "/" + secretName + " has no key value");
+      disconnectAndRetry(
+          "Secret " + clusterKey.namespace() + "/" + secretName + " has no key value");
       return;
     }
     try {
       connection = clients.connect(clusterKey.toString(), kubeconfig.get());
     } catch (WorkloadException e) {
-      failed(e.getMessage());
+      disconnectAndRetry(e.getMessage());
       return;
     }
     kubeconfigReadAt = System.nanoTime();
-    ask(connection);
+    probeUntilConnected(connection);
   }
 
-  private void ask(WorkloadConnection mine) {
-    mine.probe()
+  private void probeUntilConnected(WorkloadConnection attempt) {
+    attempt
+        .probe()
         .whenComplete(
             (done, failure) -> {
               if (failure == null) {
-                workers.execute(() -> guarded(() -> connected(mine)));
+                workers.execute(() -> runGuarded(() -> onConnected(attempt)));
               } else {
-                refused(mine, WorkloadException.of("probe " + clusterKey, failure));
+                onConnectFailed(attempt, WorkloadException.of("probe " + clusterKey, failure));
               }
             });
   }
 
-  private synchronized void refused(WorkloadConnection mine, WorkloadException failure) {
-    if (connection != mine) {
+  private synchronized void onConnectFailed(WorkloadConnection attempt, WorkloadException failure) {
+    if (connection != attempt) {
       return;
     }
-    boolean askAgain =
+    boolean keepClient =
         !everConnected
             && failure.problem() == WorkloadException.Problem.UNREACHABLE
-            && System.nanoTime() - kubeconfigReadAt < KUBECONFIG_KEPT.toNanos();
-    if (!askAgain) {
+            && System.nanoTime() - kubeconfigReadAt < KUBECONFIG_REUSE.toNanos();
+    if (!keepClient) {
       disconnect();
     }
-    tellBroken(failure.getMessage());
+    reportBrokenAndRetry(failure.getMessage());
   }
 
-  private void connected(WorkloadConnection mine) {
+  private void onConnected(WorkloadConnection attempt) {
     boolean known;
     synchronized (this) {
-      if (closed || connection != mine) {
+      if (closed || connection != attempt) {
         return;
       }
       LOG.debugf("workload cluster %s answers", clusterKey);
-      // What is published stands already: it is looked at when the Nodes are known, in one turn.
-      known = everConnected && told == null;
+      // After a restart the published state is still valid. It is confirmed together with the
+      // Nodes, in one reconciliation.
+      known = everConnected && reported == null;
       everConnected = true;
-      retry = FIRST_RETRY;
+      retryDelay = FIRST_RETRY;
       lastSuccess = clock.instant();
-      probes = probes(mine);
-      pings = new Pings(mine::ping, pace.ping(), this::startTimer, probes::askNow);
-      mine.whenWatchResumes(() -> workers.execute(() -> guarded(() -> listAndWatch(mine))));
-      listAndWatch(mine);
+      probes = createProbes(attempt);
+      pings = new Pings(attempt::ping, pace.ping(), this::startTimer, probes::probeNow);
+      attempt.whenWatchResumes(
+          () -> workers.execute(() -> runGuarded(() -> listAndWatch(attempt))));
+      listAndWatch(attempt);
       probes.start();
     }
     if (!known) {
-      checkKubeadmConfig(mine);
+      checkKubeadmConfig(attempt);
     }
   }
 
-  private synchronized void listAndWatch(WorkloadConnection mine) {
-    if (closed || connection != mine) {
+  private synchronized void listAndWatch(WorkloadConnection attempt) {
+    if (closed || connection != attempt) {
       return;
     }
     if (watch != null) {
       watch.close();
     }
     nodesKnown = false;
-    NodeWatch started = mine.watchNodes(new Listener(probes));
+    NodeWatch started = attempt.watchNodes(new Listener(probes));
     watch = started;
-    started.synced().thenAccept(nodes -> workers.execute(() -> guarded(() -> nodesKnown(started))));
+    started
+        .synced()
+        .thenAccept(nodes -> workers.execute(() -> runGuarded(() -> onNodesListed(started))));
   }
 
-  private void nodesKnown(NodeWatch listed) {
+  private void onNodesListed(NodeWatch listed) {
     synchronized (this) {
       if (closed || watch != listed) {
         return;
       }
       nodesKnown = true;
-      tell(new LinkObservation(true, "", lastSuccess, kubeadmConfig));
+      report(new LinkObservation(true, "", lastSuccess, kubeadmConfigPresent));
     }
-    nodesChanged();
+    reportNodes();
   }
 
-  private void checkKubeadmConfig(WorkloadConnection mine) {
+  private void checkKubeadmConfig(WorkloadConnection attempt) {
     boolean present;
     synchronized (this) {
-      present = kubeadmConfig;
+      present = kubeadmConfigPresent;
     }
     if (!present) {
       try {
-        present = mine.kubeadmConfig().exists();
+        present = attempt.kubeadmConfig().exists();
       } catch (WorkloadException e) {
         LOG.debugf("kubeadm-config of %s cannot be read: %s", clusterKey, e.getMessage());
       }
     }
     synchronized (this) {
-      if (closed || connection != mine) {
+      if (closed || connection != attempt) {
         return;
       }
-      kubeadmConfig |= present;
-      tell(new LinkObservation(true, "", lastSuccess, kubeadmConfig));
+      kubeadmConfigPresent |= present;
+      report(new LinkObservation(true, "", lastSuccess, kubeadmConfigPresent));
     }
   }
 
-  private Probes probes(WorkloadConnection mine) {
+  private Probes createProbes(WorkloadConnection attempt) {
     return new Probes(
-        mine::probe,
+        attempt::probe,
         pace,
         clusterKey.toString(),
         this::startTimer,
         System::nanoTime,
-        new Probes.Owner() {
+        new Probes.Listener() {
           @Override
-          public void answered() {
+          public void onSuccess() {
             synchronized (Link.this) {
-              if (connection != mine) {
+              if (connection != attempt) {
                 return;
               }
               lastSuccess = clock.instant();
-              if (!kubeadmConfig) {
-                // Asked for in vain at the last change of a Node, nobody would ask again: the Nodes
-                // wait for their network, which a ClusterResourceSet brings once this is known.
-                workers.execute(() -> checkKubeadmConfig(mine));
+              if (!kubeadmConfigPresent) {
+                // No further Node event may come to trigger this check. The Nodes wait for their
+                // network plug-in, and its ClusterResourceSet waits for kubeadm-config.
+                workers.execute(() -> checkKubeadmConfig(attempt));
               }
             }
           }
 
           @Override
-          public boolean failed(Throwable failure, int inARow) {
-            return !givenUp(mine, failure, inARow);
+          public boolean onFailure(Throwable failure, int inARow) {
+            return !giveUpIfLost(attempt, failure, inARow);
           }
         });
   }
@@ -314,67 +321,68 @@ final class Link {
     return () -> vertx.cancelTimer(timer);
   }
 
-  private synchronized boolean givenUp(WorkloadConnection mine, Throwable failure, int inARow) {
-    if (closed || connection != mine) {
+  private synchronized boolean giveUpIfLost(
+      WorkloadConnection attempt, Throwable failure, int inARow) {
+    if (closed || connection != attempt) {
       return true;
     }
     WorkloadException problem = WorkloadException.of("probe " + clusterKey, failure);
     boolean rotated = problem.problem() == WorkloadException.Problem.UNAUTHORIZED;
     if (rotated || inARow >= pace.failures()) {
-      failed(problem.getMessage());
+      disconnectAndRetry(problem.getMessage());
       return true;
     }
     return false;
   }
 
-  private synchronized void failed(String message) {
+  private synchronized void disconnectAndRetry(String message) {
     if (closed) {
       return;
     }
     disconnect();
-    tellBroken(message);
+    reportBrokenAndRetry(message);
   }
 
-  private synchronized void tellBroken(String message) {
+  private synchronized void reportBrokenAndRetry(String message) {
     if (closed) {
       return;
     }
-    tell(new LinkObservation(false, message, lastSuccess, kubeadmConfig));
-    Duration delay = retry;
-    Duration longest = everConnected ? LONGEST_RETRY_AFTER : LONGEST_RETRY_BEFORE;
-    retry = retry.multipliedBy(3).dividedBy(2);
-    if (retry.compareTo(longest) > 0) {
-      retry = longest;
+    report(new LinkObservation(false, message, lastSuccess, kubeadmConfigPresent));
+    Duration delay = retryDelay;
+    Duration longest = everConnected ? MAX_RETRY : MAX_RETRY_NEW_CLUSTER;
+    retryDelay = retryDelay.multipliedBy(3).dividedBy(2);
+    if (retryDelay.compareTo(longest) > 0) {
+      retryDelay = longest;
     }
     vertx.setTimer(delay.toMillis(), timer -> reopen());
   }
 
   private void reopen() {
-    WorkloadConnection mine;
+    WorkloadConnection attempt;
     synchronized (this) {
       if (closed) {
         return;
       }
-      mine = connection;
+      attempt = connection;
     }
-    if (mine == null) {
+    if (attempt == null) {
       open();
     } else {
-      guarded(() -> ask(mine));
+      runGuarded(() -> probeUntilConnected(attempt));
     }
   }
 
-  /** The link's owner hears of a change, not of every probe. */
-  private void tell(LinkObservation observation) {
+  /** Delivers an observation only if the link's state has changed. */
+  private void report(LinkObservation observation) {
     boolean same =
-        told != null
-            && told.connected() == observation.connected()
-            && told.kubeadmConfigPresent() == observation.kubeadmConfigPresent()
-            && (observation.connected() || !everConnected || !told.connected());
+        reported != null
+            && reported.connected() == observation.connected()
+            && reported.kubeadmConfigPresent() == observation.kubeadmConfigPresent()
+            && (observation.connected() || !everConnected || !reported.connected());
     if (same) {
       return;
     }
-    told = observation;
+    reported = observation;
     observations.deliver(clusterKey, clusterUid, observation);
   }
 
@@ -396,26 +404,26 @@ final class Link {
   }
 
   /**
-   * Under the lock as a whole: Nodes that were read before others must not be told after them, or a
-   * Node that became ready stays unready until something else about it changes.
+   * Reads and delivers the Nodes under one lock. If an older list were delivered last, a ready Node
+   * would stay unready until its next change.
    */
-  private synchronized void nodesChanged() {
+  private synchronized void reportNodes() {
     if (closed || watch == null || !nodesKnown) {
       return;
     }
     List<NodeObservation> nodes = watch.nodes();
     pings.setControlPlaneNodes(nodes.stream().filter(NodeObservation::controlPlane).count());
     observations.deliver(clusterKey, clusterUid, new NodesObservation(nodes));
-    if (!kubeadmConfig) {
-      WorkloadConnection mine = connection;
-      workers.execute(() -> checkKubeadmConfig(mine));
+    if (!kubeadmConfigPresent) {
+      WorkloadConnection attempt = connection;
+      workers.execute(() -> checkKubeadmConfig(attempt));
     }
   }
 
   /**
-   * Hands over and returns. Who calls it holds the watch, and closing the link waits for the watch
-   * while it holds the link: each would wait for the other, and with them every planner that asks
-   * for a link.
+   * Passes events to the worker pool. The caller holds the watch's lock, and closing the link takes
+   * the link's lock and then the watch's. Taking the link's lock here would deadlock, and block
+   * every planner that requests a link.
    */
   private final class Listener implements NodeWatch.Listener {
     private final Probes probes;
@@ -426,18 +434,18 @@ final class Link {
 
     @Override
     public void changed(NodeObservation node) {
-      workers.execute(Link.this::nodesChanged);
+      workers.execute(Link.this::reportNodes);
     }
 
     @Override
     public void gone(String nodeName, String uid) {
-      workers.execute(Link.this::nodesChanged);
+      workers.execute(Link.this::reportNodes);
     }
 
     @Override
     public void failed(WorkloadException failure) {
       LOG.debugf("watching nodes of %s: %s", clusterKey, failure.getMessage());
-      probes.askNow();
+      probes.probeNow();
     }
   }
 }

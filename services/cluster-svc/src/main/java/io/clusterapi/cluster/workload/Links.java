@@ -26,11 +26,11 @@ import java.util.concurrent.Executors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * One link for every Cluster that wants one.
+ * Keeps one link for every Cluster that requests it.
  *
- * <p>After a restart what is stored of a cluster that answered and whose machines are all ready
- * stands until its turn within the steady interval: a thousand links opened at once kept a service
- * on 2 cores from taking turns for 50 s. One that somebody waits for is opened at once.
+ * <p>After a restart, a cluster that answered and whose machines are all ready is connected at its
+ * place within the steady interval. Opening a thousand links at once stopped all reconciliation for
+ * 50 s on 2 cores. Other links open at once.
  */
 @ApplicationScoped
 @Startup
@@ -45,19 +45,20 @@ class Links implements WatchRequestListener {
   private final ExecutorService workers;
   private final WorkloadClients clients;
   private final ProbePace pace;
-  private final Map<String, Held> links = new HashMap<>();
+  private final Map<String, Entry> links = new HashMap<>();
 
-  private record Held(WorkloadWatchRequest watchRequest, Link link) {}
+  private record Entry(WorkloadWatchRequest watchRequest, Link link) {}
 
   /**
-   * @param facts looked up late: facts lead to lanes, and lanes lead here
+   * @param observations looked up late, because it depends on the work queue, which depends on this
+   *     bean
    * @param threads {@code capi.workload.threads}: calls to workload clusters that may wait at the
    *     same time
    * @param dnsServers {@code capi.workload.dns-servers}
-   * @param probeInterval {@code capi.workload.probe-interval}: between two questions whether an API
-   *     server answers, after connecting and after a failure
-   * @param steadyInterval {@code capi.workload.probe-interval-steady}: between two questions once
-   *     it has answered for a minute; also the time within which links are opened after a restart
+   * @param probeInterval {@code capi.workload.probe-interval}: time between probes after connecting
+   *     and after a failure
+   * @param steadyInterval {@code capi.workload.probe-interval-steady}: time between probes once the
+   *     API server has answered for a minute; also the time within which links open after a restart
    */
   Links(
       ServiceClient secrets,
@@ -91,7 +92,7 @@ class Links implements WatchRequestListener {
             vertx,
             workers,
             WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
-    Gauge.builder("capi.links.waiting", this::waiting)
+    Gauge.builder("capi.links.waiting", this::countDeferred)
         .description(
             "Workload clusters not checked since the start; their stored state counts until then")
         .register(metrics);
@@ -102,16 +103,16 @@ class Links implements WatchRequestListener {
       ClusterKey clusterKey, String ownerUid, Map<String, Object> watchRequests) {
     WorkloadWatchRequest wanted =
         (WorkloadWatchRequest) watchRequests.get(ClusterController.WORKLOAD);
-    Held held = links.get(ownerUid);
-    if (held != null && wanted != null && held.watchRequest().leadsAs(wanted)) {
-      if (!wanted.known().mayStand()) {
-        held.link().hasten();
+    Entry entry = links.get(ownerUid);
+    if (entry != null && wanted != null && entry.watchRequest().hasSameTarget(wanted)) {
+      if (!wanted.known().allowsDelay()) {
+        entry.link().openIfDeferred();
       }
       return;
     }
-    if (held != null) {
+    if (entry != null) {
       links.remove(ownerUid);
-      Link old = held.link();
+      Link old = entry.link();
       workers.execute(old::close);
     }
     if (wanted != null) {
@@ -127,8 +128,8 @@ class Links implements WatchRequestListener {
               clock,
               observations.get(),
               pace);
-      links.put(ownerUid, new Held(wanted, link));
-      if (held == null && wanted.known().mayStand()) {
+      links.put(ownerUid, new Entry(wanted, link));
+      if (entry == null && wanted.known().allowsDelay()) {
         link.openWithin(pace.steady());
       } else {
         link.open();
@@ -136,13 +137,13 @@ class Links implements WatchRequestListener {
     }
   }
 
-  private synchronized long waiting() {
-    return links.values().stream().filter(held -> held.link().isDeferred()).count();
+  private synchronized long countDeferred() {
+    return links.values().stream().filter(entry -> entry.link().isDeferred()).count();
   }
 
   @PreDestroy
   synchronized void close() {
-    links.values().forEach(held -> held.link().close());
+    links.values().forEach(entry -> entry.link().close());
     links.clear();
     clients.close();
     workers.shutdown();

@@ -3,14 +3,13 @@ package io.clusterapi.cluster.workload;
 import java.time.Duration;
 
 /**
- * How often the API server of a workload cluster is asked whether it answers. Upstream's cluster
- * cache asks each every 10 s, waits 5 s for the answer and gives a connection up after 5 failures
- * in a row; with a thousand clusters these are a hundred requests a second for nothing.
+ * How often the API server of a workload cluster is probed. Upstream probes every 10 s, waits 5 s
+ * for the answer and gives up after 5 failures in a row. With a thousand healthy clusters, that is
+ * a hundred requests a second.
  *
- * @param eager between two questions while the answers are not yet trusted: after connecting and
- *     after a failure
- * @param steady between two questions once it has answered for long enough
- * @param trustAfter how long it must have answered each time
+ * @param eager time between probes after connecting and after a failure
+ * @param steady time between probes once the server is trusted
+ * @param trustAfter how long every probe must succeed before the server is trusted
  * @param failures after so many failures in a row the connection is given up
  * @param ping the interval of {@link Pings}; zero turns them off
  */
@@ -29,21 +28,21 @@ record ProbePace(
   }
 
   /**
-   * A point in time between nothing and the whole of an interval, always the same for one link and
-   * spread evenly over many: after a restart all of them connect within the same few seconds.
+   * The link's place within an interval, from 0 to 1. It is constant for a link and spread evenly
+   * over many links, which may all connect within seconds after a restart.
    */
   static double phase(String link) {
     // Fibonacci hashing: names that differ by a number at their end lie far apart.
     return ((link.hashCode() * 0x9E3779B9) >>> 1) / (double) (1 << 30) / 2;
   }
 
-  /** From connecting to the first question. */
-  Duration first(double phase) {
+  /** Time from connecting to the first probe. */
+  Duration firstDelay(double phase) {
     return part(eager, phase);
   }
 
-  /** From the last question at the eager pace to the first at the steady one. */
-  Duration slowing(double phase) {
+  /** Time from the last probe at the eager pace to the first at the steady pace. */
+  Duration transitionDelay(double phase) {
     return eager.plus(part(steady.minus(eager), phase));
   }
 

@@ -7,118 +7,118 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Asks one API server again and again whether it answers, at its {@link ProbePace}. One question at
- * a time. Its owner is called without a lock held.
+ * Probes one API server at its {@link ProbePace}, one probe at a time. The listener is called
+ * without a lock held.
  */
 final class Probes {
-  /** Hears what the API server said. */
-  interface Owner {
-    /** It answered. */
-    void answered();
+  /** Receives the result of each probe. */
+  interface Listener {
+    /** The API server answered. */
+    void onSuccess();
 
     /**
-     * It did not.
+     * The probe failed.
      *
-     * @param inARow how often by now
-     * @return whether to go on asking
+     * @param inARow the number of consecutive failures
+     * @return whether to continue probing
      */
-    boolean failed(Throwable failure, int inARow);
+    boolean onFailure(Throwable failure, int inARow);
   }
 
-  /** Runs something later. */
+  /** Runs actions after a delay. */
   interface Timers {
-    /** Returns what cancels it. */
-    Runnable after(Duration delay, Runnable act);
+    /** Returns an action that cancels the timer. */
+    Runnable after(Duration delay, Runnable action);
   }
 
-  private final Supplier<CompletionStage<Void>> question;
+  private final Supplier<CompletionStage<Void>> probe;
   private final ProbePace pace;
   private final double phase;
   private final Timers timers;
   private final LongSupplier nanos;
-  private final Owner owner;
-  private Runnable cancel = () -> {};
-  private boolean asking;
+  private final Listener listener;
+  private Runnable cancelTimer = () -> {};
+  private boolean inFlight;
   private boolean stopped;
   private boolean steady;
   private int failures;
   private long answersSince;
 
   /**
-   * @param link which one it is, for its place within the intervals
-   * @param nanos a clock that nobody sets
+   * @param link the link's name, which decides its place within the intervals
+   * @param nanos a monotonic clock
    */
   Probes(
-      Supplier<CompletionStage<Void>> question,
+      Supplier<CompletionStage<Void>> probe,
       ProbePace pace,
       String link,
       Timers timers,
       LongSupplier nanos,
-      Owner owner) {
-    this.question = question;
+      Listener listener) {
+    this.probe = probe;
     this.pace = pace;
     this.phase = ProbePace.phase(link);
     this.timers = timers;
     this.nanos = nanos;
-    this.owner = owner;
+    this.listener = listener;
     this.answersSince = nanos.getAsLong();
   }
 
-  /** Begins, just after the API server has answered. */
+  /** Starts probing. The API server has just answered. */
   synchronized void start() {
-    next(pace.first(phase), 0);
+    scheduleNext(pace.firstDelay(phase), 0);
   }
 
   synchronized void stop() {
     stopped = true;
-    cancel.run();
+    cancelTimer.run();
   }
 
   /**
-   * Something else has failed, such as a watch: asks at once. Not while failures are being counted:
-   * a watch that is tried again and again must not use them up within a second.
+   * Probes at once, for example after a watch has failed. Does nothing after a failed probe: a
+   * watch that keeps failing must not use up the allowed failures within a second.
    */
-  void askNow() {
+  void probeNow() {
     synchronized (this) {
-      if (stopped || asking || failures > 0) {
+      if (stopped || inFlight || failures > 0) {
         return;
       }
-      cancel.run();
+      cancelTimer.run();
     }
-    ask();
+    sendProbe();
   }
 
-  private void ask() {
+  private void sendProbe() {
     synchronized (this) {
-      if (stopped || asking) {
+      if (stopped || inFlight) {
         return;
       }
-      asking = true;
+      inFlight = true;
     }
-    long asked = nanos.getAsLong();
-    question()
+    long sentAt = nanos.getAsLong();
+    startProbe()
         .whenComplete(
             (done, failure) -> {
               if (failure == null) {
-                answered(asked);
+                recordSuccess(sentAt);
               } else {
-                failed(failure, asked);
+                recordFailure(failure, sentAt);
               }
             });
   }
 
-  // One that cannot even be put counts as one without an answer, or it would be the last.
-  private CompletionStage<Void> question() {
+  // An exception counts as a failed probe. Otherwise no further probe would be scheduled.
+  private CompletionStage<Void> startProbe() {
     try {
-      return question.get();
+      return probe.get();
     } catch (RuntimeException unexpected) {
       return CompletableFuture.failedFuture(unexpected);
     }
   }
 
-  private void answered(long asked) {
+  private void recordSuccess(long sentAt) {
     synchronized (this) {
-      asking = false;
+      inFlight = false;
       if (stopped) {
         return;
       }
@@ -129,35 +129,36 @@ final class Probes {
       }
       boolean slowing = !steady && now - answersSince >= pace.trustAfter().toNanos();
       steady |= slowing;
-      Duration wait = slowing ? pace.slowing(phase) : steady ? pace.steady() : pace.eager();
-      next(wait, now - asked);
+      Duration wait = slowing ? pace.transitionDelay(phase) : steady ? pace.steady() : pace.eager();
+      scheduleNext(wait, now - sentAt);
     }
-    owner.answered();
+    listener.onSuccess();
   }
 
-  private void failed(Throwable failure, long asked) {
+  private void recordFailure(Throwable failure, long sentAt) {
     int inARow;
     synchronized (this) {
-      asking = false;
+      inFlight = false;
       if (stopped) {
         return;
       }
       steady = false;
       inARow = ++failures;
     }
-    if (owner.failed(failure, inARow)) {
+    if (listener.onFailure(failure, inARow)) {
       synchronized (this) {
         if (!stopped) {
-          next(pace.eager(), nanos.getAsLong() - asked);
+          scheduleNext(pace.eager(), nanos.getAsLong() - sentAt);
         }
       }
     }
   }
 
-  /** Intervals count from question to question, however long an answer takes. */
-  private void next(Duration interval, long since) {
+  /** Intervals run from the start of one probe to the start of the next. */
+  private void scheduleNext(Duration interval, long since) {
     Duration delay = interval.minusNanos(since);
-    cancel.run();
-    cancel = timers.after(delay.toMillis() < 1 ? Duration.ofMillis(1) : delay, this::ask);
+    cancelTimer.run();
+    cancelTimer =
+        timers.after(delay.toMillis() < 1 ? Duration.ofMillis(1) : delay, this::sendProbe);
   }
 }

@@ -1,2 +1,2 @@
-/** The standing links to workload clusters: one per Cluster, kept by nobody else. */
+/** The standing links to workload clusters, one per Cluster. No other service keeps such links. */
 package io.clusterapi.cluster.workload;

@@ -71,7 +71,7 @@ class LinkAfterRestartTest {
   @Test
   void aLinkMayWaitWhileAllMachinesAreReady() {
     assertThat(wanted().known()).isEqualTo(new WorkloadWatchRequest.Known(true, true, true));
-    assertThat(wanted().known().mayStand()).isTrue();
+    assertThat(wanted().known().allowsDelay()).isTrue();
   }
 
   @Test
@@ -79,7 +79,7 @@ class LinkAfterRestartTest {
     WorkersObserved workers = world.cluster.view(WorkersObserved.class).orElseThrow();
     world.cluster.publish(
         WorkersObserved.newBuilder(workers).setWorkers(new ReplicaCounts(3, 3, 2, 2, 3)).build());
-    assertThat(wanted().known().mayStand()).isFalse();
+    assertThat(wanted().known().allowsDelay()).isFalse();
   }
 
   @Test
@@ -89,14 +89,14 @@ class LinkAfterRestartTest {
         ControlPlaneObserved.newBuilder(control)
             .setCounts(new ReplicaCounts(1, 3, 3, 3, 3))
             .build());
-    assertThat(wanted().known().mayStand()).isFalse();
+    assertThat(wanted().known().allowsDelay()).isFalse();
   }
 
   @Test
   void aLinkThatWasBrokenIsOpenedAtOnce() {
     world.link(false, world.cluster.now());
     world.reconcile();
-    assertThat(wanted().known().mayStand()).isFalse();
+    assertThat(wanted().known().allowsDelay()).isFalse();
   }
 
   private WorkloadObserved published() {

@@ -93,14 +93,14 @@ class LinkTest {
     link = link(SETTLED);
     link.openWithin(Duration.ofDays(1));
     assertThat(secretsRead).hasValue(0);
-    link.hasten();
+    link.openIfDeferred();
     await().atMost(PATIENCE).until(() -> told.size() >= 2);
     assertThat(told.get(0)).isEqualTo(new LinkObservation(true, "", NOW, true));
     assertThat(((NodesObservation) told.get(1)).nodes())
         .as("the first listing, in one piece")
         .extracting(NodeObservation::name)
         .containsExactlyInAnyOrder("n1", "n2");
-    link.hasten();
+    link.openIfDeferred();
     assertThat(secretsRead).as("it is open").hasValue(1);
   }
 

@@ -19,7 +19,7 @@ class ProbesTest {
           Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(1), 5, Duration.ZERO);
 
   /** Time that passes when it is told to, an API server, and the link that has it asked. */
-  private static final class World implements Probes.Timers, Probes.Owner {
+  private static final class World implements Probes.Timers, Probes.Listener {
     private record Timer(long at, Runnable act) {}
 
     private final PriorityQueue<Timer> timers =
@@ -58,10 +58,10 @@ class ProbesTest {
     }
 
     @Override
-    public void answered() {}
+    public void onSuccess() {}
 
     @Override
-    public boolean failed(Throwable failure, int inARow) {
+    public boolean onFailure(Throwable failure, int inARow) {
       if (inARow >= PACE.failures()) {
         givenUp = seconds();
         return false;
@@ -134,7 +134,7 @@ class ProbesTest {
     double last = world.questions.get(world.questions.size() - 1);
     world.until(last + 3);
     int before = world.questions.size();
-    world.probes.askNow();
+    world.probes.probeNow();
     assertThat(world.questions).hasSize(before + 1);
     world.until(world.seconds() + 29.9);
     assertThat(world.questions)
@@ -149,7 +149,7 @@ class ProbesTest {
     world.answers = false;
     double began = world.seconds();
     for (int i = 0; i < 100; i++) {
-      world.probes.askNow();
+      world.probes.probeNow();
       world.until(world.seconds() + 0.1);
     }
     world.until(began + 39);
@@ -164,7 +164,7 @@ class ProbesTest {
     world.until(25);
     int before = world.questions.size();
     world.probes.stop();
-    world.probes.askNow();
+    world.probes.probeNow();
     world.until(500);
     assertThat(world.questions).hasSize(before);
   }

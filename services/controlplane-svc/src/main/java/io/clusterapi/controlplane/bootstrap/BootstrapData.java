@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** The user data of a machine, from its KubeadmConfig and what is known of its cluster. */
+/** Renders the user data of a machine from its KubeadmConfig and its Cluster. */
 public final class BootstrapData {
   /** Value of the bootstrap Secret's key {@code format}. */
   public static final String FORMAT = "cloud-config";
@@ -25,7 +25,7 @@ public final class BootstrapData {
   private static final String KUBEADM_PERMISSIONS = "0640";
 
   /**
-   * What one machine's data is made from.
+   * The inputs of one machine's data.
    *
    * @param kubernetesVersion of the machine, as in {@code v1.31.2}
    * @param controlPlaneVersion for the user's template files; empty when unknown
@@ -42,9 +42,9 @@ public final class BootstrapData {
   private BootstrapData() {}
 
   /**
-   * For the machine that creates the control plane.
+   * Renders the data of the machine that creates the control plane.
    *
-   * @throws BootstrapException naming what is missing or cannot be expressed
+   * @throws BootstrapException naming the field that is missing or cannot be expressed
    */
   public static String init(Input input) {
     refuseOtherFormats(input.spec());
@@ -69,7 +69,7 @@ public final class BootstrapData {
     return render(input, files, "kubeadm init --config " + INIT_FILE);
   }
 
-  /** For a machine that becomes a further member of the control plane. */
+  /** Renders the data of a machine that joins the control plane. */
   public static String joinControlPlane(Input input, Discovery discovery) {
     refuseOtherFormats(input.spec());
     JoinConfiguration spec = input.spec().joinConfiguration;
@@ -81,7 +81,7 @@ public final class BootstrapData {
     return join(input, files, join);
   }
 
-  /** For a worker. */
+  /** Renders the data of a worker. */
   public static String joinWorker(Input input, Discovery discovery) {
     refuseOtherFormats(input.spec());
     JsonNode join =

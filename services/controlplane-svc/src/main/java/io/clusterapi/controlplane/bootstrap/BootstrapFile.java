@@ -6,7 +6,7 @@ package io.clusterapi.controlplane.bootstrap;
  * @param owner {@code user:group}; empty leaves cloud-init's default
  * @param permissions octal text such as {@code 0640}; empty leaves cloud-init's default
  * @param encoding of the content: empty, base64, gzip or gzip+base64
- * @param append to what exists; null means replace
+ * @param append whether to append to an existing file; null replaces it
  */
 record BootstrapFile(
     String path,
@@ -19,7 +19,7 @@ record BootstrapFile(
     return new BootstrapFile(path, "root:root", permissions, "", null, content);
   }
 
-  /** Without the content: it may be a key. */
+  /** Omits the content, which may be a key. */
   @Override
   public String toString() {
     return "BootstrapFile[" + path + "]";

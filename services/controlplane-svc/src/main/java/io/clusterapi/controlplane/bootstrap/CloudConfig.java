@@ -13,7 +13,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfigSpec.PartitionSpec;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec.User;
 import java.util.List;
 
-/** cloud-init's cloud-config around a kubeadm run, in the layout upstream's machines know. */
+/** Renders the cloud-config that runs kubeadm, in upstream's layout. */
 final class CloudConfig {
   private static final String HEADER = Jinja.HEADER + "#cloud-config\n";
   private static final String SENTINEL =
@@ -29,8 +29,8 @@ final class CloudConfig {
   /**
    * The user data.
    *
-   * @param files all of them in order, kubeadm's configuration included
-   * @param kubeadmCommand what to run between the user's commands
+   * @param files all files in order, including kubeadm's configuration
+   * @param kubeadmCommand the command between the user's pre and post commands
    * @param users with their passwords resolved
    */
   static String render(
@@ -56,7 +56,7 @@ final class CloudConfig {
     }
     if (spec.diskSetup != null) {
       Fields.put(tree, "disk_setup", partitions(spec.diskSetup));
-      filesystems(tree, spec.diskSetup);
+      addFilesystems(tree, spec.diskSetup);
     }
     if (spec.mounts != null && !spec.mounts.isEmpty()) {
       ArrayNode mounts = tree.putArray("mounts");
@@ -97,8 +97,8 @@ final class CloudConfig {
     Fields.put(node, "gecos", user.gecos);
     Fields.put(node, "groups", user.groups);
     Fields.put(node, "homedir", user.homeDir);
-    // cloud-init wants the days after which an expired password disables the account, and ignores
-    // the boolean upstream writes; 0 is what "inactive" asks for.
+    // cloud-init expects the number of days after which an expired password disables the account.
+    // It ignores the boolean that upstream writes. "inactive" means 0 days.
     if (Boolean.TRUE.equals(user.inactive)) {
       node.put("inactive", "0");
     }
@@ -144,7 +144,8 @@ final class CloudConfig {
     return JsonNodeFactory.instance.arrayNode().add(percentage).add(type(part.partitionType));
   }
 
-  // cloud-init hands these to sfdisk as hexadecimal types; numbers where its schema wants numbers.
+  // cloud-init passes these to sfdisk as hexadecimal types. They are numbers where its schema
+  // expects numbers.
   private static JsonNode type(String name) {
     JsonNodeFactory values = JsonNodeFactory.instance;
     return switch (name) {
@@ -159,7 +160,7 @@ final class CloudConfig {
     };
   }
 
-  private static void filesystems(ObjectNode tree, DiskSetup setup) {
+  private static void addFilesystems(ObjectNode tree, DiskSetup setup) {
     if (setup.filesystems == null || setup.filesystems.isEmpty()) {
       return;
     }
@@ -169,7 +170,7 @@ final class CloudConfig {
       Fields.put(node, "label", filesystem.label);
       Fields.put(node, "filesystem", filesystem.filesystem);
       Fields.put(node, "device", filesystem.device);
-      partition(node, filesystem.partition);
+      putPartition(node, filesystem.partition);
       Fields.put(node, "overwrite", filesystem.overwrite);
       Fields.put(node, "replace_fs", filesystem.replaceFS);
       Fields.put(node, "extra_opts", filesystem.extraOpts);
@@ -177,7 +178,7 @@ final class CloudConfig {
   }
 
   // A number selects that partition, a word (auto, any, none) a strategy.
-  private static void partition(ObjectNode node, String partition) {
+  private static void putPartition(ObjectNode node, String partition) {
     if (partition != null && partition.matches("[0-9]{1,4}")) {
       node.put("partition", Integer.parseInt(partition));
     } else {

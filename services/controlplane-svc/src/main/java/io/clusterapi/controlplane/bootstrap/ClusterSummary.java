@@ -4,7 +4,7 @@ import io.clusterapi.model.core.ClusterSpec;
 import java.util.List;
 
 /**
- * What rendering needs of the Cluster.
+ * The Cluster's inputs to bootstrap data.
  *
  * @param endpoint {@code host:port} of the API server; empty until the infrastructure provides it
  * @param serviceDomain empty means kubeadm's default

@@ -3,7 +3,7 @@ package io.clusterapi.controlplane.bootstrap;
 import java.util.List;
 
 /**
- * How a joining machine finds and trusts the cluster, where the user did not say so.
+ * How a joining machine finds and trusts the cluster, unless its spec says otherwise.
  *
  * @param token bootstrap token {@code id.secret}; needed unless the spec brings its own or uses a
  *     discovery file
@@ -15,7 +15,7 @@ public record Discovery(String token, List<String> caCertHashes) {
     caCertHashes = List.copyOf(caCertHashes);
   }
 
-  /** Without the token: records end up in logs. */
+  /** Omits the token, because records end up in logs. */
   @Override
   public String toString() {
     return "Discovery" + caCertHashes;

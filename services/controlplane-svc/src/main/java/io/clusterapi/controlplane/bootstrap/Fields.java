@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
-/** Sets fields of a tree where there is something to set: absent stays absent. */
+/** Sets fields of a tree, and skips values that are null or empty. */
 final class Fields {
   private static final long SECONDS_PER_DAY = 86_400;
 
@@ -58,9 +58,7 @@ final class Fields {
     }
   }
 
-  /**
-   * As Go prints a duration, which is the form kubeadm documents: {@code 4m0s}, {@code 8760h0m0s}.
-   */
+  /** Formats a duration as Go and kubeadm do: {@code 4m0s}, {@code 8760h0m0s}. */
   static String duration(long seconds) {
     long hours = seconds / 3600;
     long minutes = seconds % 3600 / 60;

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Refuses a cloud provider that the kubelet does not have. The host would run and never join. */
 final class InTreeCloudProviders {
-  /** The first minor version of Kubernetes without each. */
+  /** The first minor version of Kubernetes that lacks each provider. */
   private static final Map<String, Integer> REMOVED_IN =
       Map.of("openstack", 26, "aws", 27, "azure", 30, "vsphere", 30, "gce", 31);
 

@@ -6,12 +6,12 @@ import java.util.regex.Pattern;
 /**
  * Keeps user content as it is although cloud-init renders the whole user data as a Jinja template.
  *
- * <p>Upstream lets Jinja loose on everything: a file with a Helm chart or a Prometheus rule in it
- * ({@code {{ .Values.image }}}, {@code {{ $labels.instance }}}) breaks the machine's boot. Here an
- * expression is left to Jinja only if it refers to cloud-init's instance data, such as {@code {{
- * ds.meta_data.local_hostname }}} or {@code {{ v1.instance_id | upper }}}; every other opening
- * delimiter is written so that Jinja prints it. Text with a statement over instance data ({@code {%
- * if v1.region == "x" %}}) is a template of the user's and is left alone as a whole.
+ * <p>Upstream passes everything to Jinja, so a file with a Helm chart or a Prometheus rule ({@code
+ * {{ .Values.image }}}, {@code {{ $labels.instance }}}) breaks the machine's boot. Here Jinja gets
+ * only expressions that refer to cloud-init's instance data, such as {@code {{
+ * ds.meta_data.local_hostname }}} or {@code {{ v1.instance_id | upper }}}. Every other opening
+ * delimiter is escaped. A text with a statement over instance data ({@code {% if v1.region == "x"
+ * %}}) is the user's own template and stays unchanged.
  */
 final class Jinja {
   /** First line of user data that cloud-init renders before reading it. */
@@ -30,7 +30,7 @@ final class Jinja {
   private static final Pattern REFERENCE = Pattern.compile(DATA + "|" + ALIAS);
   private static final Pattern EXPRESSION =
       Pattern.compile("\\{\\{(?!\\{)((?:(?!\\}\\}|\\{\\{).)*)\\}\\}");
-  // Only what Jinja would run: other text between such brackets is printed like any other text.
+  // Matches only statements that Jinja would run. Other text in such brackets is escaped.
   private static final Pattern STATEMENT =
       Pattern.compile(
           "\\{%[-+]?\\s*(?:if|elif|for|set|do|with|filter|call|macro)\\b((?:(?!%\\}|\\{\\{).)*)%\\}");
@@ -38,12 +38,12 @@ final class Jinja {
 
   private Jinja() {}
 
-  /** The text such that Jinja's output is the text, with instance data filled in. */
+  /** Escapes the text, so that Jinja prints it unchanged except for the instance data. */
   static String protect(String text) {
     if (!OPENING.matcher(text).find()) {
       return text;
     }
-    if (usersTemplate(text)) {
+    if (isUsersTemplate(text)) {
       return quotesThatSurviveYaml(text, STATEMENT, EXPRESSION);
     }
     StringBuilder result = new StringBuilder(text.length() + 16);
@@ -96,7 +96,7 @@ final class Jinja {
     return result;
   }
 
-  private static boolean usersTemplate(String text) {
+  private static boolean isUsersTemplate(String text) {
     Pattern data = Pattern.compile(DATA);
     return STATEMENT.matcher(text).results().anyMatch(m -> data.matcher(m.group(1)).find());
   }

@@ -24,7 +24,7 @@ public enum KubeadmApi {
   /**
    * The newest version a Kubernetes version's kubeadm reads. Pre-releases count as their release.
    *
-   * @throws BootstrapException for what is no version, or older than v1.22.0
+   * @throws BootstrapException if the text is no version, or older than v1.22.0
    */
   public static KubeadmApi of(String kubernetesVersion) {
     Semver version = parse(kubernetesVersion);

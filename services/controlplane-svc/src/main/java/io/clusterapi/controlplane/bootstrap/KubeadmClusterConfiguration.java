@@ -9,7 +9,7 @@ import io.clusterapi.model.bootstrap.InitConfiguration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** kubeadm's ClusterConfiguration: the user's wishes completed with what the Cluster says. */
+/** Builds kubeadm's ClusterConfiguration from the user's spec and the Cluster. */
 public final class KubeadmClusterConfiguration {
   /** See {@link KubeadmApi#needsKubeletLocalMode}. */
   public static final String KUBELET_LOCAL_MODE = "ControlPlaneKubeletLocalMode";
@@ -22,7 +22,7 @@ public final class KubeadmClusterConfiguration {
    * The configuration as a tree.
    *
    * @param spec may be null
-   * @param init only its control-plane timeout, which the older API keeps here; may be null
+   * @param init supplies the control-plane timeout, which v1beta3 keeps here; may be null
    * @throws BootstrapException when the version's API has no place for a field that is set
    */
   public static ObjectNode tree(
@@ -50,9 +50,11 @@ public final class KubeadmClusterConfiguration {
     Fields.put(tree, "certificatesDir", given.certificatesDir);
     Fields.put(tree, "imageRepository", given.imageRepository);
     Fields.put(tree, "featureGates", featureGates(given.featureGates, kubernetesVersion));
-    parts.onlyNewer(given.certificateValidityPeriodDays, OWNER + ".certificateValidityPeriodDays");
+    parts.requireV1beta4(
+        given.certificateValidityPeriodDays, OWNER + ".certificateValidityPeriodDays");
     if (parts.api() != KubeadmApi.V1BETA3) {
-      // These two also shape the authorities made here, which works with every version.
+      // Older versions do not refuse the algorithm and the authorities' validity, because this
+      // service applies them to the authorities that it creates.
       Fields.put(tree, "encryptionAlgorithm", given.encryptionAlgorithm);
       Fields.putDays(tree, "certificateValidityPeriod", given.certificateValidityPeriodDays);
       Fields.putDays(tree, "caCertificateValidityPeriod", given.caCertificateValidityPeriodDays);
@@ -90,8 +92,8 @@ public final class KubeadmClusterConfiguration {
     Fields.put(node, "imageRepository", local.imageRepository);
     Fields.put(node, "imageTag", local.imageTag);
     Fields.put(node, "dataDir", local.dataDir);
-    parts.args(node, "extraArgs", local.extraArgs);
-    parts.environment(node, local.extraEnvs, OWNER + ".etcd.local");
+    parts.putArgs(node, "extraArgs", local.extraArgs);
+    parts.putEnvironment(node, local.extraEnvs, OWNER + ".etcd.local");
     Fields.put(node, "serverCertSANs", local.serverCertSANs);
     Fields.put(node, "peerCertSANs", local.peerCertSANs);
     return node;
@@ -110,9 +112,9 @@ public final class KubeadmClusterConfiguration {
       ClusterConfiguration.APIServer apiServer, InitConfiguration init, KubeadmParts parts) {
     ObjectNode node = Fields.object();
     if (apiServer != null) {
-      parts.args(node, "extraArgs", apiServer.extraArgs);
-      parts.volumes(node, apiServer.extraVolumes);
-      parts.environment(node, apiServer.extraEnvs, OWNER + ".apiServer");
+      parts.putArgs(node, "extraArgs", apiServer.extraArgs);
+      parts.putVolumes(node, apiServer.extraVolumes);
+      parts.putEnvironment(node, apiServer.extraEnvs, OWNER + ".apiServer");
       Fields.put(node, "certSANs", apiServer.certSANs);
     }
     if (parts.api() == KubeadmApi.V1BETA3 && init != null && init.timeouts != null) {
@@ -126,9 +128,9 @@ public final class KubeadmClusterConfiguration {
       ClusterConfiguration.ControllerManager manager, KubeadmParts parts) {
     ObjectNode node = Fields.object();
     if (manager != null) {
-      parts.args(node, "extraArgs", manager.extraArgs);
-      parts.volumes(node, manager.extraVolumes);
-      parts.environment(node, manager.extraEnvs, OWNER + ".controllerManager");
+      parts.putArgs(node, "extraArgs", manager.extraArgs);
+      parts.putVolumes(node, manager.extraVolumes);
+      parts.putEnvironment(node, manager.extraEnvs, OWNER + ".controllerManager");
     }
     return node;
   }
@@ -137,9 +139,9 @@ public final class KubeadmClusterConfiguration {
       ClusterConfiguration.Scheduler scheduler, KubeadmParts parts) {
     ObjectNode node = Fields.object();
     if (scheduler != null) {
-      parts.args(node, "extraArgs", scheduler.extraArgs);
-      parts.volumes(node, scheduler.extraVolumes);
-      parts.environment(node, scheduler.extraEnvs, OWNER + ".scheduler");
+      parts.putArgs(node, "extraArgs", scheduler.extraArgs);
+      parts.putVolumes(node, scheduler.extraVolumes);
+      parts.putEnvironment(node, scheduler.extraEnvs, OWNER + ".scheduler");
     }
     return node;
   }
@@ -153,7 +155,9 @@ public final class KubeadmClusterConfiguration {
     return node;
   }
 
-  /** The user's gates, and {@link #KUBELET_LOCAL_MODE} where it is needed and not decided. */
+  /**
+   * The user's gates, plus {@link #KUBELET_LOCAL_MODE} if it is needed and the user did not set it.
+   */
   public static Map<String, Boolean> defaultedFeatureGates(
       Map<String, Boolean> given, String kubernetesVersion) {
     TreeMap<String, Boolean> gates = new TreeMap<>(given == null ? Map.of() : given);

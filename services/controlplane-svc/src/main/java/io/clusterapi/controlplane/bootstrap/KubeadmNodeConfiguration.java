@@ -62,7 +62,7 @@ public final class KubeadmNodeConfiguration {
       String kubernetesVersion) {
     JoinConfiguration given = spec == null ? new JoinConfiguration() : spec;
     ObjectNode tree = join(given, cluster, discovery, kubernetesVersion, null);
-    // Its presence, even empty, is what makes the machine a member of the control plane.
+    // This field makes the machine join the control plane, even when it is empty.
     ObjectNode controlPlane = tree.putObject("controlPlane");
     if (given.controlPlane != null) {
       Fields.put(
@@ -114,7 +114,7 @@ public final class KubeadmNodeConfiguration {
     ObjectNode tree = parts.kind("JoinConfiguration");
     ObjectNode registration = parts.nodeRegistration(given.nodeRegistration, "joinConfiguration");
     if (taints != null) {
-      KubeadmParts.taints(registration, taints);
+      KubeadmParts.putTaints(registration, taints);
     }
     Fields.put(tree, "nodeRegistration", registration);
     Fields.put(tree, "caCertPath", given.caCertPath);
@@ -125,8 +125,8 @@ public final class KubeadmNodeConfiguration {
     tree.set("discovery", found);
     Fields.put(tree, "skipPhases", given.skipPhases);
     Fields.put(tree, "patches", KubeadmParts.patches(given.patches));
-    // Of the older API a joining machine reads the components' timeout in the cluster, where init
-    // has put it: a control plane has to declare the same for both.
+    // With v1beta3, a joining machine reads the components' timeout from the cluster, where init
+    // has put it. So a control plane has to declare the same value for init and join.
     Fields.put(
         tree,
         "timeouts",
@@ -165,7 +165,7 @@ public final class KubeadmNodeConfiguration {
             : token.caCertHashes;
     Fields.put(target, "caCertHashes", hashes);
     if (hashes.isEmpty() && !Boolean.TRUE.equals(token.unsafeSkipCAVerification)) {
-      // Upstream would join without verifying whom it talks to; every cluster here has its hashes.
+      // Upstream would join without verifying the server. Here every cluster has its hashes.
       throw new BootstrapException(
           "joinConfiguration.discovery.bootstrapToken.caCertHashes: no hash is known, since the cluster has no certificate authority; "
               + "restore it, or set unsafeSkipCAVerification to join without verification");

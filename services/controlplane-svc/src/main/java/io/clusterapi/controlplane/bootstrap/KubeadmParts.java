@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Parts that kubeadm's three configuration kinds share, in the API version at hand. What that
- * version cannot express is refused: kubeadm would never hear of it and the user neither.
+ * Builds the parts that kubeadm's three configuration kinds share, in one API version. A field that
+ * this version cannot express is refused; otherwise it would be dropped silently.
  */
 final class KubeadmParts {
   private final KubeadmApi api;
@@ -36,8 +36,8 @@ final class KubeadmParts {
     return Fields.object().put("apiVersion", api.apiVersion()).put("kind", kind);
   }
 
-  /** Refuses a field that only the newer API has. */
-  void onlyNewer(Object value, String field) {
+  /** Refuses a field that is set and that v1beta3 lacks. */
+  void requireV1beta4(Object value, String field) {
     if (value != null && api == KubeadmApi.V1BETA3) {
       throw new BootstrapException(
           field
@@ -47,8 +47,8 @@ final class KubeadmParts {
     }
   }
 
-  /** A map of names to values before v1beta4, a list since. */
-  void args(ObjectNode target, String field, List<Arg> args) {
+  /** Writes the arguments as a map before v1beta4, and as a list since. */
+  void putArgs(ObjectNode target, String field, List<Arg> args) {
     if (args == null || args.isEmpty()) {
       return;
     }
@@ -65,7 +65,7 @@ final class KubeadmParts {
     }
   }
 
-  void volumes(ObjectNode target, List<HostPathMount> volumes) {
+  void putVolumes(ObjectNode target, List<HostPathMount> volumes) {
     if (volumes == null || volumes.isEmpty()) {
       return;
     }
@@ -80,11 +80,11 @@ final class KubeadmParts {
     }
   }
 
-  void environment(ObjectNode target, List<EnvVar> variables, String owner) {
+  void putEnvironment(ObjectNode target, List<EnvVar> variables, String owner) {
     if (variables == null || variables.isEmpty()) {
       return;
     }
-    onlyNewer(variables, owner + ".extraEnvs");
+    requireV1beta4(variables, owner + ".extraEnvs");
     target.set("extraEnvs", Mapper.json().valueToTree(variables));
   }
 
@@ -93,19 +93,22 @@ final class KubeadmParts {
     if (options == null) {
       return node;
     }
-    onlyNewer(options.imagePullSerial, owner + ".nodeRegistration.imagePullSerial");
+    requireV1beta4(options.imagePullSerial, owner + ".nodeRegistration.imagePullSerial");
     Fields.put(node, "name", options.name);
     Fields.put(node, "criSocket", options.criSocket);
-    taints(node, options.taints);
-    args(node, "kubeletExtraArgs", options.kubeletExtraArgs);
+    putTaints(node, options.taints);
+    putArgs(node, "kubeletExtraArgs", options.kubeletExtraArgs);
     Fields.put(node, "ignorePreflightErrors", options.ignorePreflightErrors);
     Fields.put(node, "imagePullPolicy", options.imagePullPolicy);
     Fields.put(node, "imagePullSerial", options.imagePullSerial);
     return node;
   }
 
-  /** Absent lets kubeadm taint control-plane Nodes, an empty list says "no taints": both stay. */
-  static void taints(ObjectNode node, List<Taint> taints) {
+  /**
+   * Keeps the difference between null, which lets kubeadm taint control-plane Nodes, and an empty
+   * list.
+   */
+  static void putTaints(ObjectNode node, List<Taint> taints) {
     if (taints == null) {
       return;
     }
@@ -135,31 +138,31 @@ final class KubeadmParts {
   }
 
   /**
-   * @param elsewhere of the timeouts, those the older API keeps in another place, by field name
+   * @param elsewhere field names of the timeouts that v1beta3 keeps in another place
    */
   ObjectNode timeouts(Timeouts timeouts, String owner, Set<String> elsewhere) {
     ObjectNode node = Fields.object();
     if (timeouts == null) {
       return node;
     }
-    timeout(
+    putTimeout(
         node,
         owner,
         elsewhere,
         "controlPlaneComponentHealthCheck",
         timeouts.controlPlaneComponentHealthCheckSeconds);
-    timeout(node, owner, elsewhere, "kubeletHealthCheck", timeouts.kubeletHealthCheckSeconds);
-    timeout(node, owner, elsewhere, "kubernetesAPICall", timeouts.kubernetesAPICallSeconds);
-    timeout(node, owner, elsewhere, "etcdAPICall", timeouts.etcdAPICallSeconds);
-    timeout(node, owner, elsewhere, "tlsBootstrap", timeouts.tlsBootstrapSeconds);
-    timeout(node, owner, elsewhere, "discovery", timeouts.discoverySeconds);
+    putTimeout(node, owner, elsewhere, "kubeletHealthCheck", timeouts.kubeletHealthCheckSeconds);
+    putTimeout(node, owner, elsewhere, "kubernetesAPICall", timeouts.kubernetesAPICallSeconds);
+    putTimeout(node, owner, elsewhere, "etcdAPICall", timeouts.etcdAPICallSeconds);
+    putTimeout(node, owner, elsewhere, "tlsBootstrap", timeouts.tlsBootstrapSeconds);
+    putTimeout(node, owner, elsewhere, "discovery", timeouts.discoverySeconds);
     return api == KubeadmApi.V1BETA3 ? Fields.object() : node;
   }
 
-  private void timeout(
+  private void putTimeout(
       ObjectNode node, String owner, Set<String> elsewhere, String field, Integer seconds) {
     if (!elsewhere.contains(field)) {
-      onlyNewer(seconds, owner + ".timeouts." + field + "Seconds");
+      requireV1beta4(seconds, owner + ".timeouts." + field + "Seconds");
     }
     Fields.putSeconds(node, field, seconds);
   }

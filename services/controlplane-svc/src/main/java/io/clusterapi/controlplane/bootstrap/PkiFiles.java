@@ -18,7 +18,7 @@ final class PkiFiles {
   private PkiFiles() {}
 
   /**
-   * @throws BootstrapException naming what is missing
+   * @throws BootstrapException naming the missing certificates
    */
   static List<BootstrapFile> of(ClusterConfiguration spec, ClusterCertificates certificates) {
     ExternalEtcd external = spec == null || spec.etcd == null ? null : spec.etcd.external;
@@ -44,7 +44,7 @@ final class PkiFiles {
             directory + "/" + purpose.keyFile(),
             found);
       } else if (purpose == CertificatePurpose.ETCD_CA) {
-        // An external etcd's authority signs nothing here: its key has no business on a machine.
+        // The authority of an external etcd signs nothing on a machine, so its key is left out.
         add(files, external.caFile, null, found);
       } else {
         add(files, external.certFile, external.keyFile, found);

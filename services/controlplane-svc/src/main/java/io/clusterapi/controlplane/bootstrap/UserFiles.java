@@ -40,7 +40,7 @@ final class UserFiles {
               text(file.permissions),
               encoding,
               file.append,
-              encoding.isEmpty() ? endedLine(content) : content));
+              encoding.isEmpty() ? withFinalNewline(content) : content));
     }
     return resolved;
   }
@@ -64,8 +64,8 @@ final class UserFiles {
                         + " does not exist; create it in the namespace of the config"));
   }
 
-  // Upstream runs Go's text/template with one variable; its language is not available here, so
-  // what goes beyond that variable is refused and not passed on half rendered.
+  // Upstream runs Go's text/template with one variable. Only that variable is supported here. Other
+  // actions are refused, so that no half-rendered file reaches a machine.
   private static String render(String content, String field, String controlPlaneVersion) {
     Matcher action = ACTION.matcher(content);
     StringBuilder rendered = new StringBuilder();
@@ -87,7 +87,7 @@ final class UserFiles {
 
   // Upstream's rendering ends every file with a line break. Without it two appends to one file
   // ("A=1", "B=2" to /etc/environment) would run together.
-  private static String endedLine(String content) {
+  private static String withFinalNewline(String content) {
     return content.isEmpty() || content.endsWith("\n") ? content : content + "\n";
   }
 

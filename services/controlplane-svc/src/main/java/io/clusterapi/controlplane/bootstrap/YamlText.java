@@ -17,12 +17,12 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Trees as YAML text. Long texts are literal blocks, so that a person can read what a machine was
- * given; a string with a Jinja delimiter is never single-quoted, because doubling its quotes would
- * change what Jinja sees.
+ * Writes trees as YAML. Multi-line texts become literal blocks, so that a person can read a
+ * machine's data. A string with a Jinja delimiter is never single-quoted, because Jinja would see
+ * the doubled quotes.
  */
 final class YamlText {
-  /** kubeadm takes more plain words for numbers and truth values than this library: 08, 0o17, n. */
+  /** kubeadm reads more plain words as numbers or booleans than SnakeYAML does: 08, 0o17, n. */
   private static final Pattern NO_TEXT_TO_KUBEADM =
       Pattern.compile("[yYnN]|[-+.]?[0-9][0-9A-Za-z_.+-]*");
 
@@ -35,7 +35,7 @@ final class YamlText {
     options.setSplitLines(false);
     options.setWidth(Integer.MAX_VALUE);
     options.setIndent(2);
-    // What is not plain ASCII is escaped only inside double quotes, which readers decode.
+    // Characters outside ASCII are escaped only inside double quotes, where readers decode them.
     options.setAllowUnicode(true);
     StringWriter text = new StringWriter();
     new Yaml(options).serialize(node(tree), text);
@@ -72,29 +72,29 @@ final class YamlText {
   }
 
   private static Node key(String key) {
-    return scalar(Tag.STR, key, plainEnough(key) ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
+    return scalar(Tag.STR, key, needsNoQuotes(key) ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
   }
 
   private static Node string(String text) {
     ScalarStyle style;
-    if (text.indexOf('\n') >= 0 && block(text)) {
+    if (text.indexOf('\n') >= 0 && fitsLiteralBlock(text)) {
       style = ScalarStyle.LITERAL;
     } else {
-      style = plainEnough(text) ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED;
+      style = needsNoQuotes(text) ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED;
     }
     return scalar(Tag.STR, text, style);
   }
 
-  // YAML 1.1 knows more line breaks than LF and readers turn each into one; blank first lines and
-  // blanks at a text's start shift the block's indentation. The rest is the library's to judge.
-  private static boolean block(String text) {
+  // YAML 1.1 has more line breaks than LF, and readers turn each into LF. Leading blanks or blank
+  // lines shift a block's indentation. SnakeYAML handles the other cases.
+  private static boolean fitsLiteralBlock(String text) {
     return !Character.isWhitespace(text.charAt(0))
         && text.chars()
             .noneMatch(c -> c == '\r' || c == 0x85 || c == 0x2028 || c == 0x2029 || c == 0xfeff);
   }
 
   // The library single-quotes a plain string that would read as something else ("true", "1.30").
-  private static boolean plainEnough(String text) {
+  private static boolean needsNoQuotes(String text) {
     return !NO_TEXT_TO_KUBEADM.matcher(text).matches()
         && text.chars().allMatch(c -> c > ' ' && c < 0x7f && c != '{' && c != '\'' || c == ' ');
   }

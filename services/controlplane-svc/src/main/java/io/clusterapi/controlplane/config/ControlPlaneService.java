@@ -85,8 +85,8 @@ public class ControlPlaneService implements ServiceDefinition {
   }
 
   /**
-   * Add-on manifests run to megabytes, and no planner looks at them. Namespaces are emptied by the
-   * gateway, which reaches all services.
+   * Add-on manifests run to megabytes, and no planner reads them. The gateway empties Namespaces,
+   * because it reaches all services.
    */
   @Override
   public Set<Class<?>> leftOutOfSnapshots() {

@@ -1,2 +1,2 @@
-/** What makes controlplane-svc a service of the control loop. */
+/** Defines controlplane-svc for the control loop. */
 package io.clusterapi.controlplane.config;

@@ -19,7 +19,7 @@ import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.schemas.Topics;
 import java.util.List;
 
-/** How controlplane-svc's kinds appear on the event stream. Pure mappings. */
+/** Maps controlplane-svc's kinds to their records on the event stream. */
 public final class ControlPlaneEvents {
   private ControlPlaneEvents() {}
 
@@ -45,7 +45,7 @@ public final class ControlPlaneEvents {
         .setActs(acts)
         .setReplicas(number(controlPlane.getSpec().replicas, 1))
         .setVersion(controlPlane.getSpec().version)
-        .setMachineTemplate(MachineTemplates.followed(controlPlane))
+        .setMachineTemplate(MachineTemplates.inPlaceFields(controlPlane))
         .build();
   }
 

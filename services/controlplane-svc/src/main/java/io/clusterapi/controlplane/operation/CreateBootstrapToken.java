@@ -10,7 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Makes a machine's bootstrap token valid, or valid for longer. */
+/** Creates a machine's bootstrap token, or extends its life. */
 @ApplicationScoped
 class CreateBootstrapToken implements OperationHandler {
   private final WorkloadVisits workload;

@@ -16,7 +16,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the certificates of a cluster that do not exist. */
+/** Generates a cluster's missing certificates. */
 @ApplicationScoped
 class GenerateCertificates implements OperationHandler {
   private final OwnSecrets secrets;

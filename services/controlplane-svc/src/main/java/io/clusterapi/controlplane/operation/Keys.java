@@ -13,16 +13,15 @@ import java.security.SecureRandom;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Fresh key pairs and randomness of this process. The pool fills while the service starts: filled
- * from the first question on, it would compete with the cluster that asks.
+ * Fresh key pairs and randomness for this process. The pool fills while the service starts. If it
+ * filled at the first request, it would compete with that cluster for the CPU.
  */
 @ApplicationScoped
 @Startup
 public class Keys implements KeySource {
   /**
-   * Operations of one type that make keys at the same time: half of the processors, since an RSA
-   * key computes for 60 ms, and as many of them as there are processors leave the planners a
-   * fraction of one while the certificates of 500 clusters are made.
+   * How many operations of one type generate keys at a time: half of the processors. An RSA key
+   * takes 60 ms of CPU. With all processors busy for 500 new clusters, the planners would starve.
    */
   static final int MADE_AT_ONCE = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 

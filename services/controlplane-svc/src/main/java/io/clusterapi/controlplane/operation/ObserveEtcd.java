@@ -60,7 +60,7 @@ class ObserveEtcd implements OperationHandler {
     return OperationResult.of(result.toString());
   }
 
-  /** Which members answer themselves; one has just done so. */
+  /** The members that answer a direct call. The member that gave the view is not asked again. */
   private static Set<String> answering(Etcd etcd, EtcdView view, List<String> nodes) {
     Set<String> answering =
         new HashSet<>(

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Secrets of this service's own store, for operations. All that an operation needs of a cluster is
- * read in one statement and so of one moment.
+ * Reads Secrets from this service's store for operations. One statement reads all Secrets of a
+ * cluster, so they are consistent.
  */
 @ApplicationScoped
 public class OwnSecrets {
@@ -30,10 +30,10 @@ public class OwnSecrets {
   }
 
   /**
-   * What gives access to a cluster.
+   * The credentials of a cluster.
    *
    * @param kubeconfig the administrator's, empty when its Secret does not exist
-   * @param certificates those that exist
+   * @param certificates the certificates that exist
    */
   record Access(Optional<Secret> kubeconfig, ClusterCertificates certificates) {}
 
@@ -70,9 +70,9 @@ public class OwnSecrets {
       String cluster, Map<String, StoredResource> found) {
     Map<CertificatePurpose, Credentials> certificates = new EnumMap<>(CertificatePurpose.class);
     for (CertificatePurpose purpose : CertificatePurpose.values()) {
-      StoredResource there = found.get(purpose.secretName(cluster));
-      if (there != null) {
-        certificates.put(purpose, ClusterSecrets.read(secret(there)));
+      StoredResource stored = found.get(purpose.secretName(cluster));
+      if (stored != null) {
+        certificates.put(purpose, ClusterSecrets.read(secret(stored)));
       }
     }
     return new ClusterCertificates(certificates);

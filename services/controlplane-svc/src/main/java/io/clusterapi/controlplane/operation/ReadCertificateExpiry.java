@@ -10,7 +10,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 
-/** Reads when the certificate ends that the API server of a Node serves with. */
+/** Reads when the serving certificate of a Node's API server expires. */
 @ApplicationScoped
 class ReadCertificateExpiry implements OperationHandler {
   private final WorkloadVisits workload;
@@ -34,7 +34,7 @@ class ReadCertificateExpiry implements OperationHandler {
         visit
             .connection()
             .apiServerCertificate(visit.request().json().path("port").asInt())
-            .end(visit.request().text("node"));
+            .readExpiry(visit.request().text("node"));
     return OperationResult.of(
         Mapper.json().createObjectNode().put("end", end.toString()).toString());
   }

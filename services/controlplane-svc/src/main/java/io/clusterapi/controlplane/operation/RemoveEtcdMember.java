@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Removes the etcd member of a Node that goes, or one that no Machine stands behind. Looks again
- * right before it acts: between the planner's look and this one a member may have failed.
+ * Removes the etcd member of a deleted Machine, or a member without a Machine. It checks the quorum
+ * again right before it acts, because a member may have failed since the planner's observation.
  */
 @ApplicationScoped
 class RemoveEtcdMember implements OperationHandler {
@@ -46,7 +46,7 @@ class RemoveEtcdMember implements OperationHandler {
     String name = visit.request().text("member");
     String id = visit.request().text("memberId");
     EtcdView view = etcd.view(nodes);
-    // One without a Machine is named by its id: it may never have started, and has no name then.
+    // A member without a Machine is named by its id, because it has no name if it never started.
     Optional<EtcdMember> victim =
         id.isEmpty()
             ? view.member(name)
@@ -65,11 +65,11 @@ class RemoveEtcdMember implements OperationHandler {
             problem -> {
               throw OperationFailure.transientProblem("EtcdQuorumAtRisk", problem, null);
             });
-    EtcdMember gone = victim.orElseThrow();
-    if (view.leaderId() == gone.id()) {
-      EtcdMember heir =
+    EtcdMember leaving = victim.orElseThrow();
+    if (view.leaderId() == leaving.id()) {
+      EtcdMember successor =
           view.members().stream()
-              .filter(member -> member.id() != gone.id() && healthy.contains(member.name()))
+              .filter(member -> member.id() != leaving.id() && healthy.contains(member.name()))
               .findFirst()
               .orElseThrow(
                   () ->
@@ -77,16 +77,16 @@ class RemoveEtcdMember implements OperationHandler {
                           "EtcdQuorumAtRisk",
                           "no healthy member can take over from " + name,
                           null));
-      handOver(etcd, nodes, heir);
+      handOver(etcd, nodes, successor);
     }
-    etcd.removeMember(nodes, gone.id());
+    etcd.removeMember(nodes, leaving.id());
     return OperationResult.done();
   }
 
-  /** Only the leader itself can hand over. Without its answer the others elect one. */
-  private static void handOver(Etcd etcd, List<String> nodes, EtcdMember heir) {
+  /** Only the leader can hand over. If it does not answer, the others elect a new leader. */
+  private static void handOver(Etcd etcd, List<String> nodes, EtcdMember successor) {
     try {
-      etcd.moveLeader(nodes, heir.id());
+      etcd.moveLeader(nodes, successor.id());
     } catch (WorkloadException e) {
       if (e.problem() != WorkloadException.Problem.UNREACHABLE) {
         throw e;

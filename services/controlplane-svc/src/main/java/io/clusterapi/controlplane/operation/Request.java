@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An operation's request, read. */
+/** The parsed request of an operation. */
 record Request(JsonNode json) {
 
   static Request of(OperationTry attempt) {
@@ -39,7 +39,7 @@ record Request(JsonNode json) {
     return texts;
   }
 
-  /** Whose Secrets are made. */
+  /** The cluster and the owner of the Secrets that the operation creates. */
   ClusterSecrets.Scope scope() {
     JsonNode owner = json.path("owner");
     return new ClusterSecrets.Scope(

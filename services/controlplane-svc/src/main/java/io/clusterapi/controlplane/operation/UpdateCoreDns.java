@@ -43,10 +43,10 @@ class UpdateCoreDns implements OperationHandler {
               new CoreDnsImage.Wanted(
                   request.text("version"), request.text("imageRepository"), repository, tag));
     } catch (CorefileException e) {
-      // Its user has to change something, here or there. It is tried again from time to time.
+      // The user has to change the spec or the cluster. The planner retries after a pause.
       throw OperationFailure.terminal("CoreDnsNotUpgraded", e.getMessage());
     }
-    // An upgrade by kubeadm would take the image from there.
+    // kubeadm upgrade would take the image from kubeadm-config.
     visit.connection().kubeadmConfig().update(current -> withDns(current, repository, tag));
     return OperationResult.done();
   }

@@ -19,12 +19,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
 /**
- * Brings kube-system/kubeadm-config to the control plane's spec, and grants what the kubeadm of its
- * version expects to be granted.
+ * Updates kube-system/kubeadm-config from the control plane's spec, and grants the permissions that
+ * kubeadm of that version expects.
  */
 @ApplicationScoped
 class UpdateKubeadmConfig implements OperationHandler {
-  /** What upstream keeps up to date; names, networks and the endpoint stay as init wrote them. */
+  /** The fields that upstream updates. Names, networks and the endpoint stay as init wrote them. */
   private static final List<String> FIELDS =
       List.of(
           "apiVersion",
@@ -79,10 +79,10 @@ class UpdateKubeadmConfig implements OperationHandler {
   }
 
   /**
-   * A field goes as a whole: what the spec says no more would reach every new member, and an
-   * argument in the form of an older API would keep it from joining. kubeadm completes what it
-   * misses, such as etcd's directory, as it did for init. The timeout that init was given is here
-   * in the older API only, and elsewhere in the spec: it stays (upstream).
+   * Replaces each field as a whole. Otherwise a setting that the spec has dropped would reach every
+   * new member, and an argument in an older API's form would keep it from joining. kubeadm fills in
+   * defaults, such as etcd's directory, as it did for init. The timeout of init stays, as upstream
+   * keeps it: only v1beta3 has it here, and the spec has it elsewhere.
    */
   static ObjectNode updated(ObjectNode current, ObjectNode wanted) {
     JsonNode timeout = current.at("/apiServer/timeoutForControlPlane");

@@ -33,8 +33,8 @@ import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Short visits to workload clusters, with the kubeconfig of our own store. The standing link is
- * cluster-svc's. Acts block and run on worker threads.
+ * Runs short calls to workload clusters, with the kubeconfig from this service's store. cluster-svc
+ * keeps the standing link. The calls block and run on worker threads.
  */
 @ApplicationScoped
 @Startup
@@ -46,7 +46,7 @@ public class WorkloadVisits {
   private final Visits visits;
   private final EtcdIdentities identities = new EtcdIdentities(System::nanoTime);
 
-  /** What an act works with. */
+  /** The inputs of one call. */
   record Visit(Request request, WorkloadConnection connection, ClusterCertificates certificates) {
     /** The bootstrap token of the KubeadmConfig that made the request. */
     BootstrapToken joinToken() {
@@ -81,7 +81,7 @@ public class WorkloadVisits {
     this.clock = clock;
   }
 
-  Uni<OperationResult> visit(OperationTry attempt, Function<Visit, OperationResult> act) {
+  Uni<OperationResult> visit(OperationTry attempt, Function<Visit, OperationResult> action) {
     Request request = Request.of(attempt);
     String name = ClusterSecrets.kubeconfigName(request.cluster());
     return secrets
@@ -107,19 +107,19 @@ public class WorkloadVisits {
                                         + " does not exist",
                                     null)),
                     access.certificates(),
-                    act));
+                    action));
   }
 
   private OperationResult run(
       Request request,
       String kubeconfig,
       ClusterCertificates certificates,
-      Function<Visit, OperationResult> act) {
+      Function<Visit, OperationResult> action) {
     try {
       return visits.visit(
           request.namespace() + "/" + request.cluster(),
           kubeconfig,
-          connection -> act.apply(new Visit(request, connection, certificates)));
+          connection -> action.apply(new Visit(request, connection, certificates)));
     } catch (WorkloadException e) {
       throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
     } catch (PkiException e) {
@@ -152,7 +152,8 @@ public class WorkloadVisits {
     return visit.connection().etcd(identity);
   }
 
-  // An elliptic key: only etcd sees it, and an RSA one would take 60 ms of CPU for each cluster.
+  // The key is elliptic: only etcd sees it, and an RSA key would take 60 ms of CPU for each
+  // cluster.
   private EtcdIdentity identity(Credentials authority, Instant now) {
     Credentials client =
         CertificateAuthority.from(authority)

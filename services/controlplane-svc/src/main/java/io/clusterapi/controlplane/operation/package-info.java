@@ -1,2 +1,2 @@
-/** Acts outside this process: keys, workload clusters, etcd. The only place with I/O. */
+/** Operations on keys, workload clusters and etcd. This is the only package with I/O. */
 package io.clusterapi.controlplane.operation;

@@ -25,8 +25,8 @@ public final class AdminKubeconfig {
   /** Renewed once less than this is left: half of the certificate's life, as upstream. */
   public static final Duration RENEW_BEFORE = CertificateAuthority.CLIENT_VALIDITY.dividedBy(2);
 
-  // Texts stay in quotes: a cluster may be named 1234567 or 12e4, which kubectl takes for numbers
-  // without them, and then refuses the whole file.
+  // Strings stay quoted. kubectl would read a cluster named 1234567 or 12e4 as a number, and refuse
+  // the file.
   private static final ObjectMapper YAML =
       new ObjectMapper(
           YAMLFactory.builder()
@@ -93,8 +93,8 @@ public final class AdminKubeconfig {
   }
 
   /**
-   * When it must be renewed: {@link #RENEW_BEFORE} ahead of the first client certificate that runs
-   * out. A kubeconfig without client certificates (a user's own, with a token) never is.
+   * When to renew the kubeconfig: {@link #RENEW_BEFORE} before its first client certificate
+   * expires. Empty if it has no client certificate, as when a user supplied a token.
    *
    * @throws PkiException when it cannot be read
    */

@@ -32,7 +32,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
  * A certificate authority with its key.
  *
  * @param certificate the authority's own certificate
- * @param key signs what it issues
+ * @param key signs the certificates that it issues
  */
 public record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
   /** Life of an authority in days when the spec says nothing, as upstream. */
@@ -167,8 +167,9 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
   }
 
   /**
-   * What a joining machine must find: {@code sha256:} and the hex digest of the public key (Subject
-   * Public Key Info) of every certificate in the text, as kubeadm's {@code caCertHashes}.
+   * kubeadm's {@code caCertHashes}, by which a joining machine trusts the cluster: {@code sha256:}
+   * and the hex digest of the public key (Subject Public Key Info) of every certificate in the
+   * text.
    */
   public static List<String> discoveryHashes(String certificatesPem) {
     List<X509Certificate> certificates;

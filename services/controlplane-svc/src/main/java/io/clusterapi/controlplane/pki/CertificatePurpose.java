@@ -2,7 +2,7 @@ package io.clusterapi.controlplane.pki;
 
 import java.util.Optional;
 
-/** What a Secret of a cluster is for; its name is {@code <cluster>-<suffix>}. */
+/** The purpose of a cluster's certificate Secret, whose name is {@code <cluster>-<suffix>}. */
 public enum CertificatePurpose {
   CLUSTER_CA("ca", "kubernetes", "ca.crt", "ca.key"),
   ETCD_CA("etcd", "etcd-ca", "etcd/ca.crt", "etcd/ca.key"),
@@ -37,7 +37,7 @@ public enum CertificatePurpose {
     return Optional.empty();
   }
 
-  /** Subject of a generated authority, as kubeadm names it; empty for what is no authority. */
+  /** Subject of a generated authority, as kubeadm names it; empty for other purposes. */
   public String commonName() {
     return commonName;
   }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /**
  * The certificates and keys of one cluster that exist so far.
  *
- * @param byPurpose what exists; nothing for what does not
+ * @param byPurpose the existing certificates
  */
 public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose) {
   public ClusterCertificates {
@@ -25,7 +25,7 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
   }
 
   /**
-   * How to make what is missing.
+   * The settings for new certificates.
    *
    * @param algorithm for every key of the cluster
    * @param caValidityDays life of the authorities in days
@@ -53,7 +53,7 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
     return Optional.ofNullable(byPurpose.get(purpose));
   }
 
-  /** What a control plane with these settings needs, in the order it is written to machines. */
+  /** The certificates that a control plane needs, in the order of their files on a machine. */
   public static List<CertificatePurpose> needed(boolean externalEtcd) {
     List<CertificatePurpose> all =
         new ArrayList<>(
@@ -68,7 +68,7 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
     return List.copyOf(all);
   }
 
-  /** What is needed and absent; in a cluster that was initialized it can no longer be made. */
+  /** The needed certificates that are absent. An initialized cluster cannot get new ones. */
   public Set<CertificatePurpose> missing(boolean externalEtcd) {
     Set<CertificatePurpose> missing = EnumSet.noneOf(CertificatePurpose.class);
     for (CertificatePurpose purpose : needed(externalEtcd)) {
@@ -82,10 +82,10 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
   }
 
   /**
-   * Makes what does not exist and leaves the rest, the user's own included, untouched.
+   * Generates the absent certificates. Existing ones, including the user's, stay unchanged.
    *
-   * @return only what was made
-   * @throws PkiException when something only the user can supply is absent
+   * @return only the new certificates
+   * @throws PkiException when a certificate that only the user can supply is absent
    */
   public ClusterCertificates generateMissing(
       Settings settings, KeySource keys, Instant now, SecureRandom random) {
@@ -121,7 +121,7 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
     return new ClusterCertificates(made);
   }
 
-  /** These and the others; the others win where both have one. */
+  /** Merges two sets. The argument wins where both have a certificate. */
   public ClusterCertificates with(ClusterCertificates others) {
     Map<CertificatePurpose, Credentials> all = new EnumMap<>(CertificatePurpose.class);
     all.putAll(byPurpose);

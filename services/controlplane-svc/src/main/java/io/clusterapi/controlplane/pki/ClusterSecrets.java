@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Secrets of a cluster as upstream names, keys, types and labels them, and back. */
+/** Builds and reads a cluster's Secrets, with upstream's names, keys, type and label. */
 public final class ClusterSecrets {
-  /** Type of what is generated; a Secret of another type is the user's and stays untouched. */
+  /** Type of generated Secrets. A Secret of another type is the user's and stays unchanged. */
   public static final String TYPE = "cluster.x-k8s.io/secret";
 
   public static final String CLUSTER_NAME_LABEL = "cluster.x-k8s.io/cluster-name";
@@ -23,7 +23,7 @@ public final class ClusterSecrets {
   private static final String FORMAT = "format";
 
   /**
-   * Which cluster, and who owns the Secrets made for it.
+   * The cluster and the owner of new Secrets.
    *
    * @param owner the control plane object, or the bootstrap config for bootstrap data
    */
@@ -60,13 +60,13 @@ public final class ClusterSecrets {
     return secret(scope, name, content);
   }
 
-  /** Whether we made it and so may renew it. */
+  /** Whether Cluster API generated the Secret, and so may renew it. */
   public static boolean generated(Secret secret) {
     return TYPE.equals(secret.getType());
   }
 
   /**
-   * What a certificate Secret holds.
+   * Reads the certificate and the key of a Secret.
    *
    * @throws PkiException naming the Secret and the key that is missing or unreadable
    */

@@ -3,7 +3,7 @@ package io.clusterapi.controlplane.pki;
 import io.clusterapi.certificates.PkiException;
 
 /**
- * What a certificate Secret holds, as PEM text.
+ * The contents of a certificate Secret, as PEM text.
  *
  * @param certificate {@code tls.crt}: a certificate, or the public key for the service account
  * @param key {@code tls.key}: the private key; empty for an external authority whose key the user
@@ -21,7 +21,7 @@ public record Credentials(String certificate, String key) {
     return !key.isEmpty();
   }
 
-  /** Says nothing of the key: records end up in logs. */
+  /** Omits the key, because records end up in logs. */
   @Override
   public String toString() {
     return "Credentials[" + (hasKey() ? "certificate and key" : "certificate only") + "]";

@@ -9,11 +9,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates RSA-2048 key pairs ahead of time. A cluster needs five (three authorities, the service
- * account, the administrator). At 60 to 80 ms of CPU each they would add 0.4 s between
- * "infrastructure ready" and the first machine. The pool has enough for two clusters, from one
- * background thread. When it is empty, the caller creates its own. The thread waits until nobody
- * has taken keys for 5 s, since a caller that takes keys is creating a cluster and needs the
+ * Creates RSA-2048 key pairs ahead of time. A cluster needs five: three authorities, the service
+ * account and the administrator. At 60 to 80 ms of CPU each, they would add 0.4 s between
+ * "infrastructure ready" and the first machine. One background thread keeps enough for two
+ * clusters. When the pool is empty, the caller creates its own pair. The thread waits until no key
+ * was taken for 5 s, because a caller that takes keys is creating a cluster and needs the
  * processors.
  *
  * <p>Other algorithms are created on demand: ECDSA takes microseconds, and longer RSA keys are

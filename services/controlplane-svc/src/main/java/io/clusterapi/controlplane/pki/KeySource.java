@@ -3,7 +3,7 @@ package io.clusterapi.controlplane.pki;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 
-/** Where fresh key pairs come from. */
+/** A source of fresh key pairs. */
 @FunctionalInterface
 public interface KeySource {
   /** A key pair that was never handed out before. */

@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Takes what a Cluster and its Machines refer to into the cluster: the control plane, the
- * configurations users made for single Machines, and the templates others were cloned from.
+ * Adopts the objects that a Cluster and its Machines refer to: the control plane, the
+ * KubeadmConfigs that users wrote for single Machines, and the templates of the other
+ * KubeadmConfigs.
  */
 public final class Adoption implements ClusterPlanner {
 
@@ -29,18 +30,19 @@ public final class Adoption implements ClusterPlanner {
       return List.of();
     }
     List<Effect> effects = new ArrayList<>();
-    controlPlane(cluster.get(), snapshot).ifPresent(effects::add);
-    effects.addAll(configs(snapshot));
-    effects.addAll(templates(cluster.get(), snapshot));
+    adoptControlPlane(cluster.get(), snapshot).ifPresent(effects::add);
+    effects.addAll(adoptConfigs(snapshot));
+    effects.addAll(adoptTemplates(cluster.get(), snapshot));
     return effects;
   }
 
-  private static Optional<Effect> controlPlane(ClusterDesired cluster, ClusterSnapshot snapshot) {
+  private static Optional<Effect> adoptControlPlane(
+      ClusterDesired cluster, ClusterSnapshot snapshot) {
     Reference reference = cluster.getControlPlaneRef();
     if (reference == null || !reference.getKind().equals("KubeadmControlPlane")) {
       return Optional.empty();
     }
-    // A user pauses it and removes its owner so that it outlives the Cluster.
+    // A user pauses the control plane and removes its owner, so that it outlives the Cluster.
     if (snapshot
         .named(KubeadmControlPlane.class, reference.getName())
         .filter(
@@ -61,8 +63,8 @@ public final class Adoption implements ClusterPlanner {
         .map(
             found -> {
               KubeadmControlPlane next = Mapper.copy(found, KubeadmControlPlane.class);
-              Metadata.label(next, Labels.CLUSTER, clusterName);
-              Metadata.ownedByCluster(next, clusterName, cluster.getMeta().getUid());
+              Metadata.setLabel(next, Labels.CLUSTER, clusterName);
+              Metadata.addClusterOwner(next, clusterName, cluster.getMeta().getUid());
               return new Effect.Update(
                   next,
                   Note.of(
@@ -73,7 +75,7 @@ public final class Adoption implements ClusterPlanner {
   }
 
   /** A Machine may refer to a KubeadmConfig that its user wrote. */
-  private static List<Effect> configs(ClusterSnapshot snapshot) {
+  private static List<Effect> adoptConfigs(ClusterSnapshot snapshot) {
     List<Effect> effects = new ArrayList<>();
     for (MachineDesired machine : snapshot.views(MachineDesired.class)) {
       Reference reference = machine.getBootstrapRef();
@@ -87,7 +89,7 @@ public final class Adoption implements ClusterPlanner {
           .ifPresent(
               found -> {
                 KubeadmConfig next = Mapper.copy(found, KubeadmConfig.class);
-                Metadata.label(next, Labels.CLUSTER, snapshot.cluster());
+                Metadata.setLabel(next, Labels.CLUSTER, snapshot.cluster());
                 effects.add(
                     new Effect.Update(
                         next,
@@ -100,7 +102,7 @@ public final class Adoption implements ClusterPlanner {
     return effects;
   }
 
-  private static List<Effect> templates(ClusterDesired cluster, ClusterSnapshot snapshot) {
+  private static List<Effect> adoptTemplates(ClusterDesired cluster, ClusterSnapshot snapshot) {
     TreeSet<String> names = new TreeSet<>();
     for (KubeadmConfig config : snapshot.all(KubeadmConfig.class)) {
       String name = Metadata.annotations(config).get(Labels.CLONED_FROM_NAME);
@@ -119,7 +121,7 @@ public final class Adoption implements ClusterPlanner {
           .ifPresent(
               template -> {
                 KubeadmConfigTemplate next = Mapper.copy(template, KubeadmConfigTemplate.class);
-                Metadata.ownedByCluster(
+                Metadata.addClusterOwner(
                     next, cluster.getMeta().getName(), cluster.getMeta().getUid());
                 effects.add(
                     new Effect.Update(

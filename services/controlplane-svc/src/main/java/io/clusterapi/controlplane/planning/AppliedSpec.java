@@ -6,51 +6,51 @@ import io.clusterapi.loop.plan.PlanningScope;
 import java.util.Optional;
 
 /**
- * What of a spec is written to the workload cluster, where that is done once for each state of it.
+ * Tracks a part of the spec that is written to the workload cluster once per change.
  *
- * @param hash of what was last written; null while nobody knows
- * @param running the writing that has to end first
- * @param failed what is wanted could not be written, and is not to be tried again at once
+ * @param hash hash of the last written value; null while it is unknown
+ * @param running the write operation that must end first
+ * @param failed the wanted value could not be written, and the next try has to wait
  * @param problem why the last try failed
  */
 record AppliedSpec(
     String hash, Optional<Operation> running, boolean failed, Optional<String> problem) {
 
   /**
-   * Takes what came of the operations that write it.
+   * Collects the outcomes of the write operations, and forgets those that have ended.
    *
-   * @param wanted hash of what is to be written, the token of its operation
-   * @param before hash of what was last written as it is remembered
+   * @param wanted hash of the wanted value, which is also the token of its operation
+   * @param before the remembered hash of the last written value
    */
-  static AppliedSpec of(String type, String wanted, String before, PlanningScope<?, ?> scope) {
+  static AppliedSpec collect(String type, String wanted, String before, PlanningScope<?, ?> scope) {
     String hash = before;
     boolean failed = false;
     Optional<Operation> running = Optional.empty();
     Optional<String> problem = Optional.empty();
-    for (Operation writing : scope.operations(type)) {
-      OperationState state = writing.state().orElseThrow();
+    for (Operation write : scope.operations(type)) {
+      OperationState state = write.state().orElseThrow();
       boolean current = state.intent().token().equals(wanted);
       if (current) {
-        problem = writing.problem();
+        problem = write.problem();
       }
-      // A try under way is waited for even if the spec was taken back meanwhile: forgotten, it
-      // could still overwrite what is written next.
-      if (state.phase() == OperationState.Phase.RUNNING || (current && writing.isUnderWay())) {
-        running = Optional.of(writing);
+      // A running try is awaited even if the spec was reverted. If it were forgotten, it could
+      // still overwrite the next write.
+      if (state.phase() == OperationState.Phase.RUNNING || (current && write.isUnderWay())) {
+        running = Optional.of(write);
         continue;
       }
-      writing.forget();
-      if (current && writing.progress() == Operation.Progress.FAILED) {
+      write.forget();
+      if (current && write.progress() == Operation.Progress.FAILED) {
         failed = true;
         scope.wakeAfter(Requests.AFTER_FAILURE);
       }
-      // A failed one may still have had its effect, so the written state is unknown.
-      hash = writing.progress() == Operation.Progress.SUCCEEDED ? state.intent().token() : null;
+      // A failed write may still have had its effect, so the written value is unknown.
+      hash = write.progress() == Operation.Progress.SUCCEEDED ? state.intent().token() : null;
     }
     return new AppliedSpec(hash, running, failed, problem);
   }
 
-  /** Whether it is to be written now. */
+  /** Whether a write should begin now. */
   boolean isDue(String wanted) {
     return running.isEmpty() && !failed && !wanted.equals(hash);
   }

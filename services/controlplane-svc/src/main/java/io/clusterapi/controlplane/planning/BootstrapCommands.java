@@ -22,21 +22,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What Machines ask for: a configuration cloned from a template, and its end. */
+/** Handles machine-svc's commands to clone a KubeadmConfig from a template and to delete it. */
 public final class BootstrapCommands {
   private static final String TEMPLATE = "KubeadmConfigTemplate";
 
   private BootstrapCommands() {}
 
-  /** Reason given by the one who asks. */
-  private record Asked(String name) implements Reason {}
+  /** The reason that the command's sender gave. */
+  private record SenderReason(String name) implements Reason {}
 
   public static List<CommandHandler<?>> handlers() {
     return List.of(new Prepare(), new Discard());
   }
 
   /** Fills a configuration from the template it is cloned from. */
-  static void fill(KubeadmConfig config, KubeadmConfigTemplate source) {
+  static void fillFromTemplate(KubeadmConfig config, KubeadmConfigTemplate source) {
     KubeadmConfigTemplateSpec.Template template =
         source.getSpec() == null ? null : source.getSpec().template;
     config.setSpec(
@@ -46,22 +46,23 @@ public final class BootstrapCommands {
     if (template == null || template.metadata == null) {
       return;
     }
-    // What the Machine brought along wins: the cluster's name must not be overwritten.
-    config.getMetadata().setLabels(under(template.metadata.labels, Metadata.labels(config)));
+    // The Machine's labels and annotations win, because the cluster's name must not be overwritten.
+    config.getMetadata().setLabels(merge(template.metadata.labels, Metadata.labels(config)));
     config
         .getMetadata()
-        .setAnnotations(under(template.metadata.annotations, Metadata.annotations(config)));
+        .setAnnotations(merge(template.metadata.annotations, Metadata.annotations(config)));
   }
 
-  private static Map<String, String> under(Map<String, String> below, Map<String, String> above) {
-    Map<String, String> all = below == null ? new HashMap<>() : new HashMap<>(below);
-    all.putAll(above);
+  private static Map<String, String> merge(
+      Map<String, String> defaults, Map<String, String> overrides) {
+    Map<String, String> all = defaults == null ? new HashMap<>() : new HashMap<>(defaults);
+    all.putAll(overrides);
     return all;
   }
 
   /**
-   * Creates a configuration. If the template does not exist, it creates an empty one whose
-   * condition says what it waits for. So the request is neither lost nor invisible.
+   * Creates a KubeadmConfig. If the template does not exist, the KubeadmConfig stays empty and its
+   * condition names the template. So the request is neither lost nor invisible.
    */
   static final class Prepare implements CommandHandler<PrepareBootstrap> {
     @Override
@@ -82,7 +83,7 @@ public final class BootstrapCommands {
     @Override
     public List<Effect> apply(PrepareBootstrap command, ClusterSnapshot snapshot) {
       if (!command.getTemplate().getKind().equals(TEMPLATE)) {
-        // Another bootstrap provider's business.
+        // Another bootstrap provider handles this kind.
         return List.of();
       }
       KubeadmConfig config = new KubeadmConfig();
@@ -113,12 +114,12 @@ public final class BootstrapCommands {
               .build());
       Optional<KubeadmConfigTemplate> source =
           snapshot.sharedNamed(KubeadmConfigTemplate.class, template);
-      source.ifPresent(found -> fill(config, found));
+      source.ifPresent(found -> fillFromTemplate(config, found));
       return List.of(new Effect.Create(config, note(command.getAct())));
     }
   }
 
-  /** Drops a Machine's configuration, unless it is another's by now; its Secret goes with it. */
+  /** Deletes a Machine's KubeadmConfig and its Secret, unless another Machine owns it by now. */
   static final class Discard implements CommandHandler<DiscardBootstrap> {
     @Override
     public Class<DiscardBootstrap> command() {
@@ -146,6 +147,6 @@ public final class BootstrapCommands {
   }
 
   private static Note note(Act act) {
-    return new Note(new Asked(act.getReason()), act.getMessage());
+    return new Note(new SenderReason(act.getReason()), act.getMessage());
   }
 }

@@ -16,15 +16,15 @@ final class BootstrapConditions {
     this.now = now;
   }
 
-  void paused() {
+  void setPaused() {
     set(Conditions.of("Paused", true, ControlPlaneReason.Paused.name(), ""));
   }
 
-  void certificatesAvailable() {
+  void setCertificatesAvailable() {
     set(Conditions.of("CertificatesAvailable", true, ControlPlaneReason.Available.name(), ""));
   }
 
-  void certificatesUnreadable(String problem) {
+  void setCertificatesUnreadable(String problem) {
     set(
         Conditions.of(
             "CertificatesAvailable",
@@ -36,22 +36,22 @@ final class BootstrapConditions {
           Conditions.of(
               "DataSecretAvailable", false, ControlPlaneReason.NotAvailable.name(), problem));
     }
-    summarize();
+    updateReady();
   }
 
-  void waiting(String message) {
+  void setWaiting(String message) {
     set(
         Conditions.of(
             "DataSecretAvailable", false, ControlPlaneReason.NotAvailable.name(), message));
-    summarize();
+    updateReady();
   }
 
-  void available() {
+  void setAvailable() {
     set(Conditions.of("DataSecretAvailable", true, ControlPlaneReason.Available.name(), ""));
-    summarize();
+    updateReady();
   }
 
-  private void summarize() {
+  private void updateReady() {
     set(Conditions.of("Paused", false, ControlPlaneReason.NotPaused.name(), ""));
     set(
         Summary.of("DataSecretAvailable", "CertificatesAvailable")

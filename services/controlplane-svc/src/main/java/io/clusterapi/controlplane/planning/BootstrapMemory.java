@@ -1,9 +1,9 @@
 package io.clusterapi.controlplane.planning;
 
 /**
- * What the planner remembers with a KubeadmConfig.
+ * The stored memory of a KubeadmConfig's planner.
  *
- * @param tokenOrdinal numbers the operations that make or refresh its token
+ * @param tokenOrdinal numbers the operations that create or refresh the token
  * @param tokenMadeAt epoch milliseconds when the token was last made or refreshed; 0 before
  * @param tokenDeletedAt epoch milliseconds when the token was deleted; 0 before
  * @param initializes its stand-alone Machine was chosen to run {@code kubeadm init}

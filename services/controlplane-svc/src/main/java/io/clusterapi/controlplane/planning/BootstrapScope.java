@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** One reconciliation of a KubeadmConfig, with its Cluster and its Machine. */
 final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory> {
-  /** What the machine does with its data. */
+  /** The kubeadm command that the machine runs. */
   enum Role {
     INIT,
     JOIN_CONTROL_PLANE,
@@ -95,20 +95,20 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
             .isPresent();
   }
 
-  /** Version of Kubernetes; empty while nobody says it. */
+  /** The machine's Kubernetes version; empty while it is unknown. */
   String version() {
-    String noted = Metadata.annotations(object()).get(Labels.KUBERNETES_VERSION);
-    return noted != null ? noted : machine.map(MachineDesired::getVersion).orElse("");
+    String annotated = Metadata.annotations(object()).get(Labels.KUBERNETES_VERSION);
+    return annotated != null ? annotated : machine.map(MachineDesired::getVersion).orElse("");
   }
 
-  /** A request of an operation, with the cluster and the configuration. */
+  /** A new operation request that names the cluster and the KubeadmConfig. */
   ObjectNode request() {
     return Requests.of(cluster, object());
   }
 
   private static Optional<MachineDesired> machine(KubeadmConfig config, ClusterSnapshot snapshot) {
     String name = Metadata.name(config);
-    // Nearly always of the same name; only a user's own configuration may differ.
+    // The Machine has the same name, unless the user wrote the KubeadmConfig.
     return snapshot
         .view(MachineDesired.class, "Machine", name)
         .filter(machine -> isFor(machine, name))
@@ -133,7 +133,7 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
         && machine.getBootstrapRef().getName().equals(config);
   }
 
-  /** The Machine that owns it. */
+  /** The Machine that owns the KubeadmConfig. */
   static Optional<OwnerReference> owner(KubeadmConfig config) {
     return Metadata.controller(config).filter(owner -> owner.getKind().equals("Machine"));
   }

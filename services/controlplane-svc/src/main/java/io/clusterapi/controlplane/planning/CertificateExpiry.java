@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * When the certificates on each Machine's host end. They are read once after the Machine has
- * joined, and once more before it is replaced for their sake: somebody may have renewed them there.
+ * Tracks when the certificates on each Machine's host expire. They are read after the Machine has
+ * joined. They are read again before the Machine is replaced for them, because a user may have
+ * renewed them on the host.
  */
 public final class CertificateExpiry {
   public static final String READ = "read-certificate-expiry";
@@ -29,15 +30,19 @@ public final class CertificateExpiry {
 
   private CertificateExpiry() {}
 
-  /** As it was read, or as a user says on the Machine; empty while nobody knows. */
+  /**
+   * The expiry from the user's annotation on the Machine, else as it was read; empty if unknown.
+   */
   static Optional<Instant> of(ControlPlaneMachine machine) {
     return machine
         .desired()
-        .flatMap(desired -> date(desired.getMeta().getAnnotations()))
-        .or(() -> machine.config().flatMap(config -> date(Metadata.annotations(config))));
+        .flatMap(desired -> annotatedExpiry(desired.getMeta().getAnnotations()))
+        .or(
+            () ->
+                machine.config().flatMap(config -> annotatedExpiry(Metadata.annotations(config))));
   }
 
-  private static Optional<Instant> date(Map<String, String> annotations) {
+  private static Optional<Instant> annotatedExpiry(Map<String, String> annotations) {
     String text = annotations.get(Labels.CERTIFICATES_EXPIRY);
     try {
       return text == null ? Optional.empty() : Optional.of(OffsetDateTime.parse(text).toInstant());
@@ -47,22 +52,22 @@ public final class CertificateExpiry {
   }
 
   /**
-   * When a Machine is to be replaced for its certificates' sake. Never, if it was made after that:
-   * so would be its replacement.
+   * When the Machine is due for replacement because of its certificates. Never if it was created
+   * after that time, because its replacement would be due at once too.
    */
   static Optional<Instant> replacementDue(
       KubeadmControlPlane controlPlane, ControlPlaneMachine machine) {
     return Optional.ofNullable(controlPlane.getSpec().rollout)
         .map(rollout -> rollout.before)
         .map(before -> before.certificatesExpiryDays)
-        .flatMap(days -> of(machine).map(end -> end.minus(Duration.ofDays(days))))
-        .filter(due -> UpToDate.madeAt(machine).isBefore(due));
+        .flatMap(days -> of(machine).map(expiry -> expiry.minus(Duration.ofDays(days))))
+        .filter(due -> UpToDate.requestedAt(machine).isBefore(due));
   }
 
-  /** Whether the end that is due was read again since. */
+  /** Whether the expiry was read again after it became due. */
   static boolean isConfirmed(ControlPlaneMachine machine, ControlPlaneMemory memory) {
     return of(machine)
-        .map(end -> end.toString().equals(memory.certificatesConfirmed().get(machine.name())))
+        .map(expiry -> expiry.toString().equals(memory.certificatesConfirmed().get(machine.name())))
         .orElse(false);
   }
 
@@ -85,7 +90,8 @@ public final class CertificateExpiry {
       } else if (due && isConfirmed(machine, scope.memory())) {
         confirmed.put(machine.name(), of(machine).orElseThrow().toString());
       } else {
-        read(read, machine, scope).ifPresent(end -> confirmed.put(machine.name(), end.toString()));
+        readExpiry(read, machine, scope)
+            .ifPresent(expiry -> confirmed.put(machine.name(), expiry.toString()));
       }
     }
     if (!confirmed.equals(scope.memory().certificatesConfirmed())) {
@@ -93,7 +99,7 @@ public final class CertificateExpiry {
     }
   }
 
-  private static Optional<Instant> read(
+  private static Optional<Instant> readExpiry(
       Operation read, ControlPlaneMachine machine, ControlPlaneScope scope) {
     switch (read.take(Requests.AFTER_FAILURE)) {
       case NOT_BEGUN -> {
@@ -108,23 +114,24 @@ public final class CertificateExpiry {
                 machine.nodeName()));
       }
       case SUCCEEDED -> {
-        Instant end = end(read);
+        Instant expiry = parseExpiry(read);
         KubeadmConfig next = Mapper.copy(machine.config().orElseThrow(), KubeadmConfig.class);
-        Metadata.annotation(next, Labels.CERTIFICATES_EXPIRY, end.toString());
+        Metadata.setAnnotation(next, Labels.CERTIFICATES_EXPIRY, expiry.toString());
         scope.effect(
             new Effect.Update(
                 next,
-                Note.of(ControlPlaneReason.ReadingCertificate, "its certificates end at %s", end)));
-        return Optional.of(end);
+                Note.of(
+                    ControlPlaneReason.ReadingCertificate, "its certificates end at %s", expiry)));
+        return Optional.of(expiry);
       }
       case UNDER_WAY, FAILED -> {
-        // Tried again by itself, or begun anew after a pause.
+        // The operation retries by itself, or begins again after a pause.
       }
     }
     return Optional.empty();
   }
 
-  private static Instant end(Operation read) {
+  private static Instant parseExpiry(Operation read) {
     String result = read.state().orElseThrow().result().orElse("{}");
     try {
       return Instant.parse(Mapper.json().readTree(result).path("end").asText());

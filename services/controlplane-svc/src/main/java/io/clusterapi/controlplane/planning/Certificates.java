@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The cluster's certificates: looked up, else made once. Once there is a Machine a missing one is
- * reported and never made again: machines already trust the old one.
+ * Looks up the cluster's certificates, and generates the missing ones once. After the first Machine
+ * exists, a missing certificate is only reported, because machines trust the old one.
  */
 public final class Certificates {
   public static final String GENERATE = "generate-certificates";
@@ -31,14 +31,15 @@ public final class Certificates {
   private Certificates() {}
 
   /**
-   * How the certificates stand.
+   * The state of the certificates.
    *
-   * @param complete everything a machine needs is there
-   * @param problem what is missing or unreadable; empty when complete or on the way
+   * @param complete all certificates and keys that a machine needs exist
+   * @param problem names the Secrets that are missing, unreadable or being generated; empty when
+   *     complete
    */
   record State(ClusterCertificates found, boolean complete, String problem) {}
 
-  /** Reads what exists, wherever the user put it: in the cluster or just in the namespace. */
+  /** Reads the existing Secrets, with or without the cluster's label. */
   static ClusterCertificates read(String cluster, ClusterSnapshot snapshot) {
     Map<CertificatePurpose, Credentials> found = new EnumMap<>(CertificatePurpose.class);
     for (CertificatePurpose purpose : CertificatePurpose.values()) {
@@ -60,7 +61,7 @@ public final class Certificates {
         && externalEtcd(controlPlane.getSpec().kubeadmConfigSpec.clusterConfiguration);
   }
 
-  /** Whether the user supplies it if etcd is external. */
+  /** Whether the user supplies this certificate when etcd is external. */
   static boolean isOfEtcd(CertificatePurpose purpose) {
     return purpose == CertificatePurpose.ETCD_CA
         || purpose == CertificatePurpose.API_SERVER_ETCD_CLIENT;
@@ -71,7 +72,7 @@ public final class Certificates {
   }
 
   /**
-   * Looks the certificates up, and makes the missing ones unless a Machine may use them.
+   * Looks up the certificates, and generates the missing ones unless a Machine may use them.
    *
    * @param request names the owner of new Secrets
    */
@@ -90,12 +91,12 @@ public final class Certificates {
       return new State(ClusterCertificates.none(), false, e.getMessage());
     }
     Set<CertificatePurpose> missing = found.missing(external);
-    // New Secrets replace existing ones. So an operation from before a user supplied a Secret, or
-    // before a Machine got one, must not count.
-    String there = new TreeSet<>(found.byPurpose().keySet()).toString();
-    Operation generation = scope.operation(GENERATE, ChildNames.token(there));
-    boolean over = generation.hasEnded();
-    forgetAllBut(missing.isEmpty() || inUse || over ? "" : generation.id(), scope);
+    // New Secrets replace existing Secrets. So an operation must not count if it began before a
+    // user supplied a Secret, or before a Machine got the certificates.
+    String existing = new TreeSet<>(found.byPurpose().keySet()).toString();
+    Operation generation = scope.operation(GENERATE, ChildNames.token(existing));
+    boolean ended = generation.hasEnded();
+    forgetAllBut(missing.isEmpty() || inUse || ended ? "" : generation.id(), scope);
     if (missing.isEmpty()) {
       return new State(found, true, "");
     }
@@ -113,8 +114,8 @@ public final class Certificates {
               + "; restore them: the Machines use them, so they cannot be replaced by new ones");
     }
     for (CertificatePurpose purpose : missing) {
-      boolean users = found.get(purpose).isPresent() || (external && isOfEtcd(purpose));
-      if (users) {
+      boolean suppliedByUser = found.get(purpose).isPresent() || (external && isOfEtcd(purpose));
+      if (suppliedByUser) {
         return new State(
             found,
             false,
@@ -125,7 +126,7 @@ public final class Certificates {
                 + "; you supply this Secret");
       }
     }
-    if (over) {
+    if (ended) {
       scope.wakeAfter(Requests.AFTER_FAILURE);
     } else if (!generation.isUnderWay()) {
       generation.begin(
@@ -135,7 +136,7 @@ public final class Certificates {
     return new State(found, false, generation.problem().orElse("Generating " + names));
   }
 
-  /** Whether the cluster is initialized, or has a Machine that may be doing it. */
+  /** Whether the cluster is initialized, or has a Machine that may be initializing it. */
   private static boolean inUse(ControlPlaneScope scope) {
     return scope.initialized() || !scope.machines().isEmpty() || !scope.adoption().isDone();
   }

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 
 /** Status of a control plane: counts, versions and conditions with upstream's reasons. */
 final class ControlPlaneConditions {
-  /** etcd of a control plane that was just initialized may take this long to tell its members. */
+  /** After the initialization, the first list of etcd members may take this long. */
   private static final Duration ETCD_GRACE = Duration.ofMinutes(2);
 
   /**
@@ -57,7 +57,7 @@ final class ControlPlaneConditions {
     this.status = controlPlane.getStatus();
   }
 
-  void certificates(Certificates.State certificates) {
+  void setCertificates(Certificates.State certificates) {
     set(
         Conditions.of(
             "CertificatesAvailable",
@@ -69,15 +69,16 @@ final class ControlPlaneConditions {
             certificates.problem()));
   }
 
-  void deleting(Condition condition) {
+  void setDeleting(Condition condition) {
     deleting = condition;
   }
 
-  void compute() {
-    counts();
-    lastRemediation();
+  void update() {
+    setReplicaCounts();
+    setLastRemediation();
     set(Conditions.of("Paused", false, ControlPlaneReason.NotPaused.name(), ""));
-    // Not upstream's: there a kubeconfig is looked for, here its readers are told.
+    // Upstream has no such condition, and its readers look for the Secret. Ours wait for this
+    // event.
     boolean kubeconfig =
         snapshot
             .sharedNamed(Secret.class, ClusterSecrets.kubeconfigName(snapshot.cluster()))
@@ -100,11 +101,11 @@ final class ControlPlaneConditions {
     set(machinesReady());
     set(machinesUpToDate());
     set(RollingOut.of(machines.stream().map(this::upToDate).toList()));
-    set(scaling());
-    set(shrinking());
+    set(scalingUp());
+    set(scalingDown());
     set(remediating());
-    addOns();
-    adoption();
+    setAddOnsUpToDate();
+    setMachinesAdopted();
     set(
         deleting != null
             ? deleting
@@ -113,7 +114,7 @@ final class ControlPlaneConditions {
     status.observedGeneration = controlPlane.getMetadata().getGeneration();
   }
 
-  private void counts() {
+  private void setReplicaCounts() {
     status.selector =
         Labels.CLUSTER
             + "="
@@ -179,16 +180,15 @@ final class ControlPlaneConditions {
         bullets(upToDate.differences().getOrDefault(machine.name(), List.of())));
   }
 
-  /**
-   * Not upstream's, which only logs why an add-on stays behind. Absent while there is no problem.
-   */
-  private void addOns() {
+  /** Sets a condition while an add-on cannot be updated. Upstream only logs the problem. */
+  private void setAddOnsUpToDate() {
     List<String> problems = new ArrayList<>();
     scope
         .addOns()
         .forEach(
-            (name, said) ->
-                said.filter(problem -> !problem.isEmpty())
+            (name, report) ->
+                report
+                    .filter(problem -> !problem.isEmpty())
                     .ifPresent(problem -> problems.add(name + ": " + problem)));
     if (!problems.isEmpty()) {
       set(Conditions.of(ADD_ONS, false, ControlPlaneReason.NotUpToDate.name(), bullets(problems)));
@@ -198,8 +198,8 @@ final class ControlPlaneConditions {
     }
   }
 
-  /** Upstream has only the Event. Absent while there is no problem. */
-  private void adoption() {
+  /** Sets a condition while Machines cannot be adopted. Upstream has only an Event. */
+  private void setMachinesAdopted() {
     List<String> refusals = scope.adoption().refusals();
     if (refusals.isEmpty()) {
       status.conditions = Conditions.remove(status.conditions, ADOPTED);
@@ -235,8 +235,8 @@ final class ControlPlaneConditions {
             Aggregate.of("OwnerRemediated").condition("Remediating", marked).getMessage());
   }
 
-  /** The replacement under way, else the latest of those the Machines are. */
-  private void lastRemediation() {
+  /** Records the running remediation, else the latest that created one of the Machines. */
+  private void setLastRemediation() {
     Remediation.inProgress(scope)
         .or(
             () ->
@@ -260,7 +260,7 @@ final class ControlPlaneConditions {
         .toList();
   }
 
-  private Condition scaling() {
+  private Condition scalingUp() {
     int desired = Scaling.replicas(controlPlane);
     if (Metadata.isDeleting(controlPlane)) {
       return Conditions.of("ScalingUp", false, ControlPlaneReason.NotScalingUp.name(), "");
@@ -270,20 +270,20 @@ final class ControlPlaneConditions {
         "ScalingUp",
         up,
         reason(up, ControlPlaneReason.ScalingUp, ControlPlaneReason.NotScalingUp),
-        up ? act("up", desired) : "");
+        up ? scalingMessage("up", desired) : "");
   }
 
-  private Condition shrinking() {
+  private Condition scalingDown() {
     int desired = Metadata.isDeleting(controlPlane) ? 0 : Scaling.replicas(controlPlane);
     boolean down = machines.size() > desired;
     return Conditions.of(
         "ScalingDown",
         down,
         reason(down, ControlPlaneReason.ScalingDown, ControlPlaneReason.NotScalingDown),
-        down ? act("down", desired) : "");
+        down ? scalingMessage("down", desired) : "");
   }
 
-  private String act(String direction, int desired) {
+  private String scalingMessage(String direction, int desired) {
     String text =
         "Scaling " + direction + " from " + machines.size() + " to " + desired + " replicas";
     return scope.blockers().isEmpty() || Metadata.isDeleting(controlPlane)
@@ -353,7 +353,7 @@ final class ControlPlaneConditions {
     return Conditions.of("Available", false, ControlPlaneReason.NotAvailable.name(), message);
   }
 
-  /** Conditions of a Machine as its owner published them. */
+  /** The conditions of a Machine as machine-svc published them. */
   static List<Condition> conditions(ControlPlaneMachine machine) {
     return machine
         .observed()
@@ -375,8 +375,9 @@ final class ControlPlaneConditions {
     return lines.isEmpty() ? "" : "* " + String.join("\n* ", lines);
   }
 
-  private static String reason(boolean yes, ControlPlaneReason one, ControlPlaneReason other) {
-    return (yes ? one : other).name();
+  private static String reason(
+      boolean status, ControlPlaneReason ifTrue, ControlPlaneReason ifFalse) {
+    return (status ? ifTrue : ifFalse).name();
   }
 
   private void set(Condition condition) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** Health of the control plane's components and of etcd, summed up over its Machines. */
 final class ControlPlaneHealth {
-  private static final int MOST_NAMES = 3;
+  private static final int MAX_NAMES = 3;
 
   private final ControlPlaneScope scope;
   private final List<ControlPlaneMachine> machines;
@@ -36,7 +36,7 @@ final class ControlPlaneHealth {
         }
       }
     }
-    return condition(
+    return aggregate(
         "ControlPlaneComponentsHealthy", MachineHealth.pods(scope.stackedEtcd()), problems);
   }
 
@@ -64,7 +64,7 @@ final class ControlPlaneHealth {
         }
       }
     }
-    return condition(type, List.of(MachineHealth.ETCD_MEMBER), problems);
+    return aggregate(type, List.of(MachineHealth.ETCD_MEMBER), problems);
   }
 
   private boolean isOfMachine(String nodeName) {
@@ -90,16 +90,16 @@ final class ControlPlaneHealth {
     }
     boolean unobservable = EtcdWatch.problem(scope).isPresent();
     List<Member> voters = etcd.members().stream().filter(member -> !member.learner()).toList();
-    long fine =
+    long healthy =
         voters.stream()
             .filter(member -> member.alarms().isEmpty() && !(unobservable && isDown(member)))
             .count();
     int needed = EtcdQuorum.votes(voters.size());
-    return fine >= needed
+    return healthy >= needed
         ? Optional.empty()
         : Optional.of(
             "%d of %d etcd members are healthy, at least %d healthy member required for etcd quorum"
-                .formatted(fine, etcd.members().size(), needed));
+                .formatted(healthy, etcd.members().size(), needed));
   }
 
   private boolean isDown(Member member) {
@@ -110,7 +110,7 @@ final class ControlPlaneHealth {
 
   /** Whether some Machine has all its Pods ready. A deleted Machine serves until its host ends. */
   boolean hasServingMachine() {
-    return LostConnection.since(scope).isEmpty()
+    return LostConnection.message(scope).isEmpty()
         && machines.stream()
             .anyMatch(machine -> MachineHealth.podsReady(machine, scope.stackedEtcd()));
   }
@@ -123,12 +123,12 @@ final class ControlPlaneHealth {
   }
 
   /**
-   * One condition of the control plane from several of each Machine. Only issues and unknowns are
-   * told, and Machines with the same ones together.
+   * Aggregates conditions of the Machines into a condition of the control plane. The message lists
+   * only False and Unknown conditions, and groups Machines that have the same lines.
    *
-   * @param problems of the control plane as a whole
+   * @param problems problems of the control plane as a whole
    */
-  private Condition condition(String type, List<String> sources, List<String> problems) {
+  private Condition aggregate(String type, List<String> sources, List<String> problems) {
     if (!scope.initialized()) {
       return Conditions.of(
           type,
@@ -136,7 +136,7 @@ final class ControlPlaneHealth {
           ControlPlaneReason.HealthUnknown.name(),
           "Waiting for Cluster control plane to be initialized");
     }
-    Optional<String> down = LostConnection.since(scope);
+    Optional<String> down = LostConnection.message(scope);
     if (down.isPresent()) {
       return Conditions.of(
           type, Conditions.UNKNOWN, ControlPlaneReason.ConnectionDown.name(), down.get());
@@ -168,7 +168,7 @@ final class ControlPlaneHealth {
         .sorted(
             Comparator.comparing(
                 (Map.Entry<String, List<String>> entry) -> -entry.getValue().size()))
-        .forEach(entry -> lines.add(machines(entry.getValue()) + ":" + entry.getKey()));
+        .forEach(entry -> lines.add(describeMachines(entry.getValue()) + ":" + entry.getKey()));
     lines.addAll(problems);
     ControlPlaneReason reason =
         issue
@@ -181,14 +181,14 @@ final class ControlPlaneHealth {
         ControlPlaneConditions.bullets(lines));
   }
 
-  /** It has no host yet, so nothing can be expected of it. */
+  /** Whether the Machine has no host yet, so that its health cannot be known. */
   private static boolean isStarting(ControlPlaneMachine machine) {
     return machine.nodeName().isEmpty()
         && machine.desired().map(MachineDesired::getProviderId).orElse("").isEmpty();
   }
 
-  private static String machines(List<String> names) {
-    int shown = Math.min(MOST_NAMES, names.size());
+  private static String describeMachines(List<String> names) {
+    int shown = Math.min(MAX_NAMES, names.size());
     return (names.size() == 1 ? "Machine " : "Machines ")
         + String.join(", ", names.subList(0, shown))
         + (names.size() > shown ? ", ... (" + (names.size() - shown) + " more)" : "");

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One Machine of a control plane, as far as it is known. A Machine that was asked for counts from
- * the asking on: its KubeadmConfig exists and names the control plane as its owner.
+ * One Machine of a control plane. A requested Machine counts from the request on: its KubeadmConfig
+ * exists and names the control plane as its owner.
  *
- * @param desired empty while the Machine was asked for and not yet heard of
- * @param deletionAsked this control plane asked for its deletion
+ * @param desired empty until the first record of a requested Machine arrives
+ * @param deletionAsked this control plane has requested the Machine's deletion
  */
 record ControlPlaneMachine(
     String name,
@@ -102,7 +102,7 @@ record ControlPlaneMachine(
     return owner.getController() && owner.getUid().equals(uid);
   }
 
-  /** Asked for and not yet heard of. */
+  /** Whether the Machine was requested and its first record has not arrived. */
   boolean pending() {
     return desired.isEmpty();
   }
@@ -117,7 +117,7 @@ record ControlPlaneMachine(
         || desired.map(machine -> machine.getMeta().getDeletedAt() != null).orElse(false);
   }
 
-  /** When its deletion was asked for, by whomever. */
+  /** When the Machine's deletion began; {@link Instant#MAX} if it has not. */
   Instant deletedAt() {
     return desired
         .flatMap(machine -> Optional.ofNullable(machine.getMeta().getDeletedAt()))
@@ -134,13 +134,13 @@ record ControlPlaneMachine(
         .orElse(false);
   }
 
-  /** It reached the hooks that hold its termination. */
+  /** Whether its deletion waits at our pre-terminate hook. */
   boolean waitsAtHook() {
     return hasAnnotation(Labels.KCP_HOOK)
         && observed.map(MachineObserved::getWaitingForPreTerminateHook).orElse(false);
   }
 
-  /** Other hooks than ours still hold it. */
+  /** Whether it has pre-terminate hooks other than ours. */
   boolean heldByOthers() {
     return desired
         .map(
@@ -159,7 +159,7 @@ record ControlPlaneMachine(
     return observed.map(MachineObserved::getNodeName).orElse("");
   }
 
-  /** Where it was to run; where it runs if that was left to the provider. */
+  /** The requested failure domain, else the domain that the provider chose. */
   String failureDomain() {
     return desired
         .map(MachineDesired::getFailureDomain)

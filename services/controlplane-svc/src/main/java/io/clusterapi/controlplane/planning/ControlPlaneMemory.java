@@ -9,26 +9,27 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the planner remembers with a KubeadmControlPlane.
+ * The stored memory of a KubeadmControlPlane's planner.
  *
- * @param nextOrdinal numbers the Machines it ever asked for, so that no name is used twice
- * @param initConfig KubeadmConfig that runs {@code kubeadm init}; null before. Replaced only while
- *     nothing was initialized and that Machine, and so its host, is gone
+ * @param nextOrdinal numbers all requested Machines, so that no name is used twice
+ * @param initConfig the KubeadmConfig that runs {@code kubeadm init}; null before. It is replaced
+ *     only if the cluster is not initialized and that Machine and its host are gone
  * @param kubeconfigRenewAt epoch milliseconds; 0 while unknown
- * @param deletionAsked UIDs of existing Machines whose deletion was asked for
- * @param hookRemoved UIDs of existing Machines whose hook was asked to be removed
+ * @param deletionAsked UIDs of existing Machines whose deletion was requested
+ * @param hookRemoved UIDs of existing Machines for which the removal of our hook was requested
  * @param etcd last observation; null before the first
- * @param strays when etcd's members that no Machine stands behind were first seen so, in epoch
- *     milliseconds by their id
- * @param configMapSynced hash of what was last written to kubeadm-config; null before
- * @param kubeProxySynced hash of what kube-proxy was last brought to; null while nobody knows, as
- *     of control planes that were adopted or upgraded before this was remembered
- * @param coreDnsSynced hash of what CoreDNS was last brought to; null while nobody knows
- * @param certificatesConfirmed ends of certificates that are due and were read again since, by the
- *     name of the Machine
+ * @param strays when each etcd member without a Machine was first seen, in epoch milliseconds by
+ *     its id
+ * @param configMapSynced hash of the settings last written to kubeadm-config; null before
+ * @param kubeProxySynced hash of the settings last applied to kube-proxy; null while unknown, as
+ *     after an adoption or an upgrade from a release without this field
+ * @param coreDnsSynced hash of the settings last applied to CoreDNS; null while unknown
+ * @param certificatesConfirmed expiry dates that were read again after they became due, by the
+ *     Machine's name
  * @param unservedSince epoch milliseconds since when no Machine of an available control plane has
  *     had all its Pods ready; else null
- * @param asked when machine-svc was asked for something last; null until a plan has looked for it
+ * @param asked when the last unanswered command went to machine-svc; null until a plan has noticed
+ *     it
  */
 @RecordBuilder
 public record ControlPlaneMemory(
@@ -47,7 +48,7 @@ public record ControlPlaneMemory(
     Unanswered asked)
     implements ControlPlaneMemoryBuilder.With {
 
-  /** Maps are missing in what was remembered before they were kept. */
+  /** Memories of older releases lack the maps. */
   public ControlPlaneMemory {
     if (strays == null) {
       strays = Map.of();
@@ -74,7 +75,7 @@ public record ControlPlaneMemory(
     return with(next -> next.hookRemoved(plus(hookRemoved, uid)).asked(null));
   }
 
-  /** Without what concerns Machines that are gone. */
+  /** Drops the entries of Machines that are gone. */
   ControlPlaneMemory keepingMachines(Set<String> uids) {
     return with(
         next ->

@@ -3,7 +3,8 @@ package io.clusterapi.controlplane.planning;
 import io.clusterapi.planning.Reason;
 
 /**
- * Words of controlplane-svc for why it acts, waits or reports; upstream's where upstream has one.
+ * The reasons in controlplane-svc's conditions and events. They are upstream's where upstream has
+ * them.
  */
 public enum ControlPlaneReason implements Reason {
   Adopted,
@@ -50,7 +51,7 @@ public enum ControlPlaneReason implements Reason {
   NotSet,
   NotUpToDate,
   InternalError,
-  // life
+  // lifecycle
   Paused,
   NotPaused,
   Deleting,

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes a whole control plane: after the workers, without caring for etcd any more, all Machines
- * at once.
+ * Deletes a whole control plane after the workers are gone. All Machines are deleted at once, and
+ * their etcd members are not removed.
  */
 final class ControlPlaneRemoval {
-  private static final int MOST_NAMES = 10;
+  private static final int MAX_NAMES = 10;
 
   private ControlPlaneRemoval() {}
 
-  /** Plans the deletion and says how far it is, as the Deleting condition. */
+  /** Plans the deletion and returns its progress as the Deleting condition. */
   static Condition plan(ControlPlaneScope scope) {
     scope.operations().forEach(Operation::forget);
     Optional<WorkersObserved> workers =
@@ -33,7 +33,7 @@ final class ControlPlaneRemoval {
         new Note(ControlPlaneReason.ClusterDeleting, "the control plane is being deleted");
     for (ControlPlaneMachine machine : scope.machines()) {
       if (machine.pending()) {
-        if (!neverComes(machine, workers)) {
+        if (!willNeverExist(machine, workers)) {
           remaining.add(machine.name());
         }
         continue;
@@ -46,13 +46,13 @@ final class ControlPlaneRemoval {
       return deleting(ControlPlaneReason.WaitingForMachineDeletion, message(remaining));
     }
     scope.because(new Note(ControlPlaneReason.DeletionCompleted, "it has no Machines left"));
-    Metadata.finalizer(scope.object(), Labels.KCP_FINALIZER, false);
+    Metadata.setFinalizer(scope.object(), Labels.KCP_FINALIZER, false);
     return deleting(ControlPlaneReason.DeletionCompleted, "Deletion completed");
   }
 
   /**
-   * Workers need the control plane to be drained. The count is believed only if it was made with
-   * the deletion known, and of a Cluster that stays it is the count of now.
+   * Draining workers needs the control plane. While the Cluster is being deleted, their count is
+   * valid only if machine-svc has seen that deletion.
    */
   private static Optional<String> waitsForWorkers(
       KnownCluster cluster, List<ControlPlaneMachine> machines, Optional<WorkersObserved> workers) {
@@ -71,14 +71,14 @@ final class ControlPlaneRemoval {
     }
     return Optional.of(
         "KubeadmControlPlane deletion blocked because following objects still exist:\n* "
-            + String.join("\n* ", names(workers.get().getRemainingWorkers())));
+            + String.join("\n* ", shorten(workers.get().getRemainingWorkers())));
   }
 
   /**
-   * machine-svc makes no Machine for a Cluster it knows to be going, so one that was asked for and
-   * is not in its list by then will never be.
+   * machine-svc creates no Machine once it has seen the Cluster's deletion. So a requested Machine
+   * that is not in its list by then will never exist.
    */
-  private static boolean neverComes(
+  private static boolean willNeverExist(
       ControlPlaneMachine machine, Optional<WorkersObserved> workers) {
     return workers
         .map(
@@ -93,16 +93,16 @@ final class ControlPlaneRemoval {
         + remaining.size()
         + (remaining.size() == 1 ? " Machine" : " Machines")
         + "\n* Machines: "
-        + String.join(", ", names(remaining));
+        + String.join(", ", shorten(remaining));
   }
 
-  private static List<String> names(List<String> all) {
-    if (all.size() <= MOST_NAMES) {
+  private static List<String> shorten(List<String> all) {
+    if (all.size() <= MAX_NAMES) {
       return all;
     }
-    List<String> some = new ArrayList<>(all.subList(0, MOST_NAMES));
-    some.add("... (" + (all.size() - MOST_NAMES) + " more)");
-    return some;
+    List<String> shown = new ArrayList<>(all.subList(0, MAX_NAMES));
+    shown.add("... (" + (all.size() - MAX_NAMES) + " more)");
+    return shown;
   }
 
   private static Condition deleting(ControlPlaneReason reason, String message) {

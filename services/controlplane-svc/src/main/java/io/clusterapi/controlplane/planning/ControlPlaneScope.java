@@ -36,7 +36,7 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
         MachineAdoption.of(controlPlane, initialized() || cluster.initialized(), snapshot);
   }
 
-  /** The Cluster's control-plane Machines that are not its own yet. */
+  /** The Cluster's control-plane Machines that this control plane has yet to adopt. */
   MachineAdoption adoption() {
     return adoption;
   }
@@ -50,7 +50,7 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     return machines;
   }
 
-  /** Which Machines are as the spec wants them. */
+  /** Which Machines match the spec. */
   UpToDate upToDate() {
     return upToDate;
   }
@@ -68,7 +68,7 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
         .orElse(false);
   }
 
-  /** Names of the Nodes whose etcd is fine. */
+  /** Names of the Nodes whose etcd is healthy. */
   Set<String> healthyEtcdNodes() {
     return EtcdWatch.healthyNodes(machines, memory().etcd());
   }
@@ -86,27 +86,27 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
   }
 
   /**
-   * Tells the user how an add-on is.
+   * Records an add-on's state for the condition AddOnsUpToDate.
    *
-   * @param current nothing is left to do
+   * @param current the add-on is up to date
    * @param problem why the last try to update it failed
    */
-  void addOn(String name, boolean current, Optional<String> problem) {
+  void reportAddOn(String name, boolean current, Optional<String> problem) {
     addOns.put(name, current ? Optional.of("") : problem);
   }
 
-  /** What was said of add-ons: empty text for one that is current, nothing while it is updated. */
+  /** The add-ons' problems by name: an empty text if up to date, no value during an update. */
   Map<String, Optional<String>> addOns() {
     return addOns;
   }
 
-  /** Tells the user how far the replacement of an unhealthy Machine is. */
-  void remediating(ControlPlaneMachine machine, ControlPlaneReason reason, String message) {
+  /** Records the progress of an unhealthy Machine's replacement for its condition. */
+  void reportRemediation(ControlPlaneMachine machine, ControlPlaneReason reason, String message) {
     remediations.put(
         machine.name(), Conditions.of("OwnerRemediated", false, reason.name(), message));
   }
 
-  /** What was said of a Machine's replacement, as its condition OwnerRemediated. */
+  /** The recorded progress of a Machine's replacement, as its condition OwnerRemediated. */
   Optional<Condition> remediation(ControlPlaneMachine machine) {
     return Optional.ofNullable(remediations.get(machine.name()));
   }
@@ -116,14 +116,14 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     return !Certificates.externalEtcd(object());
   }
 
-  /** A request of an operation, with the cluster and the control plane. */
+  /** A new operation request that names the cluster and the control plane. */
   ObjectNode request() {
     return Requests.of(cluster, object());
   }
 
-  /** Tells the user what stands in the way of the next step. */
-  void block(String why) {
-    blockers.add(why);
+  /** Records why the next step has to wait, for the scaling conditions. */
+  void block(String reason) {
+    blockers.add(reason);
   }
 
   List<String> blockers() {

@@ -8,8 +8,8 @@ import io.clusterapi.planning.Note;
 import java.util.Optional;
 
 /**
- * Brings CoreDNS to the version that belongs to the control plane's, or to the one its user names.
- * Machines that join leave it as the first one made it, so it comes after the last Machine.
+ * Updates CoreDNS to the version that belongs to the control plane's version, or to the user's tag.
+ * {@code kubeadm join} does not update it, so this runs after the last Machine is replaced.
  */
 public final class CoreDnsSync {
   public static final String UPDATE = "update-coredns";
@@ -21,7 +21,7 @@ public final class CoreDnsSync {
     boolean skipped = Metadata.annotations(controlPlane).containsKey(Labels.SKIP_COREDNS);
     String hash = hash(controlPlane);
     AppliedSpec written =
-        AppliedSpec.of(UPDATE, skipped ? "" : hash, scope.memory().coreDnsSynced(), scope);
+        AppliedSpec.collect(UPDATE, skipped ? "" : hash, scope.memory().coreDnsSynced(), scope);
     if (!skipped && written.isDue(hash)) {
       scope
           .operation(UPDATE, hash)
@@ -34,10 +34,10 @@ public final class CoreDnsSync {
                   controlPlane.getSpec().version));
     }
     scope.remember(scope.memory().withCoreDnsSynced(written.hash()));
-    scope.addOn("CoreDNS", skipped || hash.equals(written.hash()), written.problem());
+    scope.reportAddOn("CoreDNS", skipped || hash.equals(written.hash()), written.problem());
   }
 
-  /** Of everything its image is made of. */
+  /** Hash of all settings that decide the image. */
   static String hash(KubeadmControlPlane controlPlane) {
     return ChildNames.token(
         controlPlane.getSpec().version,

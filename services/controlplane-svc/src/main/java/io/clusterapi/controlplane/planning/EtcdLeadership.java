@@ -7,9 +7,7 @@ import io.clusterapi.planning.Note;
 import java.util.Comparator;
 import java.util.Optional;
 
-/**
- * Moves etcd's leadership off a Machine before it is deleted, so that its end costs no election.
- */
+/** Moves etcd's leadership off a Machine before it is deleted, which avoids an election. */
 public final class EtcdLeadership {
   public static final String MOVE = "move-etcd-leader";
 
@@ -18,13 +16,13 @@ public final class EtcdLeadership {
   /**
    * Begins to move the leadership if the Machine has it.
    *
-   * @param etcd members as they are now; empty where etcd is external
-   * @param mayFail whether the Machine may go as the leader if the first try fails: only the leader
-   *     itself can hand over, and that of an unhealthy Machine may not answer. An election is
-   *     better than a Machine that stays
+   * @param etcd the current members; empty if etcd is external
+   * @param mayFail whether the Machine may be deleted as the leader after a failed try. Only the
+   *     leader can hand over, and an unhealthy leader may not answer. An election is better than a
+   *     Machine that stays
    * @return whether the Machine can be deleted now
    */
-  static boolean isElsewhere(
+  static boolean ensureMovedOff(
       ControlPlaneMachine victim,
       Optional<EtcdObservation> etcd,
       boolean mayFail,

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * etcd's members as they were at one moment.
  *
- * @param key what the observation was made for, see {@link EtcdWatch}
+ * @param key identifies the purpose and the Nodes of the observation; see {@link EtcdWatch#key}
  * @param since epoch milliseconds of the first observation for this key
  * @param observedAt epoch milliseconds
  * @param quorate a linearizable read succeeded
@@ -18,14 +18,14 @@ public record EtcdObservation(
   /**
    * A member.
    *
-   * @param name of its Node; empty for one that never started
+   * @param name the name of its Node; empty if the member never started
    * @param alarms types of the alarms it raised
-   * @param answers whether it answered itself and knew a leader; null if it was not asked
+   * @param answers whether it answered a direct call and knew a leader; null if it was not asked
    */
   public record Member(
       String id, String name, boolean learner, List<String> alarms, Boolean answers) {
 
-    /** One that was not asked itself. */
+    /** A member that was not asked directly. */
     public Member(String id, String name, boolean learner, List<String> alarms) {
       this(id, name, learner, alarms, null);
     }
@@ -36,7 +36,7 @@ public record EtcdObservation(
     }
   }
 
-  /** As it is after a member was removed. */
+  /** A copy without a removed member. */
   EtcdObservation without(String memberId) {
     return new EtcdObservation(
         key,

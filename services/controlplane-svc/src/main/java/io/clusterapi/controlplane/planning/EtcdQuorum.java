@@ -6,41 +6,42 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether etcd keeps its quorum when a member is added or removed, projected before doing it. A
- * learner blocks both: etcd refuses further changes until it votes.
+ * Predicts whether etcd keeps its quorum when a member is added or removed. A learner blocks both,
+ * because etcd refuses further changes until the learner votes.
  */
 public final class EtcdQuorum {
   private EtcdQuorum() {}
 
-  /** Votes needed of so many members. */
+  /** The quorum of this many members. */
   public static int votes(int members) {
     return members / 2 + 1;
   }
 
   /**
-   * Why no member may be added now; empty when one may. The new member counts as failing at first,
-   * except beside a single one: two members need both, and there is no other way to three.
+   * Why no member may be added now; empty if that is safe. The new member counts as failed at
+   * first, unless there is only one member: every way to three members leads through two, which
+   * need both votes.
    *
-   * @param healthy names of the Nodes whose member is fine
+   * @param healthy names of the Nodes whose member is healthy
    */
   public static Optional<String> blocksAdding(EtcdObservation etcd, Set<String> healthy) {
-    return unsettled(etcd)
+    return blocksAnyChange(etcd)
         .or(
             () -> {
               int members = etcd.members().size();
-              int fine = fine(etcd.members(), healthy);
+              int healthyCount = countHealthy(etcd.members(), healthy);
               if (members == 1) {
-                return fine == 1
+                return healthyCount == 1
                     ? Optional.empty()
                     : Optional.of("the only etcd member is not healthy");
               }
-              return enough(fine, members + 1, "adding an etcd member");
+              return checkQuorum(healthyCount, members + 1, "adding an etcd member");
             });
   }
 
   /** Whether etcd keeps its quorum if one more member joins and then fails. */
   static boolean survivesFailedJoin(EtcdObservation etcd, Set<String> healthy) {
-    return fine(etcd.members(), healthy) >= votes(etcd.members().size() + 1);
+    return countHealthy(etcd.members(), healthy) >= votes(etcd.members().size() + 1);
   }
 
   /** Why this Node's member may not be removed now; empty when it may. */
@@ -52,22 +53,25 @@ public final class EtcdQuorum {
   }
 
   /**
-   * Why a member may not be removed now; empty when it may. Itself a learner it may always go: it
-   * has no vote, and nothing else can be done while it is there.
+   * Why a member may not be removed now; empty if that is safe. A learner may always be removed: it
+   * has no vote, and it blocks every other change.
    */
   public static Optional<String> blocksRemoving(
-      EtcdObservation etcd, Set<String> healthy, Member going) {
-    if (going.learner() && etcd.quorate()) {
+      EtcdObservation etcd, Set<String> healthy, Member leaving) {
+    if (leaving.learner() && etcd.quorate()) {
       return Optional.empty();
     }
     List<Member> rest =
-        etcd.members().stream().filter(member -> !member.id().equals(going.id())).toList();
-    String name = going.name().isEmpty() ? going.id() : going.name();
-    return unsettled(etcd)
-        .or(() -> enough(fine(rest, healthy), rest.size(), "removing etcd member " + name));
+        etcd.members().stream().filter(member -> !member.id().equals(leaving.id())).toList();
+    String name = leaving.name().isEmpty() ? leaving.id() : leaving.name();
+    return blocksAnyChange(etcd)
+        .or(
+            () ->
+                checkQuorum(
+                    countHealthy(rest, healthy), rest.size(), "removing etcd member " + name));
   }
 
-  private static Optional<String> unsettled(EtcdObservation etcd) {
+  private static Optional<String> blocksAnyChange(EtcdObservation etcd) {
     if (!etcd.quorate()) {
       return Optional.of("etcd has no quorum");
     }
@@ -81,13 +85,13 @@ public final class EtcdQuorum {
                     + " is a learner, it has to be promoted or removed first");
   }
 
-  private static Optional<String> enough(int fine, int members, String act) {
-    return members > 0 && fine >= votes(members)
+  private static Optional<String> checkQuorum(int healthyCount, int members, String change) {
+    return members > 0 && healthyCount >= votes(members)
         ? Optional.empty()
         : Optional.of(
-            act
+            change
                 + " would leave "
-                + fine
+                + healthyCount
                 + " of "
                 + members
                 + " members healthy, "
@@ -95,7 +99,7 @@ public final class EtcdQuorum {
                 + " needed");
   }
 
-  private static int fine(List<Member> members, Set<String> healthy) {
+  private static int countHealthy(List<Member> members, Set<String> healthy) {
     return (int)
         members.stream()
             .filter(member -> healthy.contains(member.name()) && member.alarms().isEmpty())

@@ -20,26 +20,29 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps an observation of etcd's members: made anew when a Node or its etcd changes or an act needs
- * a fresh one, otherwise every ten minutes, as often as upstream looks at what nothing has happened
- * to (alarms are not announced by anyone). Each control plane has its place within the ten minutes,
- * so that hundreds that were made or found again together are not looked at together. While members
- * and Nodes do not match it is repeated, sooner at first: a member that just joined is promoted
- * within a second or two.
+ * Keeps a current observation of etcd's members. etcd is observed when a Node or its etcd Pod
+ * changes, and when an action needs fresh data. Otherwise it is observed every ten minutes, as
+ * upstream does, because no event announces an alarm. Each control plane has its own place within
+ * that interval, so that hundreds are not observed at once. While members and Nodes do not match,
+ * the observation is repeated with a growing delay: a new member is promoted within a second or
+ * two.
  */
 public final class EtcdWatch {
   public static final String OBSERVE = "observe-etcd";
 
-  private static final Duration SETTLED = Duration.ofMinutes(10);
-  private static final Duration SOONEST = Duration.ofSeconds(1);
-  private static final Duration LATEST = Duration.ofMinutes(1);
+  private static final Duration SETTLED_INTERVAL = Duration.ofMinutes(10);
+  private static final Duration MIN_DELAY = Duration.ofSeconds(1);
+  private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
-  /** How old a look may be for an act that cannot be taken back. */
-  private static final Duration MOMENT = Duration.ofSeconds(10);
+  /** The greatest age of an observation that may justify an irreversible action. */
+  private static final Duration FRESH = Duration.ofSeconds(10);
 
   private EtcdWatch() {}
 
-  /** What the last observation must have been made for to be believed. */
+  /**
+   * Identifies the purpose and the state of the etcd Pods. An observation is current only while its
+   * key matches.
+   */
   static String key(List<ControlPlaneMachine> machines, String purpose) {
     List<String> parts = new ArrayList<>();
     parts.add(purpose);
@@ -57,7 +60,7 @@ public final class EtcdWatch {
     return ChildNames.token(parts.toArray(String[]::new));
   }
 
-  /** What etcd has to be looked at for now; empty when nothing has to be done. */
+  /** Names the pending action that needs an observation; empty if there is none. */
   static String purpose(ControlPlaneScope scope) {
     return MemberRemoval.purpose(scope)
         .or(() -> Remediation.purpose(scope))
@@ -68,18 +71,20 @@ public final class EtcdWatch {
     List<ControlPlaneMachine> machines = scope.machines();
     String purpose = purpose(scope);
     String key = key(machines, purpose);
-    for (Operation look : scope.operations(OBSERVE)) {
-      OperationState state = look.state().orElseThrow();
-      switch (look.take(Requests.AFTER_FAILURE)) {
+    for (Operation observe : scope.operations(OBSERVE)) {
+      OperationState state = observe.state().orElseThrow();
+      switch (observe.take(Requests.AFTER_FAILURE)) {
         case SUCCEEDED ->
             scope.remember(
-                scope.memory().withEtcd(observation(state, scope.memory().etcd(), scope.now())));
+                scope
+                    .memory()
+                    .withEtcd(parseObservation(state, scope.memory().etcd(), scope.now())));
         case FAILED -> {
           return;
         }
         case UNDER_WAY, NOT_BEGUN -> {
           if (!state.intent().token().equals(key)) {
-            look.forget();
+            observe.forget();
           }
         }
       }
@@ -90,7 +95,7 @@ public final class EtcdWatch {
       return;
     }
     EtcdObservation last = scope.memory().etcd();
-    // A look for the sake of scaling is as good as any when there is nothing to do.
+    // With no action pending, an observation that was made for scaling is current too.
     boolean current =
         last != null
             && (last.key().equals(key)
@@ -100,9 +105,9 @@ public final class EtcdWatch {
       Instant seen = Instant.ofEpochMilli(last.observedAt());
       Instant due =
           Remediation.purpose(scope).isPresent()
-              ? Instant.ofEpochMilli(last.observedAt()).plus(unsettled(last))
-              : due(scope.uid(), last, machines);
-      // What was seen at a time to come was seen before the clock was set back: it may be as old.
+              ? Instant.ofEpochMilli(last.observedAt()).plus(retryDelay(last))
+              : nextObservation(scope.uid(), last, machines);
+      // An observation from the future means that the clock was set back, so its age is unknown.
       if (scope.now().isBefore(due) && !scope.now().isBefore(seen)) {
         scope.wakeAt(due);
         return;
@@ -111,17 +116,17 @@ public final class EtcdWatch {
     boolean running =
         scope.operations(OBSERVE).stream()
             .filter(Operation::isUnderWay)
-            .anyMatch(look -> look.state().orElseThrow().intent().token().equals(key));
+            .anyMatch(observe -> observe.state().orElseThrow().intent().token().equals(key));
     if (!running) {
       ObjectNode request = scope.request();
       request.set("nodes", Mapper.json().valueToTree(nodes));
-      // Asking each takes a connection to each, so it is done only where something depends on it.
+      // Asking each member costs a connection to each, so it is done only when the answers matter.
       request.put("each", !purpose.isEmpty() || hasDoubtfulMember(machines, last));
-      Operation look =
+      Operation observe =
           current
               ? scope.operation(OBSERVE, key, Long.toString(last.observedAt()))
               : scope.operation(OBSERVE, key);
-      look.begin(
+      observe.begin(
           key,
           request.toString(),
           Note.of(ControlPlaneReason.ObservingEtcd, "listing the members of etcd"));
@@ -141,26 +146,31 @@ public final class EtcdWatch {
   }
 
   /**
-   * The last observation, if it was made for the present state. One that is older than any may get
-   * is of before an outage, and the next is on its way.
+   * The last observation, if its key matches. An observation older than ten minutes dates from
+   * before an outage and does not count; the next is already under way.
    */
   static Optional<EtcdObservation> current(ControlPlaneScope scope, String purpose) {
     return Optional.ofNullable(scope.memory().etcd())
         .filter(observation -> observation.key().equals(key(scope.machines(), purpose)))
         .filter(
             observation ->
-                !scope.now().isAfter(Instant.ofEpochMilli(observation.observedAt()).plus(SETTLED)));
+                !scope
+                    .now()
+                    .isAfter(
+                        Instant.ofEpochMilli(observation.observedAt()).plus(SETTLED_INTERVAL)));
   }
 
   /** The last observation, if it was made for this purpose and a moment ago. */
-  static Optional<EtcdObservation> justSeen(ControlPlaneScope scope, String purpose) {
+  static Optional<EtcdObservation> fresh(ControlPlaneScope scope, String purpose) {
     return current(scope, purpose)
-        .filter(seen -> !scope.now().isAfter(Instant.ofEpochMilli(seen.observedAt()).plus(MOMENT)));
+        .filter(seen -> !scope.now().isAfter(Instant.ofEpochMilli(seen.observedAt()).plus(FRESH)));
   }
 
   /** Why the last try to observe failed. */
   static Optional<String> problem(ControlPlaneScope scope) {
-    return scope.operations(OBSERVE).stream().flatMap(look -> look.problem().stream()).findFirst();
+    return scope.operations(OBSERVE).stream()
+        .flatMap(observe -> observe.problem().stream())
+        .findFirst();
   }
 
   /** The Nodes to ask: healthy members first, and among them those that stay. */
@@ -176,7 +186,7 @@ public final class EtcdWatch {
   }
 
   /**
-   * Names of the Nodes whose etcd is fine: its Pod is ready, and the member answered if it was
+   * Names of the Nodes whose etcd is healthy: its Pod is ready, and the member answered if it was
    * asked.
    *
    * @param etcd last observation; null before the first
@@ -193,34 +203,37 @@ public final class EtcdWatch {
     return names;
   }
 
-  private static Instant due(String uid, EtcdObservation last, List<ControlPlaneMachine> machines) {
+  private static Instant nextObservation(
+      String uid, EtcdObservation last, List<ControlPlaneMachine> machines) {
     Instant seen = Instant.ofEpochMilli(last.observedAt());
-    return settled(last, machines) ? place(uid, seen) : seen.plus(unsettled(last));
+    return isSettled(last, machines) ? nextPlace(uid, seen) : seen.plus(retryDelay(last));
   }
 
-  /** The first instant after that look that is this control plane's. */
-  static Instant place(String uid, Instant seen) {
-    long every = SETTLED.toMillis();
+  /** The first instant after the observation that is this control plane's place in the interval. */
+  static Instant nextPlace(String uid, Instant seen) {
+    long every = SETTLED_INTERVAL.toMillis();
     long into = Math.floorMod(uid.hashCode() - seen.toEpochMilli(), every);
     return seen.plusMillis(into == 0 ? every : into);
   }
 
-  private static boolean settled(EtcdObservation last, List<ControlPlaneMachine> machines) {
+  private static boolean isSettled(EtcdObservation last, List<ControlPlaneMachine> machines) {
     Set<String> members = new HashSet<>();
     last.members().forEach(member -> members.add(member.name()));
     return last.quorate()
-        && machines.stream().noneMatch(StrayMembers::mayLeaveOne)
+        && machines.stream().noneMatch(StrayMembers::mayLeaveMember)
         && last.members().stream().noneMatch(Member::learner)
         && last.members().stream().noneMatch(Member::isSilent)
         && members.equals(new HashSet<>(nodes(machines)));
   }
 
-  private static Duration unsettled(EtcdObservation last) {
+  private static Duration retryDelay(EtcdObservation last) {
     Duration half = Duration.ofMillis((last.observedAt() - last.since()) / 2);
-    return half.compareTo(SOONEST) < 0 ? SOONEST : half.compareTo(LATEST) > 0 ? LATEST : half;
+    return half.compareTo(MIN_DELAY) < 0
+        ? MIN_DELAY
+        : half.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : half;
   }
 
-  private static EtcdObservation observation(
+  private static EtcdObservation parseObservation(
       OperationState operation, EtcdObservation before, Instant now) {
     JsonNode result;
     try {

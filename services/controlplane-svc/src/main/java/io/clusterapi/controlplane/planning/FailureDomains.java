@@ -10,9 +10,9 @@ final class FailureDomains {
   private FailureDomains() {}
 
   /**
-   * Where the next Machine goes: fewest up-to-date Machines that stay, then fewest Machines, then
-   * by name. Upstream draws lots at the end; a name is as good and can be planned again. Empty when
-   * the infrastructure names no domain.
+   * Chooses the domain of the next Machine: fewest up-to-date Machines that stay, then fewest
+   * Machines, then by name. Upstream breaks ties at random, but a plan must be repeatable. Empty
+   * when the infrastructure names no domain.
    */
   static String forNext(
       List<FailureDomain> domains,
@@ -34,8 +34,8 @@ final class FailureDomains {
   }
 
   /**
-   * Which of the candidates goes: one of a domain not meant for control planes (any more) first,
-   * then of the domain with most Machines; the oldest of those.
+   * Chooses the candidate to delete: first from a domain that is not meant for control planes, then
+   * from the domain with most Machines, then the oldest.
    */
   static ControlPlaneMachine mostCrowded(
       List<FailureDomain> domains,
@@ -58,10 +58,10 @@ final class FailureDomains {
   }
 
   private static long count(
-      List<ControlPlaneMachine> machines, String domain, Predicate<ControlPlaneMachine> which) {
+      List<ControlPlaneMachine> machines, String domain, Predicate<ControlPlaneMachine> filter) {
     return machines.stream()
         .filter(machine -> machine.failureDomain().equals(domain))
-        .filter(which)
+        .filter(filter)
         .count();
   }
 }

@@ -8,10 +8,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The bootstrap token of one machine, derived from the key of the cluster's authority. So it need
- * not be kept anywhere: planner and operation work it out alone, and trying again after a crash
- * makes the same token instead of one more. Who can derive it holds the authority's key, which is
- * worth more than any token.
+ * Derives a machine's bootstrap token from the key of the cluster's authority, so the token need
+ * not be stored. Planner and operation compute it independently, and a retry after a crash gets the
+ * same token. Deriving it needs the authority's key, which is worth more than any token.
  */
 public final class JoinToken {
   private static final int ID = 6;

@@ -14,12 +14,12 @@ import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
- * What is known of the Cluster, from its events.
+ * The Cluster, as its records describe it.
  *
- * @param deleting its deletion was asked for
- * @param stage how far the deletion is
+ * @param deleting the Cluster is being deleted
+ * @param stage the stage of the deletion
  * @param endpoint where its API servers answer, once known
- * @param facts what bootstrap data is rendered from
+ * @param summary the Cluster's inputs to bootstrap data
  */
 record KnownCluster(
     String namespace,
@@ -40,8 +40,9 @@ record KnownCluster(
   }
 
   /**
-   * A record of which each Cluster has one. A Cluster made anew under an old name must not inherit
-   * what was observed of the old one, whose tombstones may come later: they are on other topics.
+   * Reads a per-Cluster record, if it belongs to the current Cluster. A recreated Cluster must not
+   * inherit the records of its predecessor, whose tombstones are on other topics and may come
+   * later.
    */
   static <V extends SpecificRecord> Optional<V> observed(
       Class<V> record, ClusterSnapshot snapshot) {
@@ -85,12 +86,12 @@ record KnownCluster(
     return (bareIpv6 ? "[" + host + "]" : host) + ":" + endpoint.getPort();
   }
 
-  /** Whether this object must be left alone. */
+  /** Whether this object or its Cluster is paused. */
   boolean pauses(HasMetadata object) {
     return paused || Metadata.annotations(object).containsKey(Labels.PAUSED);
   }
 
-  /** The control plane is to go. */
+  /** Whether the Cluster's deletion has reached the control plane. */
   boolean removesControlPlane() {
     return stage == DeletionStage.CONTROL_PLANE
         || stage == DeletionStage.INFRASTRUCTURE

@@ -7,8 +7,8 @@ import io.clusterapi.planning.Note;
 import java.util.Optional;
 
 /**
- * Brings kube-proxy to the control plane's version: machines that join leave it as the first one
- * made it. It may not be newer than an API server, so it comes after the last Machine.
+ * Updates kube-proxy to the control plane's version, which {@code kubeadm join} does not do.
+ * kube-proxy may not be newer than any API server, so this runs after the last Machine is replaced.
  */
 public final class KubeProxySync {
   public static final String UPDATE = "update-kube-proxy";
@@ -19,9 +19,9 @@ public final class KubeProxySync {
     KubeadmControlPlane controlPlane = scope.object();
     boolean skipped = Metadata.annotations(controlPlane).containsKey(Labels.SKIP_KUBE_PROXY);
     String hash = hash(controlPlane);
-    // Of one that is skipped nothing is wanted: then what was begun is given up.
+    // If kube-proxy is skipped, no hash is wanted, so a retrying update is given up.
     AppliedSpec written =
-        AppliedSpec.of(UPDATE, skipped ? "" : hash, scope.memory().kubeProxySynced(), scope);
+        AppliedSpec.collect(UPDATE, skipped ? "" : hash, scope.memory().kubeProxySynced(), scope);
     if (!skipped && written.isDue(hash)) {
       scope
           .operation(UPDATE, hash)
@@ -34,10 +34,10 @@ public final class KubeProxySync {
                   controlPlane.getSpec().version));
     }
     scope.remember(scope.memory().withKubeProxySynced(written.hash()));
-    scope.addOn("kube-proxy", skipped || hash.equals(written.hash()), written.problem());
+    scope.reportAddOn("kube-proxy", skipped || hash.equals(written.hash()), written.problem());
   }
 
-  /** Of everything its image is made of. */
+  /** Hash of all settings that decide the image. */
   static String hash(KubeadmControlPlane controlPlane) {
     return ChildNames.token(controlPlane.getSpec().version, imageRepository(controlPlane));
   }

@@ -31,13 +31,13 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The bootstrap data of one Machine. The first control-plane Machine gets {@code kubeadm init},
- * decided by its control plane or by {@link StandaloneInit}; everyone else joins, once the control
- * plane is initialized.
+ * Renders the bootstrap data of one Machine. The first control-plane Machine runs {@code kubeadm
+ * init}; its control plane or {@link StandaloneInit} chooses it. All other Machines join once the
+ * control plane is initialized.
  */
 public final class KubeadmConfigController implements Controller<KubeadmConfig> {
 
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
+  private static final Duration TEMPLATE_RECHECK = Duration.ofSeconds(10);
 
   @Override
   public Class<KubeadmConfig> type() {
@@ -45,8 +45,8 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
   }
 
   /**
-   * Its own Machine and what all of a cluster share; nothing of other Machines'. Objects matter
-   * only until the data exists: then it is never rendered again.
+   * Only its own Machine and the cluster's shared objects affect a KubeadmConfig. Objects matter
+   * only until the data exists, because the data is never rendered again.
    */
   @Override
   public boolean isAffectedBy(KubeadmConfig config, Object change) {
@@ -66,9 +66,9 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     }
     if (change instanceof KubeadmConfig || change instanceof Gone) {
       // The Machine that was to initialize the cluster may be gone.
-      return !created(config) && Metadata.labels(config).containsKey(Labels.CONTROL_PLANE);
+      return !hasData(config) && Metadata.labels(config).containsKey(Labels.CONTROL_PLANE);
     }
-    return !created(config)
+    return !hasData(config)
         && (change instanceof KubeadmControlPlane
             || change instanceof Secret
             || change instanceof KubeadmConfigTemplate);
@@ -85,37 +85,37 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     }
     BootstrapConditions conditions = new BootstrapConditions(config, snapshot.now());
     if (known.get().pauses(config)) {
-      conditions.paused();
+      conditions.setPaused();
       return ResourcePlan.of(config).build();
     }
     BootstrapScope scope = new BootstrapScope(config, known.get(), conditions, snapshot);
-    scope.machine().ifPresent(found -> own(config, found));
+    scope.machine().ifPresent(found -> setOwner(config, found));
     InheritedMetadata.follow(config, snapshot);
-    if (!fill(config, snapshot)) {
-      conditions.waiting(
+    if (!ensureSpec(config, snapshot)) {
+      conditions.setWaiting(
           "KubeadmConfigTemplate "
               + Metadata.annotations(config).get(Labels.CLONED_FROM_NAME)
               + " does not exist in namespace "
               + snapshot.namespace()
               + "; create it to have it cloned");
-      // Its arrival wakes this plan. The deadline covers a look that just missed it: the shared
-      // objects of a namespace are kept by another lane than this cluster's.
-      scope.wakeAfter(LOOK_AGAIN);
+      // The template's arrival wakes this plan. The deadline covers a read that just missed it,
+      // because a namespace's shared objects are reconciled apart from this cluster.
+      scope.wakeAfter(TEMPLATE_RECHECK);
       return scope.build();
     }
-    if (!created(config)) {
-      takeExistingData(scope);
+    if (!hasData(config)) {
+      adoptExistingData(scope);
       StandaloneInit.choose(scope);
     }
-    if (created(config)) {
+    if (hasData(config)) {
       SecretAdoption.plan(scope);
     }
-    prepare(scope);
+    ensureData(scope);
     return scope.build();
   }
 
-  /** A Machine that comes out of a backup has its data already; its host has booted from it. */
-  private static void takeExistingData(BootstrapScope scope) {
+  /** A restored Machine already has its data, and its host has booted from it. */
+  private static void adoptExistingData(BootstrapScope scope) {
     scope
         .machine()
         .map(MachineDesired::getDataSecretName)
@@ -124,49 +124,50 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
         .ifPresent(name -> markCreated(scope.object(), name));
   }
 
-  private static void prepare(BootstrapScope scope) {
+  private static void ensureData(BootstrapScope scope) {
     KubeadmConfig config = scope.object();
     BootstrapConditions conditions = scope.conditions();
     BootstrapScope.Role role = scope.role();
-    Optional<String> lacking =
+    Optional<String> missingSecrets =
         scope.memory().initializes() && !scope.cluster().deleting()
-            ? StandaloneInit.secrets(created(config), scope)
+            ? StandaloneInit.ensureSecrets(hasData(config), scope)
             : Optional.empty();
     ClusterCertificates certificates;
     try {
       certificates = Certificates.read(scope.cluster().name(), scope.snapshot());
     } catch (PkiException e) {
-      conditions.certificatesUnreadable(e.getMessage());
+      conditions.setCertificatesUnreadable(e.getMessage());
       return;
     }
     Optional<Credentials> authority = certificates.get(CertificatePurpose.CLUSTER_CA);
-    boolean certified =
+    boolean hasCertificates =
         role == BootstrapScope.Role.JOIN_WORKER
             ? authority.map(Credentials::hasKey).orElse(false)
             : certificates
                 .missing(Certificates.externalEtcd(config.getSpec().clusterConfiguration))
                 .isEmpty();
-    if (certified || created(config)) {
-      conditions.certificatesAvailable();
+    if (hasCertificates || hasData(config)) {
+      conditions.setCertificatesAvailable();
     }
     boolean withToken = role != BootstrapScope.Role.INIT && TokenUpkeep.needed(config.getSpec());
-    if (created(config)) {
-      conditions.available();
+    if (hasData(config)) {
+      conditions.setAvailable();
       if (withToken) {
         TokenUpkeep.plan(scope);
       }
       return;
     }
-    Optional<String> waiting = lacking.or(() -> waiting(role, certified, scope));
+    Optional<String> waiting =
+        missingSecrets.or(() -> unmetPrecondition(role, hasCertificates, scope));
     if (waiting.isPresent()) {
-      conditions.waiting(waiting.get());
+      conditions.setWaiting(waiting.get());
       return;
     }
     String token = "";
     if (withToken) {
       TokenUpkeep.Step step = TokenUpkeep.plan(scope);
       if (!step.ready()) {
-        conditions.waiting(
+        conditions.setWaiting(
             step.problem().isEmpty()
                 ? "Creating a bootstrap token"
                 : "Creating a bootstrap token: " + step.problem());
@@ -177,8 +178,8 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     render(role, certificates, token, scope);
   }
 
-  private static Optional<String> waiting(
-      BootstrapScope.Role role, boolean certified, BootstrapScope scope) {
+  private static Optional<String> unmetPrecondition(
+      BootstrapScope.Role role, boolean hasCertificates, BootstrapScope scope) {
     if (scope.cluster().deleting()) {
       return Optional.of("The Cluster is being deleted");
     }
@@ -195,7 +196,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     if (scope.cluster().endpoint().isEmpty()) {
       return Optional.of("Waiting for Cluster spec.controlPlaneEndpoint to be set");
     }
-    if (!certified) {
+    if (!hasCertificates) {
       return Optional.of("Waiting for the cluster's certificates");
     }
     if (scope.version().isEmpty()) {
@@ -216,7 +217,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     String name = Metadata.name(config);
     Optional<Secret> existing = snapshot.sharedNamed(Secret.class, name);
     if (existing.isPresent() && !Metadata.isControlledBy(existing.get(), config)) {
-      conditions.waiting(
+      conditions.setWaiting(
           "Secret "
               + name
               + " exists and does not belong to this KubeadmConfig; delete or rename it");
@@ -234,7 +235,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
                   .findFirst()
                   .orElse(scope.version()),
               certificates,
-              (secret, key) -> text(snapshot, secret, key));
+              (secret, key) -> secretValue(snapshot, secret, key));
       Discovery discovery =
           new Discovery(
               token,
@@ -247,7 +248,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
             case JOIN_WORKER -> BootstrapData.joinWorker(input, discovery);
           };
     } catch (BootstrapException | PkiException e) {
-      conditions.waiting(e.getMessage());
+      conditions.setWaiting(e.getMessage());
       return;
     }
     Secret secret =
@@ -264,18 +265,18 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
                 ? "the machine initializes the cluster"
                 : "the machine joins");
     existing.ifPresentOrElse(
-        there -> {
-          secret.getMetadata().setUid(Metadata.uid(there));
+        stored -> {
+          secret.getMetadata().setUid(Metadata.uid(stored));
           scope.effect(new Effect.Update(secret, because));
         },
         () -> scope.effect(new Effect.Create(secret, because)));
     scope.because(because);
     markCreated(config, name);
-    conditions.available();
+    conditions.setAvailable();
   }
 
-  /** Clones the template if that was still to be done. Answers whether there is a spec. */
-  private static boolean fill(KubeadmConfig config, ClusterSnapshot snapshot) {
+  /** Clones the template if there is no spec yet. Returns whether there is a spec now. */
+  private static boolean ensureSpec(KubeadmConfig config, ClusterSnapshot snapshot) {
     if (config.getSpec() != null) {
       return true;
     }
@@ -286,15 +287,15 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     }
     Optional<KubeadmConfigTemplate> found =
         snapshot.sharedNamed(KubeadmConfigTemplate.class, template);
-    found.ifPresent(source -> BootstrapCommands.fill(config, source));
+    found.ifPresent(source -> BootstrapCommands.fillFromTemplate(config, source));
     return found.isPresent();
   }
 
-  private static void own(KubeadmConfig config, MachineDesired machine) {
+  private static void setOwner(KubeadmConfig config, MachineDesired machine) {
     if (machine.getControlPlane() && !Metadata.labels(config).containsKey(Labels.CONTROL_PLANE)) {
-      Metadata.label(config, Labels.CONTROL_PLANE, "");
+      Metadata.setLabel(config, Labels.CONTROL_PLANE, "");
     }
-    Metadata.controlledBy(
+    Metadata.setController(
         config,
         Metadata.controllerReference(
             machine.getMeta().getApiVersion(),
@@ -309,13 +310,13 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     config.getStatus().initialization.dataSecretCreated = true;
   }
 
-  static boolean created(KubeadmConfig config) {
+  static boolean hasData(KubeadmConfig config) {
     return config.getStatus() != null
         && config.getStatus().initialization != null
         && Boolean.TRUE.equals(config.getStatus().initialization.dataSecretCreated);
   }
 
-  private static Optional<String> text(ClusterSnapshot snapshot, String secret, String key) {
+  private static Optional<String> secretValue(ClusterSnapshot snapshot, String secret, String key) {
     return snapshot
         .sharedNamed(Secret.class, secret)
         .map(Secret::getData)

@@ -8,20 +8,23 @@ import io.clusterapi.planning.Note;
 import java.util.Optional;
 
 /**
- * Writes version and component settings to the workload cluster's kubeadm-config before the first
- * Machine that needs them joins: {@code kubeadm join} reads them there, not in its own bootstrap
- * data.
+ * Writes version and component settings to the workload cluster's kubeadm-config before a Machine
+ * that needs them joins. {@code kubeadm join} reads them there, not in its bootstrap data.
  */
 public final class KubeadmConfigSync {
   public static final String UPDATE = "update-kubeadm-config";
 
   private KubeadmConfigSync() {}
 
-  /** What has to end before a Machine may join; empty when the ConfigMap is up to date. */
+  /**
+   * Updates the ConfigMap. Returns the reason why a Machine may not join yet; empty when the
+   * ConfigMap is up to date.
+   */
   static Optional<String> plan(ControlPlaneScope scope) {
     String version = scope.object().getSpec().version;
     String hash = hash(scope.object());
-    AppliedSpec written = AppliedSpec.of(UPDATE, hash, scope.memory().configMapSynced(), scope);
+    AppliedSpec written =
+        AppliedSpec.collect(UPDATE, hash, scope.memory().configMapSynced(), scope);
     scope.remember(scope.memory().withConfigMapSynced(written.hash()));
     if (written.running().isEmpty() && hash.equals(written.hash())) {
       return Optional.empty();
@@ -37,11 +40,11 @@ public final class KubeadmConfigSync {
                   "updating ConfigMap kube-system/kubeadm-config from the spec, version %s",
                   version));
     }
-    String act = "updating ConfigMap kubeadm-config";
-    return Optional.of(written.running().map(writing -> writing.describe(act)).orElse(act));
+    String action = "updating ConfigMap kubeadm-config";
+    return Optional.of(written.running().map(write -> write.describe(action)).orElse(action));
   }
 
-  /** Of everything that ends up in kubeadm-config. */
+  /** Hash of all settings that go into kubeadm-config. */
   static String hash(KubeadmControlPlane controlPlane) {
     return ChildNames.token(controlPlane.getSpec().version, configuration(controlPlane).toString());
   }

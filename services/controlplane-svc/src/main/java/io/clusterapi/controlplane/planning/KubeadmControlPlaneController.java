@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A control plane: certificates, kubeconfig, then one Machine after the other; and back again.
- * Order and words follow upstream's KubeadmControlPlane controller; every step waits for a fact.
+ * Plans a control plane: certificates, kubeconfig, then one Machine after the other, and finally
+ * its deletion. Order and terms follow upstream's controller. Every step waits for an event.
  */
 public final class KubeadmControlPlaneController implements Controller<KubeadmControlPlane> {
 
@@ -34,7 +34,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     return KubeadmControlPlane.class;
   }
 
-  /** Of Machines, Nodes and configurations only the control plane's: workers are many. */
+  /** Ignores the Machines, Nodes and KubeadmConfigs of workers, which are many. */
   @Override
   public boolean isAffectedBy(KubeadmControlPlane controlPlane, Object change) {
     if (change instanceof NodeObserved node) {
@@ -66,19 +66,19 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
     Optional<KnownCluster> known = KnownCluster.of(snapshot);
     if (known.isEmpty()) {
-      return orphan(controlPlane, snapshot);
+      return planWithoutCluster(controlPlane, snapshot);
     }
     if (controlPlane.getStatus() == null) {
       controlPlane.setStatus(new KubeadmControlPlaneStatus());
     }
     if (!Metadata.isDeleting(controlPlane)) {
-      Metadata.finalizer(controlPlane, Labels.KCP_FINALIZER, true);
+      Metadata.setFinalizer(controlPlane, Labels.KCP_FINALIZER, true);
     }
     KnownCluster cluster = known.get();
     if (cluster.pauses(controlPlane)) {
-      return hold(controlPlane, snapshot);
+      return planPaused(controlPlane, snapshot);
     }
-    observeInitialization(controlPlane, snapshot);
+    updateInitialized(controlPlane, snapshot);
     ControlPlaneScope scope = new ControlPlaneScope(controlPlane, cluster, snapshot);
     Set<String> uids =
         scope.machines().stream().map(ControlPlaneMachine::uid).collect(Collectors.toSet());
@@ -94,27 +94,28 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
               new Note(ControlPlaneReason.ClusterDeleting, "the Cluster is being deleted")));
     }
     if (Metadata.isDeleting(controlPlane)) {
-      conditions.deleting(ControlPlaneRemoval.plan(scope));
+      conditions.setDeleting(ControlPlaneRemoval.plan(scope));
     } else if (!cluster.deleting()) {
-      // Once the Cluster is going nothing is built any more; what exists waits for its stage.
-      build(scope, conditions);
+      // Nothing is created for a Cluster that is being deleted. Existing Machines wait for their
+      // stage.
+      reconcile(scope, conditions);
     }
-    MachineRequests.repeat(scope);
-    conditions.compute();
+    MachineRequests.resendUnanswered(scope);
+    conditions.update();
     MachineReports.publish(scope);
     return scope.build();
   }
 
-  /** The steps in their order. Each reads what earlier ones remembered. */
-  private static void build(ControlPlaneScope scope, ControlPlaneConditions conditions) {
+  /** Runs the steps in order. Each step reads the memory that earlier steps wrote. */
+  private static void reconcile(ControlPlaneScope scope, ControlPlaneConditions conditions) {
     SecretAdoption.plan(scope);
     Certificates.State certificates = Certificates.plan(scope);
-    conditions.certificates(certificates);
+    conditions.setCertificates(certificates);
     KubeconfigUpkeep.plan(certificates.complete(), scope);
     EtcdWatch.plan(scope);
     if (!scope.adoption().isDone()) {
       scope.block("control-plane Machines without a controller are adopted first");
-      MemberRemoval.hold(scope);
+      MemberRemoval.cancel(scope);
       return;
     }
     StrayMembers.Step strays = StrayMembers.plan(scope);
@@ -128,8 +129,8 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     }
   }
 
-  /** Leaves a paused control plane alone. */
-  private static ResourcePlan<KubeadmControlPlane> hold(
+  /** Only sets the condition Paused, and stops the removal of etcd members. */
+  private static ResourcePlan<KubeadmControlPlane> planPaused(
       KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
     controlPlane.getStatus().conditions =
         Conditions.set(
@@ -140,28 +141,27 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     PlanningScope<KubeadmControlPlane, ControlPlaneMemory> scope =
         new PlanningScope<>(
             controlPlane, snapshot, ControlPlaneMemory.class, ControlPlaneMemory.NOTHING);
-    MemberRemoval.hold(scope);
+    MemberRemoval.cancel(scope);
     return scope.build();
   }
 
   /**
-   * A control plane no Cluster refers to has nothing that would have to be undone, so it is left as
-   * its user wrote it. A finalizer given to it now would be in the way of its adoption, which comes
-   * a moment later and would have to be planned again.
+   * A control plane without a Cluster has nothing to clean up, so it stays unchanged. Adding the
+   * finalizer now would conflict with its adoption, which follows in a moment.
    */
-  private static ResourcePlan<KubeadmControlPlane> orphan(
+  private static ResourcePlan<KubeadmControlPlane> planWithoutCluster(
       KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
     if (Metadata.isDeleting(controlPlane)
         && ControlPlaneMachine.all(controlPlane, ControlPlaneMemory.NOTHING, snapshot).isEmpty()) {
-      Metadata.finalizer(controlPlane, Labels.KCP_FINALIZER, false);
+      Metadata.setFinalizer(controlPlane, Labels.KCP_FINALIZER, false);
     }
     return ResourcePlan.of(controlPlane).build();
   }
 
   /**
-   * An unhealthy first Machine may initialize the cluster in the moment in which it is deleted to
-   * be replaced. Its cluster goes with it, and the replacement initializes another: that one counts
-   * once the replacement has its Node.
+   * An unhealthy first Machine may initialize the cluster just as remediation deletes it. That
+   * cluster ends with the Machine, and the replacement initializes a new cluster. The new cluster
+   * counts once the replacement has its Node.
    */
   private static boolean firstMachineStays(
       KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
@@ -177,8 +177,10 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
                     Remediation.replacementOf(machine).isEmpty() || !machine.nodeName().isEmpty());
   }
 
-  /** Never goes back: kubeadm's ConfigMap was seen once. */
-  private static void observeInitialization(
+  /**
+   * Marks the control plane as initialized once kubeadm's ConfigMap was seen. This is never undone.
+   */
+  private static void updateInitialized(
       KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
     KubeadmControlPlaneStatus status = controlPlane.getStatus();
     boolean before =

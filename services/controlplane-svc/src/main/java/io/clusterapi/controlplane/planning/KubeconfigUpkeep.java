@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The administrator's kubeconfig: made when the endpoint is known, made again when less than half a
- * year of its certificate's year is left. A user's own is never touched.
+ * Creates the administrator's kubeconfig when the endpoint is known. Renews it when less than half
+ * of its certificate's year is left. A kubeconfig that the user supplied is never changed.
  */
 public final class KubeconfigUpkeep {
   public static final String ISSUE = "issue-kubeconfig";
@@ -33,7 +33,7 @@ public final class KubeconfigUpkeep {
           return;
         }
         case UNDER_WAY, NOT_BEGUN -> {
-          // Nothing came of it so far.
+          // There is no outcome yet.
         }
       }
     }
@@ -41,14 +41,15 @@ public final class KubeconfigUpkeep {
         scope
             .snapshot()
             .sharedNamed(Secret.class, ClusterSecrets.kubeconfigName(scope.cluster().name()));
-    // Looked at again when it is due: its user may have made it his own since.
+    // The Secret is read again when it is due, because the user may have taken it over.
     if (secret.isEmpty()) {
       scope.remember(scope.memory().withKubeconfigRenewAt(0));
     } else if (isDue(scope)) {
       scope.remember(scope.memory().withKubeconfigRenewAt(renewAt(secret.get(), scope)));
     }
     if (!isDue(scope)) {
-      // Its user supplied one since it was begun, and what is made would replace that.
+      // The user may have supplied a kubeconfig since the operation began, and the result would
+      // replace it.
       scope.operations(ISSUE).stream().filter(Operation::isUnderWay).forEach(Operation::forget);
       if (scope.memory().kubeconfigRenewAt() != NEVER) {
         scope.wakeAt(Instant.ofEpochMilli(scope.memory().kubeconfigRenewAt()));
@@ -63,7 +64,7 @@ public final class KubeconfigUpkeep {
     }
   }
 
-  /** Also while there is none. */
+  /** Whether a kubeconfig must be issued; also true while there is none. */
   private static boolean isDue(ControlPlaneScope scope) {
     return scope.memory().kubeconfigRenewAt() <= scope.now().toEpochMilli();
   }
@@ -85,7 +86,8 @@ public final class KubeconfigUpkeep {
 
   private static long renewAt(Secret secret, ControlPlaneScope scope) {
     boolean ours =
-        Metadata.isControlledBy(secret, scope.object()) || SecretAdoption.takes(secret, scope);
+        Metadata.isControlledBy(secret, scope.object())
+            || SecretAdoption.shouldAdopt(secret, scope);
     if (!ClusterSecrets.generated(secret) || !ours) {
       return NEVER;
     }
@@ -94,7 +96,7 @@ public final class KubeconfigUpkeep {
           .map(Instant::toEpochMilli)
           .orElse(NEVER);
     } catch (PkiException unreadable) {
-      // Ours and spoilt: due at once.
+      // Our own kubeconfig is damaged, so it is due at once.
       return 1;
     }
   }

@@ -23,8 +23,8 @@ public final class Labels {
       "machine.cluster.x-k8s.io/infrastructure-template";
 
   /**
-   * On a KubeadmConfig: version of the Machine it is for. Kept here so that bootstrap data can be
-   * rendered in the transaction that asks for the Machine, before the Machine itself is heard of.
+   * On a KubeadmConfig: the version of its Machine. With it, the bootstrap data is rendered in the
+   * transaction that requests the Machine, before the Machine's first record arrives.
    */
   public static final String KUBERNETES_VERSION = "bootstrap.cluster.x-k8s.io/kubernetes-version";
 
@@ -32,16 +32,16 @@ public final class Labels {
   public static final String REMEDIATION_IN_PROGRESS =
       "controlplane.cluster.x-k8s.io/remediation-in-progress";
 
-  /** On a Machine: the unhealthy one it replaces. */
+  /** On a Machine: the unhealthy Machine that it replaces. */
   public static final String REMEDIATION_FOR = "controlplane.cluster.x-k8s.io/remediation-for";
 
-  /** On a KubeadmConfig or Machine: when the certificates on its host end, by RFC 3339. */
+  /** On a KubeadmConfig or Machine: when the certificates on its host expire, in RFC 3339. */
   public static final String CERTIFICATES_EXPIRY = "machine.cluster.x-k8s.io/certificates-expiry";
 
-  /** On a control plane: its user looks after CoreDNS. */
+  /** On a control plane: the user manages CoreDNS. */
   public static final String SKIP_COREDNS = "controlplane.cluster.x-k8s.io/skip-coredns";
 
-  /** On a control plane: its user looks after kube-proxy. */
+  /** On a control plane: the user manages kube-proxy. */
   public static final String SKIP_KUBE_PROXY = "controlplane.cluster.x-k8s.io/skip-kube-proxy";
 
   public static final String KCP_FINALIZER = "kubeadm.controlplane.cluster.x-k8s.io";

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The host of a deleted Machine may still run {@code kubeadm join}. If it joins an etcd of one
  * member and then ends, etcd loses its quorum for good. So {@link TokenUpkeep} deletes its token,
- * and the host stays until a join that had begun has had time to show.
+ * and the host stays until a running join would have added its member.
  */
 final class LateJoin {
   private static final Duration GRACE = Duration.ofMinutes(1);
@@ -19,7 +19,7 @@ final class LateJoin {
   static Optional<Instant> possibleUntil(ControlPlaneMachine machine, ControlPlaneScope scope) {
     return machine
         .config()
-        .filter(KubeadmConfigController::created)
+        .filter(KubeadmConfigController::hasData)
         .map(config -> lastStart(machine, config, scope).plus(GRACE))
         .filter(scope.now()::isBefore);
   }
@@ -38,7 +38,7 @@ final class LateJoin {
         .map(BootstrapMemory::tokenDeletedAt)
         .filter(at -> at != 0)
         .map(Instant::ofEpochMilli)
-        // Nobody refreshes the token, so it expires even if its deletion fails.
+        // The token is no longer refreshed, so it expires even if its deletion fails.
         .orElse(deleted.plus(TokenUpkeep.LIFE));
   }
 }

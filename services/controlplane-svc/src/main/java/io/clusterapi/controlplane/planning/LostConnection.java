@@ -5,17 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * A workload cluster that has not answered for so long that what was last seen of it says nothing
- * any more.
- */
+/** Detects a workload cluster that has been silent for so long that its last state is useless. */
 final class LostConnection {
   private static final Duration GRACE = Duration.ofMinutes(5);
 
   private LostConnection() {}
 
-  /** When the cluster last answered, in words; empty while that is recent enough. */
-  static Optional<String> since(ControlPlaneScope scope) {
+  /** A message that says when the cluster last answered; empty while that is recent enough. */
+  static Optional<String> message(ControlPlaneScope scope) {
     Optional<WorkloadObserved> workload =
         KnownCluster.observed(WorkloadObserved.class, scope.snapshot());
     if (!scope.initialized() || workload.map(WorkloadObserved::getConnected).orElse(false)) {

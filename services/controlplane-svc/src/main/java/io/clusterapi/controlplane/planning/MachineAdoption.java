@@ -13,13 +13,13 @@ import java.util.Optional;
 import org.semver4j.Semver;
 
 /**
- * A control plane takes over the control-plane Machines of its Cluster that have no controller: a
- * user declared them, or they lost their owner in a backup. It lists them in its {@link
- * MachineReports}, and machine-svc makes it their owner. Until then it changes neither Machines nor
- * etcd: it would take their members for strays.
+ * A control plane adopts the control-plane Machines of its Cluster that have no controller: a user
+ * declared them, or they lost their owner in a backup. It lists them in its {@link MachineReports},
+ * and machine-svc makes it their owner. Until then it changes neither Machines nor etcd, because
+ * their members would look like strays.
  *
- * @param machines those without a controller
- * @param refusals why some cannot be adopted; then none is
+ * @param machines the Machines without a controller
+ * @param refusals why some Machines cannot be adopted; then no Machine is adopted
  */
 record MachineAdoption(List<MachineDesired> machines, List<String> refusals) {
   static MachineAdoption of(

@@ -16,7 +16,7 @@ import java.util.Map;
 final class MachineConfigs {
   private MachineConfigs() {}
 
-  /** Any spec but one that was written for joining only. */
+  /** True unless the spec was written only for joining. */
   static boolean canInitialize(KubeadmConfigSpec spec) {
     return spec == null || spec.initConfiguration != null || spec.joinConfiguration == null;
   }
@@ -29,8 +29,8 @@ final class MachineConfigs {
   }
 
   /**
-   * The control plane's spec as every other Machine gets it. clusterConfiguration stays: it says
-   * where certificates go and whether etcd is external.
+   * The control plane's spec as a joining Machine gets it. clusterConfiguration stays, because it
+   * says where certificates go and whether etcd is external.
    */
   static KubeadmConfigSpec joinSpec(KubeadmControlPlane controlPlane) {
     KubeadmConfigSpec spec = copy(controlPlane.getSpec().kubeadmConfigSpec);
@@ -44,7 +44,9 @@ final class MachineConfigs {
     return spec;
   }
 
-  /** The configuration of a Machine that is asked for; owned by the control plane until then. */
+  /**
+   * The KubeadmConfig of a requested Machine. The control plane owns it until the Machine exists.
+   */
   static KubeadmConfig config(
       KubeadmControlPlane controlPlane, String cluster, String name, boolean init) {
     KubeadmConfig config = new KubeadmConfig();

@@ -68,7 +68,7 @@ final class MachineHealth {
   }
 
   private Condition condition(String type) {
-    return everywhere(type)
+    return commonCondition(type)
         .orElseGet(
             () ->
                 switch (type) {
@@ -78,12 +78,14 @@ final class MachineHealth {
                 });
   }
 
-  /** What is the same for all types: while nothing can be seen, or nothing is expected. */
-  private Optional<Condition> everywhere(String type) {
+  /**
+   * The condition if a cause applies to all types: the Node cannot be inspected, or does not exist.
+   */
+  private Optional<Condition> commonCondition(String type) {
     if (!scope.initialized()) {
       return Optional.of(uninspected(type, "Waiting for Cluster control plane to be initialized"));
     }
-    Optional<String> down = LostConnection.since(scope);
+    Optional<String> down = LostConnection.message(scope);
     if (down.isPresent()) {
       return Optional.of(
           Conditions.of(

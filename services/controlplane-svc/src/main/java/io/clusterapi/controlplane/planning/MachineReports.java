@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a control plane knows of its Machines, told to machine-svc, which owns them and shows it
- * there. The planner takes back what a control plane that is gone has told.
+ * Reports the health of a control plane's Machines to machine-svc, which owns them and shows it in
+ * their status. The planner retracts the report of a control plane that is gone.
  */
 public final class MachineReports implements ClusterPlanner {
 
@@ -39,7 +39,7 @@ public final class MachineReports implements ClusterPlanner {
               .setUid(machine.getMeta().getUid())
               .build());
     }
-    boolean told =
+    boolean published =
         scope
             .snapshot()
             .view(
@@ -47,7 +47,7 @@ public final class MachineReports implements ClusterPlanner {
                 scope.object().getKind(),
                 Metadata.name(scope.object()))
             .isPresent();
-    if (reports.isEmpty() && !told) {
+    if (reports.isEmpty() && !published) {
       return;
     }
     scope.effect(
@@ -112,8 +112,8 @@ public final class MachineReports implements ClusterPlanner {
   @Override
   public List<Effect> plan(ClusterSnapshot snapshot) {
     List<Effect> effects = new ArrayList<>();
-    for (ControlPlaneMachinesObserved told : snapshot.views(ControlPlaneMachinesObserved.class)) {
-      Meta meta = told.getMeta();
+    for (ControlPlaneMachinesObserved report : snapshot.views(ControlPlaneMachinesObserved.class)) {
+      Meta meta = report.getMeta();
       Optional<KubeadmControlPlane> controlPlane =
           snapshot.named(KubeadmControlPlane.class, meta.getName());
       if (controlPlane.isEmpty()) {

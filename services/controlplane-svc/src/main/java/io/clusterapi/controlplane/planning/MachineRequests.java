@@ -21,29 +21,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What a control plane asks of machine-svc, each once, and again when nothing comes of it. */
+/**
+ * The commands of a control plane to machine-svc. Each is sent once, and again if it has no effect.
+ */
 final class MachineRequests {
   private MachineRequests() {}
 
-  /** Asks for one more Machine; its configuration is created in the same transaction. */
+  /** Requests one more Machine. Its KubeadmConfig is created in the same transaction. */
   static void create(boolean init, String failureDomain, Note because, ControlPlaneScope scope) {
     KubeadmControlPlane controlPlane = scope.object();
     KnownCluster cluster = scope.cluster();
     ControlPlaneMemory memory = scope.memory();
     String name = name(controlPlane, cluster.name(), Long.toString(memory.nextOrdinal()));
     KubeadmConfig config = MachineConfigs.config(controlPlane, cluster.name(), name, init);
-    // The Machine takes over what is known of the one it replaces.
-    Metadata.annotation(controlPlane, Labels.REMEDIATION_IN_PROGRESS, null);
+    // The new Machine takes over the annotation about the Machine that it replaces.
+    Metadata.setAnnotation(controlPlane, Labels.REMEDIATION_IN_PROGRESS, null);
     scope.effect(new Effect.Create(config, because));
-    scope.effect(creation(controlPlane, cluster, config, failureDomain, because));
+    scope.effect(createCommand(controlPlane, cluster, config, failureDomain, because));
     scope.because(because);
     scope.remember(memory.withMachine(init, name));
   }
 
   /**
-   * @param config the Machine's configuration: the control plane's version may have changed since
+   * @param config the Machine's KubeadmConfig; its version counts, because the control plane's may
+   *     have changed since
    */
-  private static Effect creation(
+  private static Effect createCommand(
       KubeadmControlPlane controlPlane,
       KnownCluster cluster,
       KubeadmConfig config,
@@ -96,12 +99,13 @@ final class MachineRequests {
     if (machine.pending() || machine.deleting()) {
       return;
     }
-    scope.effect(deletion(machine, scope.cluster(), because));
+    scope.effect(deleteCommand(machine, scope.cluster(), because));
     scope.because(because);
     scope.remember(scope.memory().askingToDelete(machine.uid()));
   }
 
-  private static Effect deletion(ControlPlaneMachine machine, KnownCluster cluster, Note because) {
+  private static Effect deleteCommand(
+      ControlPlaneMachine machine, KnownCluster cluster, Note because) {
     return new Effect.Send(
         Topics.MACHINE_COMMANDS.name(),
         DeleteMachine.newBuilder()
@@ -114,18 +118,19 @@ final class MachineRequests {
             .build());
   }
 
-  /** Lets a Machine's deletion go on past our hook. */
+  /** Removes our hook, so that the Machine's deletion continues. */
   static void removeHook(ControlPlaneMachine machine, Note because, ControlPlaneScope scope) {
     if (scope.memory().hookRemoved().contains(machine.uid())
         || !machine.hasAnnotation(Labels.KCP_HOOK)) {
       return;
     }
-    scope.effect(release(machine, scope.cluster(), because));
+    scope.effect(removeHookCommand(machine, scope.cluster(), because));
     scope.because(because);
     scope.remember(scope.memory().askingToRemoveHook(machine.uid()));
   }
 
-  private static Effect release(ControlPlaneMachine machine, KnownCluster cluster, Note because) {
+  private static Effect removeHookCommand(
+      ControlPlaneMachine machine, KnownCluster cluster, Note because) {
     return new Effect.Send(
         Topics.MACHINE_COMMANDS.name(),
         AnnotateMachine.newBuilder()
@@ -140,41 +145,42 @@ final class MachineRequests {
   }
 
   /**
-   * Sends again what nothing came of. The commands are the same, so that only one is taken if those
-   * among the dead letters are published again, however late.
+   * Resends the commands that had no effect. They keep their ids, so only one copy takes effect
+   * even if a dead letter is republished much later.
    */
-  static void repeat(ControlPlaneScope scope) {
+  static void resendUnanswered(ControlPlaneScope scope) {
     KnownCluster cluster = scope.cluster();
     ControlPlaneMemory memory = scope.memory();
     Note because =
         new Note(
             ControlPlaneReason.Requested, "sent again, since the first request has had no effect");
-    List<Effect> silent = new ArrayList<>();
+    List<Effect> unanswered = new ArrayList<>();
     for (ControlPlaneMachine machine : scope.machines()) {
       if (machine.pending()) {
         if (!cluster.deleting()) {
           String domain =
               FailureDomains.forNext(
                   cluster.failureDomains(), scope.machines(), scope.upToDate()::test);
-          silent.add(
-              creation(scope.object(), cluster, machine.config().orElseThrow(), domain, because));
+          unanswered.add(
+              createCommand(
+                  scope.object(), cluster, machine.config().orElseThrow(), domain, because));
         }
         continue;
       }
       if (memory.deletionAsked().contains(machine.uid()) && machine.deletedAt() == Instant.MAX) {
-        silent.add(deletion(machine, cluster, because));
+        unanswered.add(deleteCommand(machine, cluster, because));
       }
       if (memory.hookRemoved().contains(machine.uid()) && machine.hasAnnotation(Labels.KCP_HOOK)) {
-        silent.add(release(machine, cluster, because));
+        unanswered.add(removeHookCommand(machine, cluster, because));
       }
     }
-    if (silent.isEmpty()) {
+    if (unanswered.isEmpty()) {
       return;
     }
     Instant now = scope.now();
     Unanswered asked = memory.asked() == null ? Unanswered.since(now) : memory.asked();
     if (!now.isBefore(asked.due(now))) {
-      silent.forEach(scope::effect);
+      unanswered.forEach(scope::effect);
       asked = asked.again(now);
     }
     scope.wakeAt(asked.due(now));

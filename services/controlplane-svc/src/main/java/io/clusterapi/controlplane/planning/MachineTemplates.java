@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A control plane's machineTemplate in the words of machine-svc. */
+/** Converts a control plane's machineTemplate to the records of machine-svc. */
 public final class MachineTemplates {
-  private static final Set<String> WHOSE_MACHINE =
+  private static final Set<String> OWNER_LABELS =
       Set.of(Labels.CLUSTER, Labels.CONTROL_PLANE, Labels.CONTROL_PLANE_NAME);
 
   private MachineTemplates() {}
 
-  /** What the Machines it has follow without being replaced (upstream's syncMachines). */
-  public static MachineTemplate followed(KubeadmControlPlane controlPlane) {
+  /** The fields that existing Machines follow without being replaced (upstream's syncMachines). */
+  public static MachineTemplate inPlaceFields(KubeadmControlPlane controlPlane) {
     KubeadmControlPlaneSpec.MachineTemplateSpec spec = controlPlane.getSpec().machineTemplate.spec;
     Map<String, String> labels = MachineConfigs.labels(controlPlane, "");
-    labels.keySet().removeAll(WHOSE_MACHINE);
+    labels.keySet().removeAll(OWNER_LABELS);
     return MachineTemplate.newBuilder()
         .setLabels(labels)
         .setAnnotations(MachineConfigs.annotations(controlPlane))

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the etcd member of a Machine that is being deleted out of the cluster, then lets the
- * deletion go on. Only of the Machine whose deletion is oldest, and only when the others keep a
- * quorum; the operation checks that again right before it acts.
+ * Removes the etcd member of a Machine that is being deleted, then lets the deletion continue. It
+ * removes one member at a time, and only if the others keep a quorum. The operation checks the
+ * quorum again right before it acts.
  */
 public final class MemberRemoval {
   public static final String REMOVE = "remove-etcd-member";
@@ -23,9 +23,9 @@ public final class MemberRemoval {
   private MemberRemoval() {}
 
   /**
-   * The Machine whose member has to go now, if one waits for it: one whose removal is under way,
-   * else one whose etcd fails, else the one whose deletion is oldest. A healthy member may have to
-   * stay until the failed one is gone, so the failed one must not wait for it.
+   * The next Machine whose member is removed. A running removal comes first, then a failed member,
+   * then the oldest deletion. A healthy member may have to stay until the failed member is gone, so
+   * the failed member must not wait for it.
    */
   private static Optional<ControlPlaneMachine> next(ControlPlaneScope scope) {
     return scope.machines().stream()
@@ -40,7 +40,7 @@ public final class MemberRemoval {
                 .thenComparing(ControlPlaneMachine::name));
   }
 
-  /** What etcd has to be looked at for, if it runs beside the Machine to go and others go on. */
+  /** The purpose of an etcd observation, if etcd is stacked and other members remain. */
   static Optional<String> purpose(ControlPlaneScope scope) {
     return next(scope)
         .filter(machine -> needsEtcd(machine, scope))
@@ -58,10 +58,10 @@ public final class MemberRemoval {
   }
 
   /**
-   * Begins no further try: somebody who paused the control plane to mend its etcd must not lose a
-   * member meanwhile. Begun anew, a removal looks first at what is left to do.
+   * Stops further tries: a user who paused the control plane to repair etcd must not lose a member
+   * meanwhile. A removal that begins again first reads the current members.
    */
-  static void hold(PlanningScope<KubeadmControlPlane, ControlPlaneMemory> scope) {
+  static void cancel(PlanningScope<KubeadmControlPlane, ControlPlaneMemory> scope) {
     scope.operations(REMOVE).stream().filter(Operation::isUnderWay).forEach(Operation::forget);
   }
 
@@ -74,14 +74,17 @@ public final class MemberRemoval {
     return scope.machines().stream().filter(other -> !other.name().equals(machine.name())).toList();
   }
 
-  /** Changes when the host cannot join any more: an earlier look may have missed its member. */
+  /**
+   * The purpose changes when the host can no longer join, because an earlier observation may have
+   * missed its member.
+   */
   private static String purpose(ControlPlaneMachine machine, ControlPlaneScope scope) {
     return "remove "
         + machine.uid()
         + (LateJoin.possibleUntil(machine, scope).isPresent() ? " that may join" : "");
   }
 
-  /** One member at a time. */
+  /** Plans the removal of the next member, if there is one. */
   static void plan(ControlPlaneScope scope) {
     next(scope).ifPresent(machine -> plan(machine, scope));
   }
@@ -93,7 +96,7 @@ public final class MemberRemoval {
     if (successor.isPresent()
         && !machine.nodeName().isEmpty()
         && others.stream().allMatch(other -> other.nodeName().isEmpty())) {
-      // The other joins by this one's API server and gets the cluster's data from its etcd.
+      // The successor joins through this Machine's API server and gets the data from its etcd.
       scope.block(
           "Machine "
               + machine.name()
@@ -109,13 +112,13 @@ public final class MemberRemoval {
     Operation removal = removal(machine, scope);
     switch (removal.take(Requests.AFTER_FAILURE)) {
       case NOT_BEGUN -> begin(removal, machine, scope);
-      case UNDER_WAY -> watch(removal, machine, scope);
+      case UNDER_WAY -> cancelIfUnsafe(removal, machine, scope);
       case SUCCEEDED -> {
         forgetMember(machine, scope);
         release(machine, "its etcd member is removed", scope);
       }
       case FAILED -> {
-        // Begun anew after a pause.
+        // The removal begins again after a pause.
       }
     }
   }
@@ -129,18 +132,21 @@ public final class MemberRemoval {
     }
   }
 
-  /** Its tries go on while the cluster is hard to reach: what was safe then may not be now. */
-  private static void watch(
+  /**
+   * Cancels a removal that has become unsafe. Its tries may go on for long while the cluster is
+   * hard to reach.
+   */
+  private static void cancelIfUnsafe(
       Operation removal, ControlPlaneMachine machine, ControlPlaneScope scope) {
     Optional<String> unsafe =
         Optional.ofNullable(scope.memory().etcd())
             .flatMap(seen -> blocksRemoving(seen, machine, scope));
     if (unsafe.isPresent()) {
       removal.forget();
-      // Then another's removal may be what helps.
+      // The removal of another member may be possible instead.
       scope.wakeAfter(Duration.ofSeconds(1));
     }
-    scope.block(unsafe.orElseGet(() -> removal.describe(removing(machine))));
+    scope.block(unsafe.orElseGet(() -> removal.describe(removingMessage(machine))));
   }
 
   private static void begin(
@@ -150,11 +156,11 @@ public final class MemberRemoval {
       scope.block("waiting for the list of etcd members");
       return;
     }
-    boolean mayHaveOne =
-        StrayMembers.mayLeaveOne(machine)
-            ? !StrayMembers.in(etcd.get(), scope.machines(), scope.snapshot()).isEmpty()
+    boolean mayHaveMember =
+        StrayMembers.mayLeaveMember(machine)
+            ? !StrayMembers.find(etcd.get(), scope.machines(), scope.snapshot()).isEmpty()
             : etcd.get().member(machine.nodeName()).isPresent();
-    if (etcd.get().quorate() && !mayHaveOne) {
+    if (etcd.get().quorate() && !mayHaveMember) {
       releaseUnlessItMayJoin(machine, etcd.get(), scope);
       return;
     }
@@ -163,7 +169,7 @@ public final class MemberRemoval {
       scope.block(unsafe.get());
       return;
     }
-    if (StrayMembers.mayLeaveOne(machine)) {
+    if (StrayMembers.mayLeaveMember(machine)) {
       scope.block("Machine " + machine.name() + " stays until its etcd member is removed");
       return;
     }
@@ -178,7 +184,7 @@ public final class MemberRemoval {
             "etcd member %s goes with Machine %s",
             machine.nodeName(),
             machine.name()));
-    scope.block(removing(machine));
+    scope.block(removingMessage(machine));
   }
 
   private static void releaseUnlessItMayJoin(
@@ -197,14 +203,15 @@ public final class MemberRemoval {
     return EtcdQuorum.blocksRemoving(etcd, scope.healthyEtcdNodes(), machine.nodeName());
   }
 
-  private static String removing(ControlPlaneMachine machine) {
+  private static String removingMessage(ControlPlaneMachine machine) {
     return "removing the etcd member of Machine " + machine.name();
   }
 
-  private static void release(ControlPlaneMachine machine, String why, ControlPlaneScope scope) {
+  private static void release(ControlPlaneMachine machine, String reason, ControlPlaneScope scope) {
     MachineRequests.removeHook(
         machine,
-        Note.of(ControlPlaneReason.RemovingHook, "Machine %s may go on: %s", machine.name(), why),
+        Note.of(
+            ControlPlaneReason.RemovingHook, "Machine %s may go on: %s", machine.name(), reason),
         scope);
   }
 }

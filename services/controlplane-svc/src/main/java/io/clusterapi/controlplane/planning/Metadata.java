@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Questions about and changes to any object's metadata. */
+/** Reads and changes the metadata of any object. */
 final class Metadata {
   private static final int LONGEST_LABEL_VALUE = 63;
 
@@ -39,7 +39,7 @@ final class Metadata {
   }
 
   /** Adds or removes a finalizer on the planner's own copy. */
-  static void finalizer(HasMetadata object, String finalizer, boolean wanted) {
+  static void setFinalizer(HasMetadata object, String finalizer, boolean wanted) {
     List<String> before = object.getMetadata().getFinalizers();
     List<String> finalizers = before == null ? new ArrayList<>() : new ArrayList<>(before);
     if (wanted && !finalizers.contains(finalizer)) {
@@ -51,7 +51,7 @@ final class Metadata {
   }
 
   /** Sets an annotation on the planner's own copy, or removes it if the value is null. */
-  static void annotation(HasMetadata object, String key, String value) {
+  static void setAnnotation(HasMetadata object, String key, String value) {
     Map<String, String> annotations = new HashMap<>(annotations(object));
     if (value == null) {
       annotations.remove(key);
@@ -61,13 +61,13 @@ final class Metadata {
     object.getMetadata().setAnnotations(annotations);
   }
 
-  static void label(HasMetadata object, String key, String value) {
+  static void setLabel(HasMetadata object, String key, String value) {
     Map<String, String> labels = new HashMap<>(labels(object));
     labels.put(key, value);
     object.getMetadata().setLabels(labels);
   }
 
-  /** A name as a label value: itself, or a hash of it when it is longer than a value may be. */
+  /** A name as a label value. A name that is too long is replaced by its hash. */
   static String labelValue(String name) {
     return name.length() <= LONGEST_LABEL_VALUE
         ? name
@@ -105,8 +105,8 @@ final class Metadata {
         .build();
   }
 
-  /** Makes this the controller owner in place of any other. */
-  static void controlledBy(HasMetadata object, OwnerReference owner) {
+  /** Sets the controller owner, replacing any other. */
+  static void setController(HasMetadata object, OwnerReference owner) {
     List<OwnerReference> owners = new ArrayList<>(owners(object));
     owners.removeIf(
         other ->
@@ -115,8 +115,8 @@ final class Metadata {
     object.getMetadata().setOwnerReferences(owners);
   }
 
-  /** Makes the Cluster a plain owner, beside others and in place of an earlier one of its name. */
-  static void ownedByCluster(HasMetadata object, String clusterName, String clusterUid) {
+  /** Adds the Cluster as a plain owner, replacing an earlier Cluster of that name. */
+  static void addClusterOwner(HasMetadata object, String clusterName, String clusterUid) {
     List<OwnerReference> owners = new ArrayList<>(owners(object));
     if (owners.stream().anyMatch(owner -> owner.getUid().equals(clusterUid))) {
       return;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What must hold before a control plane grows or shrinks: one change at a time, and only a healthy
- * control plane is changed.
+ * The checks before a control plane grows or shrinks: it changes one Machine at a time, and only
+ * while it is healthy.
  */
 final class Preflight {
   private static final String NO_MEMBERS = "waiting for the list of etcd members";
@@ -16,19 +16,19 @@ final class Preflight {
   private Preflight() {}
 
   /**
-   * What stands in the way, as lines for people; empty when nothing does.
+   * The reasons why the change must wait, as lines for the user; empty if it may begin.
    *
-   * @param victim Machine that is to be deleted: it need not be healthy
-   * @param etcd members as they are now; empty when not known or when etcd is external
+   * @param victim the Machine to delete, which need not be healthy
+   * @param etcd the current members; empty if unknown or if etcd is external
    */
   static List<String> blockers(
       Optional<ControlPlaneMachine> victim,
       Optional<EtcdObservation> etcd,
       ControlPlaneScope scope) {
-    List<String> blockers = blockersOfAny(scope);
-    String spared = victim.map(ControlPlaneMachine::name).orElse("");
+    List<String> blockers = commonBlockers(scope);
+    String exempt = victim.map(ControlPlaneMachine::name).orElse("");
     for (ControlPlaneMachine machine : scope.machines()) {
-      if (machine.deleting() || machine.name().equals(spared)) {
+      if (machine.deleting() || machine.name().equals(exempt)) {
         continue;
       }
       if (machine.nodeName().isEmpty()) {
@@ -52,13 +52,13 @@ final class Preflight {
   }
 
   /**
-   * What stands in the way of the Machine that replaces an unhealthy one. Others may be unhealthy
-   * too: they could never be replaced if all had to be healthy first. That etcd keeps its quorum is
-   * checked for every Machine that joins.
+   * The reasons why the replacement of an unhealthy Machine must wait. Other Machines may be
+   * unhealthy too; they could never be replaced if all had to be healthy first. etcd's quorum is
+   * checked separately for every join.
    */
   static List<String> blockersOfReplacement(
       Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
-    List<String> blockers = blockersOfAny(scope);
+    List<String> blockers = commonBlockers(scope);
     if (scope.machines().stream().noneMatch(scope::serves)) {
       blockers.add("no Machine has healthy control plane components that another could join");
     }
@@ -68,7 +68,7 @@ final class Preflight {
     return blockers;
   }
 
-  private static List<String> blockersOfAny(ControlPlaneScope scope) {
+  private static List<String> commonBlockers(ControlPlaneScope scope) {
     List<String> blockers = new ArrayList<>();
     if (scope.machines().stream().anyMatch(ControlPlaneMachine::deleting)) {
       blockers.add("waiting for a control plane Machine to complete deletion");

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Replaces the Machines that a MachineHealthCheck marked, one at a time: deletes the Machine here,
- * and {@link Scaling} makes another in its place. Rules and order are upstream's.
+ * Replaces the Machines that a MachineHealthCheck marked, one at a time. This class deletes the
+ * Machine, and {@link Scaling} creates its replacement. Rules and order are upstream's.
  *
- * <p>An annotation of the control plane says that a replacement is under way. The replacement takes
- * it over: if it fails too, that counts as a retry.
+ * <p>An annotation of the control plane says that a replacement is under way. The new Machine
+ * inherits it, so that its failure counts as a retry.
  */
 final class Remediation {
   private static final Duration MIN_HEALTHY_PERIOD = Duration.ofHours(1);
@@ -35,12 +35,12 @@ final class Remediation {
     }
   }
 
-  /** Whether a Machine was deleted for its health and its replacement was not yet asked for. */
+  /** Whether an unhealthy Machine was deleted and its replacement was not yet requested. */
   static boolean isInProgress(ControlPlaneScope scope) {
     return Metadata.annotations(scope.object()).containsKey(Labels.REMEDIATION_IN_PROGRESS);
   }
 
-  /** What etcd has to be looked at for; empty while nothing is to be replaced now. */
+  /** The purpose of an etcd observation; empty while no Machine can be replaced. */
   static Optional<String> purpose(ControlPlaneScope scope) {
     return scope.initialized() && scope.stackedEtcd()
         ? next(scope)
@@ -54,15 +54,15 @@ final class Remediation {
   }
 
   /**
-   * Deletes the next Machine that is to be replaced, if nothing speaks against it.
+   * Deletes the next marked Machine, unless there is an objection.
    *
-   * @return whether it acts; then nothing else may change the control plane
+   * @return whether remediation is active; then no other step may change the control plane
    */
   static boolean plan(ControlPlaneScope scope) {
-    finish(scope);
+    endIfObsolete(scope);
     for (ControlPlaneMachine machine : marked(scope)) {
       if (machine.deleting()) {
-        scope.remediating(machine, ControlPlaneReason.MachineDeleting, "Machine is deleting");
+        scope.reportRemediation(machine, ControlPlaneReason.MachineDeleting, "Machine is deleting");
       }
     }
     Optional<ControlPlaneMachine> next = next(scope);
@@ -72,19 +72,19 @@ final class Remediation {
     ControlPlaneMachine machine = next.get();
     Optional<Objection> objection = objection(machine, scope);
     if (objection.isPresent()) {
-      say(machine, objection.get(), scope);
+      reportObjection(machine, objection.get(), scope);
       return false;
     }
     if (scope.initialized()) {
       Optional<EtcdObservation> etcd =
-          scope.stackedEtcd() ? EtcdWatch.justSeen(scope, purpose(machine)) : Optional.empty();
-      Optional<Objection> unsafe = unsafe(machine, etcd, scope);
+          scope.stackedEtcd() ? EtcdWatch.fresh(scope, purpose(machine)) : Optional.empty();
+      Optional<Objection> unsafe = safetyObjection(machine, etcd, scope);
       if (unsafe.isPresent()) {
-        say(machine, unsafe.get(), scope);
+        reportObjection(machine, unsafe.get(), scope);
         return true;
       }
-      if (!EtcdLeadership.isElsewhere(machine, etcd, true, scope)) {
-        say(
+      if (!EtcdLeadership.ensureMovedOff(machine, etcd, true, scope)) {
+        reportObjection(
             machine,
             Objection.deferred("Waiting until another etcd member leads the cluster"),
             scope);
@@ -96,12 +96,12 @@ final class Remediation {
   }
 
   private static void replace(ControlPlaneMachine machine, ControlPlaneScope scope) {
-    int retries = earlier(machine, scope).map(last -> last.retryCount() + 1).orElse(0);
-    Metadata.annotation(
+    int retries = recentRemediation(machine, scope).map(last -> last.retryCount() + 1).orElse(0);
+    Metadata.setAnnotation(
         scope.object(),
         Labels.REMEDIATION_IN_PROGRESS,
         new RemediationData(machine.name(), scope.now(), retries).annotation());
-    scope.remediating(machine, ControlPlaneReason.MachineDeleting, "Machine is deleting");
+    scope.reportRemediation(machine, ControlPlaneReason.MachineDeleting, "Machine is deleting");
     MachineRequests.delete(
         machine,
         Note.of(
@@ -112,10 +112,10 @@ final class Remediation {
   }
 
   /**
-   * Ends a replacement that needs no new Machine any more, or whose new Machine was made without us
-   * noticing, as in a control plane that was moved here. Otherwise no other could begin.
+   * Ends a remediation that needs no new Machine any more, or whose new Machine was created
+   * elsewhere, as before a move. Otherwise no further remediation could begin.
    */
-  private static void finish(ControlPlaneScope scope) {
+  private static void endIfObsolete(ControlPlaneScope scope) {
     if (!isInProgress(scope)) {
       return;
     }
@@ -127,16 +127,16 @@ final class Remediation {
     boolean replaced =
         data.isEmpty()
             || scope.machines().stream()
-                .anyMatch(machine -> UpToDate.madeAt(machine).isAfter(data.get().time()));
+                .anyMatch(machine -> UpToDate.requestedAt(machine).isAfter(data.get().time()));
     if (replaced || (gone && (!Scaling.wantsAnother(scope) || anotherBlocksJoining(scope)))) {
-      Metadata.annotation(scope.object(), Labels.REMEDIATION_IN_PROGRESS, null);
+      Metadata.setAnnotation(scope.object(), Labels.REMEDIATION_IN_PROGRESS, null);
     }
   }
 
   /**
-   * Whether etcd takes no new member before another unhealthy Machine is gone, although all healthy
-   * Machines have a healthy member. Upstream waits for ever here: for the new Machine before it
-   * replaces the unhealthy one, and the other way round.
+   * Whether etcd accepts no new member until another unhealthy Machine is gone, although all
+   * healthy Machines have a healthy member. Upstream deadlocks here: the new Machine and the next
+   * remediation wait for each other.
    */
   private static boolean anotherBlocksJoining(ControlPlaneScope scope) {
     Set<String> healthy = scope.healthyEtcdNodes();
@@ -167,7 +167,10 @@ final class Remediation {
         && Conditions.isFalse(conditions, "OwnerRemediated");
   }
 
-  /** The Machine that works least: the control plane may be able to make only one more. */
+  /**
+   * The most broken Machine comes first, because the control plane may be able to create only one
+   * more.
+   */
   private static Optional<ControlPlaneMachine> next(ControlPlaneScope scope) {
     Comparator<ControlPlaneMachine> order =
         Comparator.<ControlPlaneMachine, Boolean>comparing(
@@ -193,7 +196,7 @@ final class Remediation {
                 .thenComparing(ControlPlaneMachine::name));
   }
 
-  /** What speaks against a replacement before etcd is asked. */
+  /** The objections that need no observation of etcd. */
   private static Optional<Objection> objection(
       ControlPlaneMachine machine, ControlPlaneScope scope) {
     if (isInProgress(scope)) {
@@ -203,18 +206,18 @@ final class Remediation {
                   + inProgress(scope).map(RemediationData::machine).orElse("")
                   + " was made"));
     }
-    return retries(machine, scope)
-        .or(() -> scope.initialized() ? unstable(scope) : Optional.empty());
+    return retryObjection(machine, scope)
+        .or(() -> scope.initialized() ? stabilityObjection(scope) : Optional.empty());
   }
 
-  /** The replacement that this Machine is, if it failed so soon that this one is a retry. */
-  private static Optional<RemediationData> earlier(
+  /** The remediation that created this Machine, if it failed so soon that this is a retry. */
+  private static Optional<RemediationData> recentRemediation(
       ControlPlaneMachine machine, ControlPlaneScope scope) {
     return replacementOf(machine)
         .filter(last -> scope.now().isBefore(last.time().plus(minHealthyPeriod(scope))));
   }
 
-  /** Which unhealthy Machine this one was made for. */
+  /** The remediation that created this Machine, if any. */
   static Optional<RemediationData> replacementOf(ControlPlaneMachine machine) {
     Map<String, String> annotations =
         machine
@@ -224,8 +227,9 @@ final class Remediation {
     return RemediationData.of(annotations.get(Labels.REMEDIATION_FOR));
   }
 
-  private static Optional<Objection> retries(ControlPlaneMachine machine, ControlPlaneScope scope) {
-    Optional<RemediationData> last = earlier(machine, scope);
+  private static Optional<Objection> retryObjection(
+      ControlPlaneMachine machine, ControlPlaneScope scope) {
+    Optional<RemediationData> last = recentRemediation(machine, scope);
     if (last.isEmpty()) {
       return Optional.empty();
     }
@@ -239,13 +243,13 @@ final class Remediation {
               "It replaced Machine %s, and the next retry is due at %s (spec.remediation.retryPeriodSeconds is %d)"
                   .formatted(last.get().machine(), due, pause.toSeconds())));
     }
-    Integer most = limits.map(limit -> limit.maxRetry).orElse(null);
-    if (most != null && last.get().retryCount() >= most) {
+    Integer maxRetry = limits.map(limit -> limit.maxRetry).orElse(null);
+    if (maxRetry != null && last.get().retryCount() >= maxRetry) {
       scope.wakeAt(last.get().time().plus(minHealthyPeriod(scope)));
       return Optional.of(
           Objection.refused(
               "%d retries in a row have failed (spec.remediation.maxRetry is %d)"
-                  .formatted(last.get().retryCount(), most)));
+                  .formatted(last.get().retryCount(), maxRetry)));
     }
     return Optional.empty();
   }
@@ -261,27 +265,27 @@ final class Remediation {
     return Optional.ofNullable(scope.object().getSpec().remediation);
   }
 
-  /** An initialized control plane needs another Machine, and changes one at a time. */
-  private static Optional<Objection> unstable(ControlPlaneScope scope) {
+  /** Objects if the Machine is the only one, another Machine is changing, or the link is down. */
+  private static Optional<Objection> stabilityObjection(ControlPlaneScope scope) {
     List<ControlPlaneMachine> machines = scope.machines();
     if (machines.size() <= 1) {
       return Optional.of(
           Objection.refused(
               "It is the only control-plane Machine, and the cluster's data would go with it"));
     }
-    Optional<ControlPlaneMachine> going =
+    Optional<ControlPlaneMachine> deleting =
         machines.stream().filter(ControlPlaneMachine::deleting).findFirst();
-    if (going.isPresent()) {
+    if (deleting.isPresent()) {
       return Optional.of(
-          Objection.deferred("Waiting until Machine " + going.get().name() + " is deleted"));
+          Objection.deferred("Waiting until Machine " + deleting.get().name() + " is deleted"));
     }
-    Optional<ControlPlaneMachine> coming =
+    Optional<ControlPlaneMachine> joining =
         machines.stream()
             .filter(machine -> machine.nodeName().isEmpty() && !isMarked(machine))
             .findFirst();
-    if (coming.isPresent()) {
+    if (joining.isPresent()) {
       return Optional.of(
-          Objection.deferred("Waiting until Machine " + coming.get().name() + " has its Node"));
+          Objection.deferred("Waiting until Machine " + joining.get().name() + " has its Node"));
     }
     return scope.connected()
         ? Optional.empty()
@@ -289,9 +293,9 @@ final class Remediation {
   }
 
   /**
-   * @param etcd as it was just seen; empty where it is external or was not seen
+   * @param etcd a fresh observation; empty if etcd is external or was not observed
    */
-  private static Optional<Objection> unsafe(
+  private static Optional<Objection> safetyObjection(
       ControlPlaneMachine machine, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     boolean served =
         scope.machines().stream()
@@ -310,15 +314,15 @@ final class Remediation {
                   .map(problem -> "Waiting for the list of etcd members: " + problem)
                   .orElse("Waiting for the list of etcd members")));
     }
-    // Without a Node it has no member that votes; what kubeadm may have left is removed later.
+    // A Machine without a Node has no voting member. A member that kubeadm left is removed later.
     return machine.nodeName().isEmpty()
         ? Optional.empty()
         : EtcdQuorum.blocksRemoving(etcd.get(), scope.healthyEtcdNodes(), machine.nodeName())
             .map(Objection::refused);
   }
 
-  private static void say(
+  private static void reportObjection(
       ControlPlaneMachine machine, Objection objection, ControlPlaneScope scope) {
-    scope.remediating(machine, objection.reason(), objection.message());
+    scope.reportRemediation(machine, objection.reason(), objection.message());
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The replacement of one unhealthy Machine, as upstream writes it in annotations.
  *
  * @param machine name of the Machine that was replaced
- * @param time when its deletion was asked for
+ * @param time when its deletion was requested
  * @param retryCount how many replacements failed in a row before
  */
 record RemediationData(String machine, Instant time, int retryCount) {
@@ -22,7 +22,7 @@ record RemediationData(String machine, Instant time, int retryCount) {
     time = time.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** Empty where there is no annotation, and where somebody has made it unreadable. */
+  /** Parses the annotation; empty if it is absent or unreadable. */
   static Optional<RemediationData> of(String annotation) {
     if (annotation == null) {
       return Optional.empty();

@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Duration;
 
-/** Requests of operations: which cluster, and the object on whose behalf. */
+/** Builds operation requests, which name the cluster and the owner of the operation. */
 final class Requests {
-  /** When an act that failed for good is tried anew: something may have been repaired. */
+  /** The pause before a failed operation begins again; its cause may have been repaired by then. */
   static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
 
   private Requests() {}
@@ -17,7 +17,7 @@ final class Requests {
     return of(cluster, Metadata.controllerReference(owner));
   }
 
-  /** On behalf of the Cluster itself. */
+  /** A request whose owner is the Cluster itself. */
   static ObjectNode of(KnownCluster cluster) {
     return of(
         cluster,

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Brings the number of Machines to the one wanted, and outdated ones to the current spec, one
- * Machine at a time: the first by init, the others by join.
+ * Scales a control plane and replaces its outdated Machines, one Machine at a time. The first
+ * Machine runs init, and the others join.
  */
 public final class Scaling {
   private Scaling() {}
 
   /**
-   * What etcd has to be looked at for, empty when nothing has to be done. Between two acts the last
-   * look may be ten minutes old: long enough for a learner somebody left behind, which must not be
-   * given a neighbour.
+   * The purpose of an etcd observation; empty if no scaling is pending. The last observation may be
+   * ten minutes old. Meanwhile a learner may have been left behind, and no member may join beside
+   * it.
    */
   static String purpose(ControlPlaneScope scope) {
     int existing = scope.machines().size();
@@ -34,7 +34,8 @@ public final class Scaling {
 
   static void plan(boolean certificatesComplete, ControlPlaneScope scope) {
     KnownCluster cluster = scope.cluster();
-    // Nothing is made then, so certificates do not matter; the user is told what is left to do.
+    // A lost control plane gets no Machine, so certificates do not matter. init() reports the
+    // remedy.
     boolean lost = scope.initialized() && scope.machines().isEmpty();
     if (!cluster.infrastructureProvisioned()) {
       scope.block("waiting for the Cluster's infrastructure");
@@ -63,31 +64,31 @@ public final class Scaling {
     }
     Optional<EtcdObservation> etcd =
         scope.stackedEtcd() ? EtcdWatch.current(scope, purpose(scope)) : Optional.empty();
-    Optional<ControlPlaneMachine> victim = up ? Optional.empty() : Optional.of(victim(scope));
-    List<String> unready = Preflight.blockers(victim, etcd, scope);
-    if (!unready.isEmpty() && up && Remediation.isInProgress(scope)) {
-      unready = Preflight.blockersOfReplacement(etcd, scope);
+    Optional<ControlPlaneMachine> victim = up ? Optional.empty() : Optional.of(chooseVictim(scope));
+    List<String> blockers = Preflight.blockers(victim, etcd, scope);
+    if (!blockers.isEmpty() && up && Remediation.isInProgress(scope)) {
+      blockers = Preflight.blockersOfReplacement(etcd, scope);
     }
-    if (!unready.isEmpty()) {
-      unready.forEach(scope::block);
+    if (!blockers.isEmpty()) {
+      blockers.forEach(scope::block);
     } else if (up) {
-      join(etcd, outdated, scope);
+      scaleUp(etcd, outdated, scope);
     } else {
-      shrink(victim.get(), etcd, scope);
+      scaleDown(victim.get(), etcd, scope);
     }
   }
 
-  /** Whether a Machine is missing, or one more is wanted to replace outdated ones. */
+  /** Whether a Machine is missing, or a rollout needs a surge Machine. */
   static boolean wantsAnother(ControlPlaneScope scope) {
     int surge = isOutdated(scope) ? maxSurge(scope.object()) : 0;
     return scope.machines().size() < replicas(scope.object()) + surge;
   }
 
   /**
-   * A second init is possible only while the first came to nothing: no Machine and so no host of it
-   * is left, and the cluster never answered. Upstream frees its init lock in the same case. That
-   * Machine may be of an earlier control plane whose finalizer was taken away: two would make two
-   * clusters behind one endpoint.
+   * Creates the first Machine. A second init is allowed only if the first has failed: no Machine or
+   * host is left, and the cluster never answered. Upstream frees its init lock in the same case.
+   * Machines of an earlier control plane, whose finalizer was removed, count too: two inits would
+   * make two clusters behind one endpoint.
    */
   private static void init(ControlPlaneScope scope) {
     List<String> earlier = ControlPlaneMachine.ofOthers(scope.object(), scope.snapshot());
@@ -117,7 +118,7 @@ public final class Scaling {
         scope);
   }
 
-  private static void join(
+  private static void scaleUp(
       Optional<EtcdObservation> etcd, boolean rollout, ControlPlaneScope scope) {
     Optional<String> blocker =
         etcd.flatMap(known -> EtcdQuorum.blocksAdding(known, scope.healthyEtcdNodes()));
@@ -143,7 +144,7 @@ public final class Scaling {
         scope);
   }
 
-  private static void shrink(
+  private static void scaleDown(
       ControlPlaneMachine victim, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     Optional<String> unsafe =
         etcd.flatMap(
@@ -152,7 +153,7 @@ public final class Scaling {
       scope.block(unsafe.get());
       return;
     }
-    if (!EtcdLeadership.isElsewhere(victim, etcd, false, scope)) {
+    if (!EtcdLeadership.ensureMovedOff(victim, etcd, false, scope)) {
       scope.block(
           scope
               .operation(EtcdLeadership.MOVE, victim.uid())
@@ -174,8 +175,8 @@ public final class Scaling {
         scope);
   }
 
-  /** Upstream's order of choice. */
-  private static ControlPlaneMachine victim(ControlPlaneScope scope) {
+  /** Chooses the Machine to delete, in upstream's order. */
+  private static ControlPlaneMachine chooseVictim(ControlPlaneScope scope) {
     UpToDate upToDate = scope.upToDate();
     List<ControlPlaneMachine> machines = scope.machines();
     List<Predicate<ControlPlaneMachine>> preferences =
@@ -207,7 +208,7 @@ public final class Scaling {
     var rollout = controlPlane.getSpec().rollout;
     var update =
         rollout == null || rollout.strategy == null ? null : rollout.strategy.rollingUpdate;
-    // "0" is as good as 0.
+    // The string "0" means the same as the number.
     boolean none =
         update != null
             && update.maxSurge != null

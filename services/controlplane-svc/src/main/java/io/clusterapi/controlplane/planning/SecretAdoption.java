@@ -16,7 +16,7 @@ import java.util.Set;
  * another type, or without the cluster's label, is the user's and outlives the cluster.
  */
 final class SecretAdoption {
-  /** Who owns the Secrets of a cluster that has no control plane object, here and upstream. */
+  /** The owners of Secrets in a cluster without a control plane object, here and upstream. */
   private static final Set<String> FIRST_OWNERS = Set.of("Cluster", "KubeadmConfig");
 
   private SecretAdoption() {}
@@ -29,13 +29,13 @@ final class SecretAdoption {
     String cluster = scope.cluster().name();
     for (CertificatePurpose purpose : CertificatePurpose.values()) {
       if (scope.stackedEtcd() || !Certificates.isOfEtcd(purpose)) {
-        free(purpose.secretName(cluster), scope)
-            .filter(secret -> takes(secret, scope))
+        findAdoptable(purpose.secretName(cluster), scope)
+            .filter(secret -> shouldAdopt(secret, scope))
             .ifPresent(secret -> adopt(secret, scope));
       }
     }
-    free(ClusterSecrets.kubeconfigName(cluster), scope)
-        .filter(secret -> takes(secret, scope))
+    findAdoptable(ClusterSecrets.kubeconfigName(cluster), scope)
+        .filter(secret -> shouldAdopt(secret, scope))
         .ifPresent(
             secret -> {
               adopt(secret, scope);
@@ -45,22 +45,22 @@ final class SecretAdoption {
 
   /** Bootstrap data belongs to its configuration. */
   static void plan(BootstrapScope scope) {
-    free(Metadata.name(scope.object()), scope)
+    findAdoptable(Metadata.name(scope.object()), scope)
         .filter(secret -> Metadata.controller(secret).isEmpty())
         .ifPresent(secret -> adopt(secret, scope));
   }
 
   /**
-   * Whether a control plane takes over this Secret. Users keep a Secret by leaving it without an
-   * owner, so only a new control plane takes such a one, together with the Machines of a running
+   * Whether a control plane adopts this Secret. Users keep a Secret by leaving it without an owner.
+   * So only a new control plane adopts an ownerless Secret, together with the Machines of a running
    * cluster.
    */
-  static boolean takes(Secret secret, ControlPlaneScope scope) {
+  static boolean shouldAdopt(Secret secret, ControlPlaneScope scope) {
     boolean inherits = scope.memory().nextOrdinal() == 0 && !scope.adoption().claimed().isEmpty();
-    return isFree(secret) && (inherits || Metadata.controller(secret).isPresent());
+    return isAdoptable(secret) && (inherits || Metadata.controller(secret).isPresent());
   }
 
-  private static boolean isFree(Secret secret) {
+  private static boolean isAdoptable(Secret secret) {
     return ClusterSecrets.generated(secret)
         && Metadata.labels(secret).containsKey(Labels.CLUSTER)
         && Metadata.controller(secret)
@@ -68,14 +68,14 @@ final class SecretAdoption {
             .orElse(true);
   }
 
-  private static Optional<Secret> free(String name, PlanningScope<?, ?> scope) {
-    return scope.snapshot().named(Secret.class, name).filter(SecretAdoption::isFree);
+  private static Optional<Secret> findAdoptable(String name, PlanningScope<?, ?> scope) {
+    return scope.snapshot().named(Secret.class, name).filter(SecretAdoption::isAdoptable);
   }
 
   private static void adopt(Secret secret, PlanningScope<?, ?> scope) {
     HasMetadata owner = scope.object();
     Secret next = Mapper.copy(secret, Secret.class);
-    Metadata.controlledBy(next, Metadata.controllerReference(owner));
+    Metadata.setController(next, Metadata.controllerReference(owner));
     scope.effect(
         new Effect.Update(
             next,

@@ -21,9 +21,9 @@ final class StandaloneInit {
   private StandaloneInit() {}
 
   /**
-   * Chooses this configuration if no other is chosen. The objects of a cluster are planned one
-   * after the other, so its memory is the lock. It ends with the configuration, which outlives the
-   * host.
+   * Chooses this KubeadmConfig if no other is chosen. The objects of a cluster are planned one
+   * after the other, so its memory serves as the lock. The lock ends with the KubeadmConfig, which
+   * outlives the host.
    */
   static void choose(BootstrapScope scope) {
     ClusterSnapshot snapshot = scope.snapshot();
@@ -59,12 +59,12 @@ final class StandaloneInit {
   }
 
   /**
-   * Makes the Secrets that the cluster lacks.
+   * Creates the Secrets that the cluster lacks.
    *
    * @param rendered the Machine has its bootstrap data, and the certificates with it
-   * @return what the bootstrap data waits for
+   * @return the reason why the bootstrap data must wait
    */
-  static Optional<String> secrets(boolean rendered, BootstrapScope scope) {
+  static Optional<String> ensureSecrets(boolean rendered, BootstrapScope scope) {
     KnownCluster cluster = scope.cluster();
     ClusterConfiguration configuration = scope.object().getSpec().clusterConfiguration;
     Certificates.State certificates =

@@ -19,26 +19,28 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Removes etcd's members that no Machine stands behind: kubeadm adds a Machine's member before
- * there is a Node, so one that is deleted in between leaves its member, perhaps one that never
- * started. While it is there etcd admits no other, and it counts for the quorum if it votes.
+ * Removes etcd members that have no Machine. kubeadm adds a member before its Node exists, so a
+ * Machine that is deleted in between leaves a member, which may never have started. Such a member
+ * keeps etcd from admitting another, and counts for the quorum if it votes.
  */
 final class StrayMembers {
-  /** Begins the keys of the operations that remove them; others have the UID of a Machine. */
+  /**
+   * Key prefix of the operations that remove strays. Other removals have a Machine's UID as key.
+   */
   private static final String MEMBER = "member/";
 
   /**
-   * How long a member must have been seen without a Machine, unless one that may leave it is going:
-   * what tells of its Machine may be on its way, after a restore for instance.
+   * How long a member must have had no Machine, because its Machine's record may be on its way, as
+   * after a restore. There is no wait while a Machine without a Node is being deleted.
    */
-  private static final Duration CERTAIN = Duration.ofMinutes(2);
+  private static final Duration STRAY_AFTER = Duration.ofMinutes(2);
 
   private StrayMembers() {}
 
   /**
-   * How far it is.
+   * The progress of the removal.
    *
-   * @param removing whether a member is being removed: then no other may be
+   * @param removing whether a member is being removed; then no other removal may begin
    * @param problem why no member can be added; empty when there is no such member
    */
   record Step(boolean removing, Optional<String> problem) {}
@@ -68,7 +70,7 @@ final class StrayMembers {
         case FAILED -> {
           return new Step(false, problem);
         }
-        case SUCCEEDED -> forget(member, scope);
+        case SUCCEEDED -> forgetMember(member, scope);
         case NOT_BEGUN -> throw new IllegalStateException(removal.id() + " has not begun");
       }
     }
@@ -76,7 +78,7 @@ final class StrayMembers {
         EtcdWatch.current(scope, EtcdWatch.purpose(scope))
             .or(() -> EtcdWatch.current(scope, Scaling.purpose(scope.object())));
     List<Member> strays =
-        etcd.map(seen -> in(seen, scope.machines(), scope.snapshot())).orElse(List.of());
+        etcd.map(seen -> find(seen, scope.machines(), scope.snapshot())).orElse(List.of());
     Map<String, Long> since = new TreeMap<>();
     for (Member member : strays) {
       long now = etcd.get().observedAt();
@@ -89,8 +91,8 @@ final class StrayMembers {
       return new Step(false, Optional.empty());
     }
     boolean certain =
-        scope.machines().stream().anyMatch(StrayMembers::mayLeaveOne)
-            || etcd.get().observedAt() - since.get(stray.get().id()) >= CERTAIN.toMillis();
+        scope.machines().stream().anyMatch(StrayMembers::mayLeaveMember)
+            || etcd.get().observedAt() - since.get(stray.get().id()) >= STRAY_AFTER.toMillis();
     boolean removing =
         certain
             && EtcdQuorum.blocksRemoving(etcd.get(), scope.healthyEtcdNodes(), stray.get())
@@ -117,25 +119,25 @@ final class StrayMembers {
                 name(stray)));
   }
 
-  private static void forget(String memberId, ControlPlaneScope scope) {
+  private static void forgetMember(String memberId, ControlPlaneScope scope) {
     EtcdObservation etcd = scope.memory().etcd();
     if (etcd != null) {
       scope.remember(scope.memory().withEtcd(etcd.without(memberId)));
     }
   }
 
-  /** One that never started has no name. */
+  /** A member that never started has no name, so its id is used. */
   private static String name(Member member) {
     return member.name().isEmpty() ? member.id() : member.name();
   }
 
-  /** Members that are of no Machine, as far as that can be told. */
-  static List<Member> in(
+  /** The members that certainly have no Machine. */
+  static List<Member> find(
       EtcdObservation etcd, List<ControlPlaneMachine> machines, ClusterSnapshot snapshot) {
-    // One may be that of a Machine that is joining, which has no Node yet as its member has no name
-    // until it has started. And where a Machine's own member is not found, members bear other names
-    // than Nodes: nothing is to be concluded from them.
-    boolean clear =
+    // A member may belong to a joining Machine, which has no Node yet. And if a Machine's own
+    // member is not found, members are named differently from Nodes. In both cases the names prove
+    // nothing.
+    boolean conclusive =
         etcd.quorate()
             && machines.stream()
                 .filter(machine -> !machine.deleting())
@@ -143,7 +145,7 @@ final class StrayMembers {
                     machine ->
                         !machine.nodeName().isEmpty()
                             && etcd.member(machine.nodeName()).isPresent());
-    if (!clear) {
+    if (!conclusive) {
       return List.of();
     }
     Set<String> nodes =
@@ -151,20 +153,24 @@ final class StrayMembers {
             .map(MachineObserved::getNodeName)
             .filter(name -> !name.isEmpty())
             .collect(Collectors.toSet());
-    boolean leavesOne = machines.stream().anyMatch(StrayMembers::mayLeaveOne);
+    boolean memberMayBeLeft = machines.stream().anyMatch(StrayMembers::mayLeaveMember);
     return etcd.members().stream()
         .filter(member -> !nodes.contains(member.name()))
-        // A living one was joined by hand, unless its Machine is about to go.
-        .filter(member -> leavesOne || !lives(member, snapshot))
+        // A running member was joined by hand, unless it belongs to a Machine that is being
+        // deleted.
+        .filter(member -> memberMayBeLeft || !isRunning(member, snapshot))
         .toList();
   }
 
-  /** It goes without ever having had a Node: kubeadm may have made its member, or still do so. */
-  static boolean mayLeaveOne(ControlPlaneMachine machine) {
+  /**
+   * Whether the Machine is being deleted without a Node. kubeadm may have added its member, or
+   * still do so.
+   */
+  static boolean mayLeaveMember(ControlPlaneMachine machine) {
     return machine.deleting() && machine.nodeName().isEmpty();
   }
 
-  /** What was safe when its removal was begun may not be now. */
+  /** Whether a removal has become unsafe since it began. */
   private static boolean isUnsafe(String memberId, ControlPlaneScope scope) {
     EtcdObservation etcd = scope.memory().etcd();
     return etcd != null
@@ -175,7 +181,7 @@ final class StrayMembers {
                     EtcdQuorum.blocksRemoving(etcd, scope.healthyEtcdNodes(), member).isPresent());
   }
 
-  private static boolean lives(Member member, ClusterSnapshot snapshot) {
+  private static boolean isRunning(Member member, ClusterSnapshot snapshot) {
     return snapshot
         .view(NodeObserved.class, "Node", member.name())
         .map(

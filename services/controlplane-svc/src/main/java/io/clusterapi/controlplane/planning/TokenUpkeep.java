@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A machine's token in the workload cluster: 15 minutes of life, refreshed every five until the
- * machine has its Node, as upstream. A host may take longer than 15 minutes to boot.
+ * Keeps a machine's bootstrap token valid. As upstream's, it lives 15 minutes and is refreshed
+ * every five until the machine has its Node, because a host may take longer to boot.
  */
 public final class TokenUpkeep {
   public static final String CREATE = "create-bootstrap-token";
@@ -22,7 +22,7 @@ public final class TokenUpkeep {
 
   /**
    * @param ready the token is valid and data can be rendered with it
-   * @param problem why it could not be made; empty while nothing failed
+   * @param problem why it could not be created; empty while nothing failed
    */
   record Step(boolean ready, String problem) {}
 
@@ -64,7 +64,8 @@ public final class TokenUpkeep {
     }
     Instant madeAt = Instant.ofEpochMilli(scope.memory().tokenMadeAt());
     Instant due = madeAt.plus(LIFE.dividedBy(3));
-    // Made an hour from now: the clock was set back, and the token ends long before it is due.
+    // A creation time in the future means that the clock was set back. The token would expire long
+    // before its refresh.
     boolean setBack = scope.now().plus(LIFE.dividedBy(3)).isBefore(madeAt);
     if (setBack || !scope.now().isBefore(due)) {
       begin(scope);
@@ -74,7 +75,7 @@ public final class TokenUpkeep {
     return step(Optional.empty(), scope);
   }
 
-  /** {@link LateJoin} says why. */
+  /** Deletes the token of a deleted Machine; see {@link LateJoin}. */
   private static void delete(BootstrapScope scope) {
     if (scope.memory().tokenDeletedAt() != 0) {
       return;

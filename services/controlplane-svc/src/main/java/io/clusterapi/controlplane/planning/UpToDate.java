@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which Machines are as the spec wants them, and in what the others differ.
+ * Which Machines match the spec, and how the others differ.
  *
- * @param differences lines for people by name of the Machine; empty list when it is up to date
+ * @param differences lines for the user by the Machine's name; an empty list if it is up to date
  */
 record UpToDate(Map<String, List<String>> differences) {
   static UpToDate of(
@@ -89,27 +89,30 @@ record UpToDate(Map<String, List<String>> differences) {
         .map(desired -> desired.getMeta().getAnnotations().get(Labels.INFRASTRUCTURE_TEMPLATE));
   }
 
-  /** Made before a deadline that has passed. Of what is made after it none could be younger. */
+  /**
+   * Whether the Machine was created before a deadline that has passed. A rollout before the
+   * deadline would create Machines that are too old as well.
+   */
   private static boolean isTooOld(
       ControlPlaneMachine machine, Optional<Instant> deadline, Instant now) {
     return deadline
         .filter(at -> !now.isBefore(at))
-        .filter(at -> madeAt(machine).isBefore(at))
+        .filter(at -> requestedAt(machine).isBefore(at))
         .isPresent();
   }
 
   /**
-   * When it was asked for, by the clock that says whether the time for a rollout has come. By that
-   * of the Machines, which may be behind, the replacement could be too old as well.
+   * When the Machine was requested, by this service's clock, which also times rollouts.
+   * machine-svc's clock may be behind, and would make the replacement look too old as well.
    */
-  static Instant madeAt(ControlPlaneMachine machine) {
+  static Instant requestedAt(ControlPlaneMachine machine) {
     return machine
         .config()
         .map(config -> Instant.parse(config.getMetadata().getCreationTimestamp()))
         .orElse(machine.createdAt());
   }
 
-  /** When Machines may become too old. */
+  /** The times at which Machines may become outdated. */
   static Stream<Instant> deadlines(
       KubeadmControlPlane controlPlane, List<ControlPlaneMachine> machines) {
     return Stream.concat(
@@ -118,14 +121,14 @@ record UpToDate(Map<String, List<String>> differences) {
             .flatMap(machine -> CertificateExpiry.replacementDue(controlPlane, machine).stream()));
   }
 
-  /** When Machines made before then are to be replaced. */
+  /** Machines that were created before this time are replaced once it has passed. */
   private static Optional<Instant> rolloutAfter(KubeadmControlPlane controlPlane) {
     return Optional.ofNullable(controlPlane.getSpec().rollout)
         .map(rollout -> rollout.after)
         .map(after -> java.time.OffsetDateTime.parse(after).toInstant());
   }
 
-  /** dns is changed in place by an upgrade of CoreDNS, not by new Machines (upstream). */
+  /** Leaves out dns, which the CoreDNS upgrade changes in place, as upstream does. */
   private static ObjectNode comparable(KubeadmConfigSpec spec) {
     ObjectNode tree = Mapper.valueToTree(spec == null ? new KubeadmConfigSpec() : spec);
     if (tree.path("clusterConfiguration") instanceof ObjectNode cluster) {

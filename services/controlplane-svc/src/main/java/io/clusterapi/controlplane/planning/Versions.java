@@ -2,11 +2,11 @@ package io.clusterapi.controlplane.planning;
 
 import org.semver4j.Semver;
 
-/** Kubernetes versions in their order. */
+/** Parses Kubernetes versions for comparison. */
 final class Versions {
   private Versions() {}
 
-  /** Something unreadable counts as the lowest: it must not hide behind a good one. */
+  /** An unreadable version counts as the lowest, so that a valid version does not hide it. */
   static Semver of(String version) {
     Semver parsed = Semver.coerce(version);
     return parsed == null ? Semver.ZERO : parsed;

@@ -1,4 +1,2 @@
-/**
- * Decisions about control planes, their Machines and bootstrap data: pure functions of a cluster.
- */
+/** Decisions about control planes, their Machines and bootstrap data, as pure functions. */
 package io.clusterapi.controlplane.planning;

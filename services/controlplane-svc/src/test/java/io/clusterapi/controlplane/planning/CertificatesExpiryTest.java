@@ -42,7 +42,7 @@ class CertificatesExpiryTest {
     play();
     String machine = cluster.machines.keySet().iterator().next();
     HasMetadata config = cluster.table.objects.get("KubeadmConfig/" + machine);
-    Metadata.annotation(config, Labels.CERTIFICATES_EXPIRY, null);
+    Metadata.setAnnotation(config, Labels.CERTIFICATES_EXPIRY, null);
     cluster.table.now = cluster.table.now.plus(Duration.ofDays(400));
     cluster.table.settle();
     assertThat(cluster.controlPlane().getStatus().upToDateReplicas).isEqualTo(1);

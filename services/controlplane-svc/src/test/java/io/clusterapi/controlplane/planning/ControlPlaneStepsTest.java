@@ -249,7 +249,7 @@ class ControlPlaneStepsTest {
     List<Instant> due =
         IntStream.range(0, 600)
             .mapToObj(i -> UUID.nameUUIDFromBytes(Integer.toString(i).getBytes(UTF_8)).toString())
-            .map(uid -> EtcdWatch.place(uid, seen))
+            .map(uid -> EtcdWatch.nextPlace(uid, seen))
             .toList();
     assertThat(due)
         .allSatisfy(at -> assertThat(at).isAfter(seen).isBeforeOrEqualTo(seen.plusSeconds(600)));

@@ -26,7 +26,7 @@ class MachineTemplatesTest {
     template.spec.deletion = new MachineSpec.Deletion();
     template.spec.deletion.nodeDrainTimeoutSeconds = 60;
 
-    MachineTemplate told = MachineTemplates.followed(controlPlane);
+    MachineTemplate told = MachineTemplates.inPlaceFields(controlPlane);
 
     assertThat(told.getLabels()).isEqualTo(Map.of("team", "a"));
     assertThat(told.getAnnotations()).isEqualTo(Map.of("note", "b"));
@@ -42,7 +42,7 @@ class MachineTemplatesTest {
     another.conditionType = "Scanned";
     another.polarity = "Negative";
     controlPlane.getSpec().machineTemplate.spec.readinessGates = List.of(own, another);
-    MachineTemplate told = MachineTemplates.followed(controlPlane);
+    MachineTemplate told = MachineTemplates.inPlaceFields(controlPlane);
     assertThat(told.getReadinessGates()).hasSize(7).endsWith("Scanned");
     assertThat(told.getNegativeReadinessGates()).containsExactly("Scanned");
   }
@@ -54,7 +54,7 @@ class MachineTemplatesTest {
     taint.effect = "NoSchedule";
     taint.propagation = "Always";
     controlPlane.getSpec().machineTemplate.spec.taints = List.of(taint);
-    assertThat(MachineTemplates.followed(controlPlane).getTaints())
+    assertThat(MachineTemplates.inPlaceFields(controlPlane).getTaints())
         .containsExactly(new io.clusterapi.events.MachineTaint("team", "", "NoSchedule", "Always"));
   }
 }
