@@ -91,6 +91,8 @@ public final class Bootstrap {
     terminal.line("");
     terminal.line("Cluster %s manages itself. Keep its kubeconfig safe:".formatted(manifest.id()));
     terminal.line("  export KUBECONFIG=" + shown(folder.kubeconfig()));
+    KubeconfigExpiry.advice(folder.kubeconfig(), manifest.namespace(), manifest.name())
+        .forEach(terminal::line);
     if (simulated) {
       terminal.line("The simulator is its cloud and keeps running. Stop it with ./capi down.");
     }
