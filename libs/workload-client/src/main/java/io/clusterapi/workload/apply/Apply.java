@@ -94,7 +94,9 @@ public final class Apply {
   }
 
   /**
-   * Applies all objects in {@link #sorted} order. A failed object does not stop the others.
+   * Applies all objects in {@link #sorted} order. A refused object does not stop the others. After
+   * a failure of the connection, the others fail without a call, because each would wait for its
+   * timeout.
    *
    * @param objects each with apiVersion, kind and metadata.name; the default namespace is {@code
    *     default}
@@ -102,10 +104,30 @@ public final class Apply {
    */
   public List<Outcome> apply(List<ObjectNode> objects, Mode mode) {
     List<Outcome> outcomes = new ArrayList<>();
+    Outcome disconnected = null;
     for (ObjectNode object : sorted(objects)) {
-      outcomes.add(applyOne(object, mode));
+      if (disconnected != null) {
+        outcomes.add(
+            new Outcome(describe(object), Action.FAILED, disconnected.problem(), "not tried"));
+        continue;
+      }
+      Outcome outcome = applyOne(object, mode);
+      outcomes.add(outcome);
+      if (outcome.problem() == Problem.UNAUTHORIZED
+          || (outcome.problem() == Problem.UNREACHABLE && !answersProbe())) {
+        disconnected = outcome;
+      }
     }
     return outcomes;
+  }
+
+  /** A timeout may be that of one object's webhook, whose Pods are among the later objects. */
+  private boolean answersProbe() {
+    return connection
+        .probe()
+        .handle((done, failure) -> failure == null)
+        .toCompletableFuture()
+        .join();
   }
 
   private Outcome applyOne(ObjectNode exported, Mode mode) {

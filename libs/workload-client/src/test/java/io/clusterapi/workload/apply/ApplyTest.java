@@ -171,6 +171,25 @@ class ApplyTest {
         .doesNotContain("resourceVersion", "uid");
   }
 
+  /** Each further object would wait for its own timeout. */
+  @Test
+  void aFailureOfTheConnectionEndsTheCalls() {
+    api.server()
+        .expect()
+        .post()
+        .withPath("/api/v1/namespaces")
+        .andReturn(401, "{\"kind\":\"Status\",\"code\":401}")
+        .always();
+
+    List<Outcome> outcomes =
+        connection.apply().apply(List.of(CONFIG, NAMESPACE), Mode.CREATE_IF_ABSENT);
+
+    assertThat(outcomes)
+        .extracting(Outcome::problem)
+        .containsExactly(Problem.UNAUTHORIZED, Problem.UNAUTHORIZED);
+    assertThat(api.direct().configMaps().inNamespace("a").withName("m").get()).isNull();
+  }
+
   @Test
   void anObjectWithoutNamespaceGoesToDefault() {
     connection

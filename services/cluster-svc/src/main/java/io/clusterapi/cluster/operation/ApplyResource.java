@@ -41,6 +41,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  */
 @ApplicationScoped
 class ApplyResource implements OperationHandler {
+  /** The limit for one ConfigMap or Secret. Each object costs one to three requests. */
+  private static final int MAX_OBJECTS = 2000;
+
   private final ServiceClient secrets;
   private final WorkloadClients clients;
 
@@ -132,27 +135,41 @@ class ApplyResource implements OperationHandler {
     return request.path("again").asBoolean() ? Apply.Mode.APPLY_ANEW : Apply.Mode.APPLY;
   }
 
-  private static List<ObjectNode> parseObjects(JsonNode request, Map<String, String> contents) {
+  /**
+   * Parses all keys. The limits hold for their sum, because a source may have thousands of keys.
+   */
+  static List<ObjectNode> parseObjects(JsonNode request, Map<String, String> contents) {
+    String source = request.path("kind").asText() + " " + request.path("name").asText();
     List<ObjectNode> objects = new ArrayList<>();
-    contents.forEach(
-        (key, text) -> {
-          try {
-            Manifests.read(text, Limits.DEFAULT).stream()
-                .map(ManifestObject::tree)
-                .forEach(objects::add);
-          } catch (ManifestInvalid e) {
-            throw OperationFailure.terminal(
-                "InvalidManifest",
-                request.path("kind").asText()
-                    + " "
-                    + request.path("name").asText()
-                    + ", key "
-                    + key
-                    + ": "
-                    + e.getMessage());
-          }
-        });
+    long values = 0;
+    for (Map.Entry<String, String> entry : contents.entrySet()) {
+      try {
+        for (ManifestObject object : Manifests.read(entry.getValue(), Limits.DEFAULT)) {
+          ObjectNode tree = object.tree();
+          objects.add(tree);
+          values += countValues(tree);
+        }
+      } catch (ManifestInvalid e) {
+        throw OperationFailure.terminal(
+            "InvalidManifest", source + ", key " + entry.getKey() + ": " + e.getMessage());
+      }
+      if (objects.size() > MAX_OBJECTS) {
+        throw tooLarge(source, MAX_OBJECTS + " objects");
+      }
+      if (values > Limits.DEFAULT.maxNodes()) {
+        throw tooLarge(source, Limits.DEFAULT.maxNodes() + " values");
+      }
+    }
     return objects;
+  }
+
+  private static long countValues(JsonNode value) {
+    return 1 + value.valueStream().mapToLong(ApplyResource::countValues).sum();
+  }
+
+  private static OperationFailure tooLarge(String source, String limit) {
+    return OperationFailure.terminal(
+        "InvalidManifest", source + " holds more than " + limit + "; split it into several");
   }
 
   private static Map<String, String> ofSecret(Optional<Secret> secret, String name) {

@@ -81,7 +81,7 @@ public final class Scaling {
   /** Whether a Machine is missing, or a rollout needs a surge Machine. */
   static boolean wantsAnother(ControlPlaneScope scope) {
     int surge = isOutdated(scope) ? maxSurge(scope.object()) : 0;
-    return scope.machines().size() < replicas(scope.object()) + surge;
+    return scope.machines().size() < (long) replicas(scope.object()) + surge;
   }
 
   /**

@@ -148,6 +148,22 @@ class AvailabilityTest {
     assertThat(message(cluster, "Available")).contains("1 of 3 etcd members are healthy");
   }
 
+  @Test
+  void theLargestReplicaCountRequestsOneMachineAndDeletesNone() {
+    FakeCluster cluster = running(3);
+    cluster.stuck = true;
+
+    cluster.change(
+        spec -> {
+          spec.replicas = Integer.MAX_VALUE;
+          spec.version = "v1.35.4";
+        });
+    playAvailable(cluster, 1);
+
+    assertThat(cluster.done).doesNotContain("DeleteMachine");
+    assertThat(cluster.machines).hasSize(4);
+  }
+
   private static FakeCluster running(int replicas) {
     FakeCluster cluster = new FakeCluster(replicas);
     play(cluster, 1, () -> {});
