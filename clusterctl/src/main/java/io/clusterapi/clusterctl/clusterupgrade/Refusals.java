@@ -39,6 +39,10 @@ final class Refusals {
             "It would replace no Machine. Set the type to RollingUpdate.");
       }
     }
+    // A class may drop the flag by a patch for the new version.
+    if (facts.topology().isMissingNode()) {
+      requireKnownFlags(facts.objects().controlPlane().get(), to);
+    }
     facts.topology().at("/workers/machineDeployments").forEach(Refusals::requireNotHeld);
     facts.otherMachines().forEach(machine -> requireWithinSkew(machine, to));
   }
@@ -65,6 +69,20 @@ final class Refusals {
       throw new Failure(
           "%s has %s, and %s is another major version.".formatted(id, from, to),
           "Kubernetes has no such upgrade. Check --to.");
+    }
+  }
+
+  private static void requireKnownFlags(JsonNode controlPlane, String to) {
+    for (JsonNode arg :
+        controlPlane.at("/spec/kubeadmConfigSpec/clusterConfiguration/apiServer/extraArgs")) {
+      String flag = arg.path("name").asText();
+      if (UpgradeRequest.minor(to) >= 33
+          && (flag.equals("cloud-provider") || flag.equals("cloud-config"))) {
+        throw new Failure(
+            "KubeadmControlPlane %s has %s in clusterConfiguration.apiServer.extraArgs."
+                .formatted(MachineGroup.nameOf(controlPlane), flag),
+            "The API server has no such flag since v1.33, and would not start. Remove it first.");
+      }
     }
   }
 

@@ -106,6 +106,19 @@ class UpgradeClusterTest extends CommandTest {
   }
 
   @Test
+  void aFlagThatTheNewApiServerLacksIsRefusedBeforeAnyChange() {
+    given("an API server with a cloud provider");
+    set(
+        "cp",
+        "/spec/kubeadmConfigSpec/clusterConfiguration/apiServer",
+        "extraArgs: [{name: cloud-provider, value: external}]");
+    upgrade("--to v1.34.2 --timeout 0");
+
+    assertThat(err.toString()).contains("cloud-provider", "apiServer.extraArgs");
+    assertThat(writes()).isEmpty();
+  }
+
+  @Test
   void workersWaitForAddOnsThatFail() {
     given("a Corefile that cannot be migrated");
     set("cp", "/spec", "version: v1.34.2");

@@ -36,6 +36,29 @@ class ControlPlaneRulesTest {
         .isEqualTo(admitted);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cloud-provider", "cloud-config"})
+  void aFlagThatTheApiServerHasLostIsRefusedWithTheUpgrade(String flag) {
+    ObjectNode newer =
+        with(KCP, CLUSTER + ".apiServer.extraArgs", "[{name: " + flag + ", value: x}]");
+    ObjectNode older = with(newer, "spec.version", "v1.32.9");
+
+    assertThat(refusals(older)).isEmpty();
+    assertThat(refusals(older, newer))
+        .singleElement()
+        .asString()
+        .contains("apiServer.extraArgs[0]", flag + " x", "v1.33");
+    assertThat(refusals(newer)).hasSize(1);
+    ObjectNode stored = with(create(older).object(), "spec.version", "v1.33.1");
+    assertThat(
+            Objects.update(stored, with(stored, "spec.replicas", "5"))
+                .object()
+                .at("/spec/replicas")
+                .asInt())
+        .as("an object that an older release stored can still change")
+        .isEqualTo(5);
+  }
+
   @Test
   void replicasMayBeEvenWithExternalEtcd() {
     ObjectNode object =

@@ -3,7 +3,9 @@ package io.clusterapi.model.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.semver4j.Semver;
 
 /** Upstream's webhook for KubeadmControlPlane. */
@@ -60,6 +62,28 @@ final class KubeadmControlPlaneRules implements Rules {
     Versions.check(object, "spec.version", problems);
     ControlPlaneSpecRules.check(object, "spec", problems);
     existing.ifPresent(old -> update(object, old, problems));
+    // An object that was stored with such a flag must stay writable, for its finalizers too.
+    if (existing.map(old -> removedFlags(old).isEmpty()).orElse(true)) {
+      removedFlags(object).forEach(problems::forbidden);
+    }
+  }
+
+  /** The flags with which the API server of spec.version would not start, as messages by path. */
+  private static Map<String, String> removedFlags(ObjectNode object) {
+    Map<String, String> found = new TreeMap<>();
+    Semver version = Versions.parse(Trees.text(object, "spec.version"));
+    String path = CLUSTER + ".apiServer.extraArgs";
+    JsonNode args = Trees.at(object, path);
+    for (int i = 0; version != null && version.getMinor() >= 33 && i < args.size(); i++) {
+      String name = args.path(i).path("name").asText();
+      if (name.equals("cloud-provider") || name.equals("cloud-config")) {
+        found.put(
+            path + "[" + i + "]",
+            "found %s %s, but the API server has no such flag since Kubernetes v1.33; remove it"
+                .formatted(name, args.path(i).path("value").asText()));
+      }
+    }
+    return found;
   }
 
   private static void replicas(JsonNode spec, Problems problems) {

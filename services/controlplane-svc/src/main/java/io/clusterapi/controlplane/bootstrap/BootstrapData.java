@@ -54,6 +54,8 @@ public final class BootstrapData {
           input.spec().initConfiguration.nodeRegistration,
           input.kubernetesVersion());
     }
+    InTreeCloudProviders.checkApiServer(
+        input.spec().clusterConfiguration, input.kubernetesVersion());
     JsonNode cluster =
         KubeadmClusterConfiguration.tree(
             input.spec().clusterConfiguration,

@@ -97,6 +97,17 @@ class BootstrapDataTest {
   }
 
   @Test
+  void aFlagThatTheApiServerHasLostIsRefused() {
+    KubeadmConfigSpec spec =
+        Specs.spec(
+            "clusterConfiguration: {apiServer: {extraArgs: [{name: cloud-provider, value: external}]}}");
+
+    assertThat(BootstrapData.init(Specs.input(spec, "v1.32.9"))).contains("cloud-provider");
+    assertThatThrownBy(() -> BootstrapData.init(Specs.input(spec, "v1.33.0")))
+        .hasMessageStartingWith("clusterConfiguration.apiServer.extraArgs: found cloud-provider");
+  }
+
+  @Test
   void everythingElseOfTheSpecHasItsPlace() {
     KubeadmConfigSpec spec =
         Specs.spec(
