@@ -31,6 +31,8 @@
     <module>services/controlplane-svc</module>
     <module>services/provider-aws/api</module>
     <module>services/provider-aws</module>
+    <module>services/provider-docker/api</module>
+    <module>services/provider-docker</module>
     <module>services/provider-maas/api</module>
     <module>services/provider-maas</module>
     <module>services/provider-vsphere/api</module>

@@ -8,6 +8,7 @@
     <!-- The only list of the providers. A program that depends on this module knows them all. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-aws-api</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-azure-api</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-docker-api</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-maas-api</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-vsphere-api</artifactId><version>${project.version}</version></dependency>
 

@@ -1,0 +1,175 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    cluster.x-k8s.io/v1beta2: v1beta2
+  name: devmachinetemplates.infrastructure.cluster.x-k8s.io
+spec:
+  group: infrastructure.cluster.x-k8s.io
+  names:
+    kind: DevMachineTemplate
+    categories:
+      - cluster-api
+    listKind: DevMachineTemplateList
+    plural: devmachinetemplates
+    singular: devmachinetemplate
+  scope: Namespaced
+  versions:
+    - additionalPrinterColumns:
+        - jsonPath: .metadata.creationTimestamp
+          name: Age
+          type: date
+      name: v1beta2
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                template:
+                  description: The objects made from this template.
+                  properties:
+                    metadata:
+                      description: Labels and annotations of the objects made from this template.
+                      properties:
+                        annotations:
+                          additionalProperties:
+                            type: string
+                          description: Annotations to set.
+                          type: object
+                        labels:
+                          additionalProperties:
+                            type: string
+                          description: Labels to set.
+                          type: object
+                      type: object
+                    spec:
+                      description: Spec of the DevMachines.
+                      properties:
+                        backend:
+                          description: What runs the machine.
+                          properties:
+                            docker:
+                              description: The machine is a container of Docker or Podman.
+                              properties:
+                                bootstrapTimeout:
+                                  description: "Longest time for the bootstrap, such as 5m; not supported."
+                                  type: string
+                                customImage:
+                                  description: Image of the container; the node image of the Machine's version when absent.
+                                  type: string
+                                extraMounts:
+                                  description: Paths of the engine's host to mount. The operator has to allow each path.
+                                  items:
+                                    properties:
+                                      containerPath:
+                                        description: Path in the container.
+                                        type: string
+                                      hostPath:
+                                        description: Path on the engine's host.
+                                        type: string
+                                      readOnly:
+                                        description: Whether the container may only read it.
+                                        type: boolean
+                                    type: object
+                                  maxItems: 100
+                                  type: array
+                                preLoadImages:
+                                  description: Images to copy from the engine into the node; not supported.
+                                  items:
+                                    type: string
+                                  type: array
+                              type: object
+                            inMemory:
+                              description: The machine is imitated in memory; not supported.
+                              properties:
+                                apiServer:
+                                  description: The imitated API server.
+                                  properties:
+                                    provisioning:
+                                      description: How long it takes to start.
+                                      properties:
+                                        startupDuration:
+                                          description: "Time until it has started, such as 30s."
+                                          type: string
+                                        startupJitter:
+                                          description: "Share of that time that is added at random, such as 0.2."
+                                          type: string
+                                      required:
+                                        - startupDuration
+                                      type: object
+                                  type: object
+                                etcd:
+                                  description: The imitated etcd member.
+                                  properties:
+                                    provisioning:
+                                      description: How long it takes to start.
+                                      properties:
+                                        startupDuration:
+                                          description: "Time until it has started, such as 30s."
+                                          type: string
+                                        startupJitter:
+                                          description: "Share of that time that is added at random, such as 0.2."
+                                          type: string
+                                      required:
+                                        - startupDuration
+                                      type: object
+                                  type: object
+                                node:
+                                  description: The imitated Node.
+                                  properties:
+                                    provisioning:
+                                      description: How long it takes to start.
+                                      properties:
+                                        startupDuration:
+                                          description: "Time until it has started, such as 30s."
+                                          type: string
+                                        startupJitter:
+                                          description: "Share of that time that is added at random, such as 0.2."
+                                          type: string
+                                      required:
+                                        - startupDuration
+                                      type: object
+                                  type: object
+                                vm:
+                                  description: The imitated virtual machine.
+                                  properties:
+                                    provisioning:
+                                      description: How long it takes to start.
+                                      properties:
+                                        startupDuration:
+                                          description: "Time until it has started, such as 30s."
+                                          type: string
+                                        startupJitter:
+                                          description: "Share of that time that is added at random, such as 0.2."
+                                          type: string
+                                      required:
+                                        - startupDuration
+                                      type: object
+                                  type: object
+                              type: object
+                          type: object
+                        providerID:
+                          description: "Identifier of the container, docker:////NAME; set by the provider."
+                          maxLength: 512
+                          minLength: 1
+                          type: string
+                      required:
+                        - backend
+                      type: object
+                  required:
+                    - spec
+                  type: object
+              required:
+                - template
+              type: object
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+          required:
+            - spec
+          type: object
+      served: true
+      storage: true

@@ -1,0 +1,55 @@
+package io.clusterapi.model.infrastructure.docker.descriptor;
+
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.ProviderCredentials;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.admission.ProviderRules;
+import io.clusterapi.model.admission.Rules;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes the provider whose machines are containers of Docker or Podman. */
+public final class DockerDescriptor implements ProviderDescriptor, ProviderRules {
+  public static final String NAME = "docker";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public int port() {
+    return 18088;
+  }
+
+  @Override
+  public String namespace() {
+    return "capd-system";
+  }
+
+  @Override
+  public List<Kind> kinds() {
+    return DockerKinds.ALL;
+  }
+
+  @Override
+  public Map<String, Rules> rules() {
+    return Map.of(
+        "DevCluster", new DevClusterRules(false),
+        "DevClusterTemplate", new DevClusterRules(true),
+        "DevMachine", new DevMachineRules(false),
+        "DevMachineTemplate", new DevMachineRules(true));
+  }
+
+  /** Whoever knows the engine's address controls it, so the address counts as a credential. */
+  @Override
+  public Optional<ProviderCredentials> credentials() {
+    return Optional.of(ProviderCredentials.optional("capi.docker.host"));
+  }
+
+  @Override
+  public List<String> imageFields() {
+    return List.of("/backend/docker/customImage");
+  }
+}

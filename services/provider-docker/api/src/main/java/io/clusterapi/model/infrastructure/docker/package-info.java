@@ -1,0 +1,2 @@
+/** The kinds of upstream's development provider, for machines that are containers. */
+package io.clusterapi.model.infrastructure.docker;

@@ -1,0 +1,12 @@
+package io.clusterapi.docker.boot;
+
+/** The provider cannot carry out this bootstrap data. The message quotes nothing secret of it. */
+public final class UnusableBootstrapData extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  UnusableBootstrapData(String problem) {
+    super(
+        "The node image has no cloud-init, and the bootstrap data %s: remove that from the KubeadmConfig, or use an image with cloud-init (./capi node-image)"
+            .formatted(problem));
+  }
+}

@@ -1,0 +1,42 @@
+package io.clusterapi.docker.cloud;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.provider.driver.PartTry;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The labels of every container, network and volume that the provider creates. */
+final class Labels {
+  /** The UID of the DevCluster or DevMachine. Only this label decides who owns a resource. */
+  static final String OWNER = "io.clusterapi.owner-uid";
+
+  /** The address of a container. Engines show it only while the container runs. */
+  static final String ADDRESS = "io.clusterapi.address";
+
+  static final String ROLE = "io.clusterapi.role";
+
+  private Labels() {}
+
+  static Map<String, String> of(PartTry attempt) {
+    Map<String, String> labels = new TreeMap<>();
+    labels.put(OWNER, attempt.owner().uid());
+    labels.put("io.clusterapi.namespace", attempt.owner().namespace());
+    labels.put("io.clusterapi.cluster", attempt.owner().cluster());
+    labels.put("io.clusterapi.owner", attempt.owner().name());
+    return labels;
+  }
+
+  /** The filter for the resources of the part's owner. */
+  static String ownedBy(PartTry attempt) {
+    return OWNER + "=" + attempt.owner().uid();
+  }
+
+  static boolean isOwned(JsonNode resource, PartTry attempt) {
+    return read(resource, OWNER).equals(attempt.owner().uid());
+  }
+
+  /** A label of a resource; empty if it has none of that name. */
+  static String read(JsonNode resource, String label) {
+    return resource.path("Labels").path(label).asText("");
+  }
+}

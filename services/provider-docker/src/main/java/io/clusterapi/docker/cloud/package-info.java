@@ -1,0 +1,2 @@
+/** A driver for each kind of part on a container engine. */
+package io.clusterapi.docker.cloud;

@@ -1,0 +1,51 @@
+package io.clusterapi.docker.engine;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnixDomainSocketAddress;
+
+/**
+ * Where an engine listens.
+ *
+ * @param socket a socket file, or a host and a port
+ * @param prefix what precedes the path of each call; mostly empty
+ */
+record EngineAddress(SocketAddress socket, String prefix) {
+  private static final String UNIX = "unix://";
+  private static final int PLAIN_PORT = 2375;
+
+  /**
+   * Reads a value in the form of {@code DOCKER_HOST}.
+   *
+   * @throws IllegalArgumentException with a sentence for the operator
+   */
+  static EngineAddress parse(String host) {
+    if (host.startsWith(UNIX + "/")) {
+      return new EngineAddress(UnixDomainSocketAddress.of(host.substring(UNIX.length())), "");
+    }
+    try {
+      URI uri = new URI(host);
+      if ("tcp".equals(uri.getScheme()) && uri.getHost() != null) {
+        return new EngineAddress(
+            InetSocketAddress.createUnresolved(
+                uri.getHost(), uri.getPort() < 0 ? PLAIN_PORT : uri.getPort()),
+            uri.getRawPath().replaceFirst("/$", ""));
+      }
+    } catch (URISyntaxException e) {
+      throw unusable(host);
+    }
+    throw unusable(host);
+  }
+
+  private static IllegalArgumentException unusable(String host) {
+    return new IllegalArgumentException(
+        "capi.docker.host or DOCKER_HOST is \"%s\": set it to unix:///PATH or tcp://HOST:PORT"
+            .formatted(host));
+  }
+
+  boolean isFile() {
+    return socket instanceof UnixDomainSocketAddress;
+  }
+}

@@ -1,0 +1,166 @@
+package io.clusterapi.docker.lifecycle;
+
+import io.clusterapi.docker.planning.ClusterParts;
+import io.clusterapi.docker.planning.MachineParts;
+import io.clusterapi.docker.planning.PartKinds;
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.MachineDesired;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.APIEndpoint;
+import io.clusterapi.model.infrastructure.docker.DevCluster;
+import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
+import io.clusterapi.model.infrastructure.docker.DevClusterStatus;
+import io.clusterapi.model.infrastructure.docker.DevMachine;
+import io.clusterapi.provider.lifecycle.HostRequest;
+import io.clusterapi.provider.lifecycle.InfraClusterController;
+import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartPlan;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Creates a cluster's network and load balancer, and keeps the API servers behind the latter. */
+public final class DevClusterController extends InfraClusterController<DevCluster> {
+  /** Upstream's development provider uses the finalizer of its older kind. */
+  private static final String FINALIZER = "dockercluster.infrastructure.cluster.x-k8s.io";
+
+  /** The provider calls one engine. */
+  static final Account ACCOUNT = new Account("engine", "default");
+
+  @Override
+  public Class<DevCluster> type() {
+    return DevCluster.class;
+  }
+
+  @Override
+  protected String finalizer() {
+    return FINALIZER;
+  }
+
+  @Override
+  protected Class<? extends HasMetadata> machineType() {
+    return DevMachine.class;
+  }
+
+  @Override
+  protected Account account(DevCluster object) {
+    return ACCOUNT;
+  }
+
+  /** The load balancer's servers are the control-plane machines. */
+  @Override
+  public boolean isAffectedBy(DevCluster object, Object change) {
+    return change instanceof DevMachine
+        || (change instanceof MachineDesired machine && machine.getControlPlane())
+        || super.isAffectedBy(object, change);
+  }
+
+  @Override
+  protected Optional<Refusal> refusal(DevCluster object, Parts parts, ClusterSnapshot snapshot) {
+    return Unsupported.in(object.getSpec())
+        .map(message -> new Refusal(DevConditions.LOAD_BALANCER, "NotSupported", message));
+  }
+
+  @Override
+  protected DesiredParts desired(DevCluster object, ClusterDesired cluster, Parts parts) {
+    return ClusterParts.desired(object, cluster.getApiServerPort(), List.of());
+  }
+
+  @Override
+  protected DesiredParts desired(
+      DevCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
+    return ClusterParts.desired(object, cluster.getApiServerPort(), servers(snapshot));
+  }
+
+  // A Machine that is being deleted soon loses its etcd member, so it gets no new connections.
+  // The last ones stay, since their own drain needs an API server.
+  private static List<String> servers(ClusterSnapshot snapshot) {
+    TreeSet<String> staying = new TreeSet<>();
+    TreeSet<String> leaving = new TreeSet<>();
+    for (DevMachine machine : snapshot.all(DevMachine.class)) {
+      HostRequest.of(machine, snapshot)
+          .filter(request -> request.controlPlane() && !Marks.deleting(machine))
+          .ifPresent(
+              request ->
+                  DevMachineController.address(machine)
+                      .ifPresent(isLeaving(request, snapshot) ? leaving::add : staying::add));
+    }
+    return List.copyOf(staying.isEmpty() ? leaving : staying);
+  }
+
+  private static boolean isLeaving(HostRequest request, ClusterSnapshot snapshot) {
+    return snapshot
+        .view(MachineDesired.class, "Machine", request.machine())
+        .filter(machine -> machine.getMeta().getDeletedAt() != null)
+        .isPresent();
+  }
+
+  @Override
+  protected void report(
+      DevCluster object, ClusterDesired cluster, PartPlan plan, ClusterSnapshot snapshot) {
+    DevClusterStatus status = status(object);
+    Optional<PartState> balancer = plan.parts().ready(PartKinds.LOAD_BALANCER);
+    balancer.ifPresent(part -> reportProvisioned(object, part.attribute(PartKinds.ADDRESS)));
+    status.failureDomains = object.getSpec().backend.docker.failureDomains;
+    String problems =
+        String.join("; ", plan.problems().stream().map(PartState::message).distinct().toList());
+    if (balancer.isPresent() && problems.isEmpty()) {
+      // This message changes the object, by which a waiting machine learns that it may boot.
+      List<String> servers = MachineParts.servers(balancer.get());
+      String leadsTo = servers.isEmpty() ? "no machine yet" : String.join(", ", servers);
+      set(object, snapshot, true, "Available", "The load balancer leads to " + leadsTo);
+    } else {
+      set(
+          object,
+          snapshot,
+          false,
+          "NotAvailable",
+          problems.isEmpty() ? "Waiting for the network and the load balancer" : problems);
+    }
+  }
+
+  private static void reportProvisioned(DevCluster object, String address) {
+    DevClusterSpec spec = object.getSpec();
+    int port = ClusterParts.port(object);
+    if (spec.controlPlaneEndpoint == null) {
+      spec.controlPlaneEndpoint = new APIEndpoint();
+    }
+    if (spec.controlPlaneEndpoint.host == null && !address.isEmpty()) {
+      spec.controlPlaneEndpoint.host = address;
+    }
+    spec.controlPlaneEndpoint.port = port;
+    object.getStatus().initialization = new DevClusterStatus.Initialization();
+    object.getStatus().initialization.provisioned = true;
+  }
+
+  @Override
+  protected void reportRefusal(DevCluster object, Refusal refusal, ClusterSnapshot snapshot) {
+    set(object, snapshot, false, refusal.reason(), refusal.message());
+  }
+
+  @Override
+  protected void reportRemoval(DevCluster object, String waitingFor, ClusterSnapshot snapshot) {
+    set(object, snapshot, false, "Deleting", waitingFor);
+  }
+
+  private static void set(
+      DevCluster object, ClusterSnapshot snapshot, boolean available, String reason, String text) {
+    DevClusterStatus status = status(object);
+    Condition balancer = Conditions.of(DevConditions.LOAD_BALANCER, available, reason, text);
+    status.conditions = DevConditions.update(status.conditions, object, snapshot.now(), balancer);
+  }
+
+  private static DevClusterStatus status(DevCluster object) {
+    if (object.getStatus() == null) {
+      object.setStatus(new DevClusterStatus());
+    }
+    return object.getStatus();
+  }
+}

@@ -1,0 +1,57 @@
+package io.clusterapi.docker.planning;
+
+import java.util.List;
+
+/** Parameters of each kind of part, as they are stored. */
+public final class Params {
+  private Params() {}
+
+  /** A network or a volume. */
+  public record Named(String name) {}
+
+  /**
+   * The container with HAProxy.
+   *
+   * @param imageRepository empty for that of the default image
+   * @param imageTag empty for that of the default image
+   * @param port on which it listens
+   * @param serverPort on which the API servers listen
+   * @param servers addresses of the API servers, sorted
+   */
+  public record LoadBalancer(
+      String name,
+      String imageRepository,
+      String imageTag,
+      int port,
+      int serverPort,
+      List<String> servers) {}
+
+  /**
+   * The container of a machine.
+   *
+   * @param image empty for the node image of the version
+   * @param version of Kubernetes, with v; empty if the Machine names none
+   * @param network identifier of the cluster's network
+   */
+  public record Container(
+      String name,
+      String hostname,
+      String image,
+      String version,
+      boolean controlPlane,
+      String network,
+      List<Mount> mounts) {}
+
+  /** A path of the engine's host in a container. */
+  public record Mount(String hostPath, String containerPath, boolean readOnly) {}
+
+  /**
+   * The first start of a container.
+   *
+   * @param secret the Secret with the bootstrap data
+   */
+  public record Boot(String secret, String hostname) {}
+
+  /** The Node of a machine. */
+  public record Node(String name, String providerId) {}
+}
