@@ -1,14 +1,21 @@
 package io.clusterapi.local.command;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.ClusterKubeconfig;
 import io.clusterapi.local.cluster.ClusterWait;
+import io.clusterapi.local.cluster.ContainerEngine;
+import io.clusterapi.local.cluster.FirstPod;
 import io.clusterapi.local.cluster.Recipe;
 import io.clusterapi.local.cluster.Values;
+import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
+import io.clusterapi.model.infrastructure.docker.descriptor.EngineHost;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,13 +34,17 @@ import picocli.CommandLine.ParentCommand;
     footer = "The stack stays running; stop it with ./capi down.",
     mixinStandardHelpOptions = true)
 final class QuickstartCommand implements Callable<Integer> {
+  /** A version for which both kind and {@code ./capi node-image} have a node image. */
+  private static final String NODE_IMAGE_VERSION = "v1.34.3";
+
   @ParentCommand private Capi capi;
 
   @Option(
       names = "--infrastructure",
       defaultValue = "aws",
       paramLabel = "PROVIDER",
-      description = "Where the machines run (default: ${DEFAULT-VALUE}).")
+      description =
+          "Where the machines run (default: ${DEFAULT-VALUE}). With docker they are real nodes in containers.")
   private String infrastructure;
 
   @Option(
@@ -50,24 +61,21 @@ final class QuickstartCommand implements Callable<Integer> {
 
   @Option(
       names = "--kubernetes-version",
-      defaultValue = Recipe.KUBERNETES,
       paramLabel = "VERSION",
-      description = "Default: ${DEFAULT-VALUE}.")
+      description = "Default: " + Recipe.KUBERNETES + ", with docker " + NODE_IMAGE_VERSION + ".")
   private String kubernetesVersion;
 
   @Option(
       names = "--control-plane-machine-count",
-      defaultValue = "3",
       paramLabel = "COUNT",
-      description = "An odd number (default: ${DEFAULT-VALUE}).")
-  private int controlPlane;
+      description = "An odd number (default: 3, with docker 1).")
+  private Integer controlPlane;
 
   @Option(
       names = "--worker-machine-count",
-      defaultValue = "2",
       paramLabel = "COUNT",
-      description = "Default: ${DEFAULT-VALUE}.")
-  private int workers;
+      description = "Default: 2, with docker 1.")
+  private Integer workers;
 
   @Option(
       names = "--env",
@@ -93,10 +101,12 @@ final class QuickstartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Recipe recipe =
-        new Recipe(infrastructure, namespace, name, kubernetesVersion, controlPlane, workers);
+    Recipe recipe = recipe();
     // Before any start, so that a wrong name or number is reported at once.
     Bundle bundle = recipe.bundle(chosen());
+    if (inContainers()) {
+      ContainerEngine.require(engineHost());
+    }
     Options asked =
         cloud
             .on(Options.of(capi.project(), capi.settings()).withInfrastructure(infrastructure))
@@ -120,13 +130,19 @@ final class QuickstartCommand implements Callable<Integer> {
             options.state(),
             namespace,
             name,
-            cloud == CloudChoice.real ? Optional.empty() : Optional.of(options.simulatedDns()));
+            simulated() ? Optional.of(options.simulatedDns()) : Optional.empty());
+    if (inContainers()) {
+      showFirstPod(kubeconfig.file(), recipe);
+    }
     NextSteps.print(capi.terminal(), options);
     capi.terminal()
         .line(
             "The new cluster kubectl --kubeconfig %s get nodes"
                 .formatted(NextSteps.shown(capi.project(), kubeconfig.file())));
     kubeconfig.hiddenName().ifPresent(this::sayHidden);
+    if (simulated()) {
+      capi.terminal().line("Real nodes      ./capi quickstart --infrastructure docker --name real");
+    }
     capi.terminal().line("");
     capi.terminal()
         .line(
@@ -135,12 +151,57 @@ final class QuickstartCommand implements Callable<Integer> {
                 "Cluster %s/%s is Ready: %d/%d control plane, %d/%d workers, in %.1f s",
                 namespace,
                 name,
-                controlPlane,
-                controlPlane,
-                workers,
-                workers,
+                recipe.controlPlane(),
+                recipe.controlPlane(),
+                recipe.workers(),
+                recipe.workers(),
                 took.toMillis() / 1000.0));
     return 0;
+  }
+
+  private boolean inContainers() {
+    return infrastructure.equals(DockerDescriptor.NAME);
+  }
+
+  private boolean simulated() {
+    return cloud == CloudChoice.sim && !inContainers();
+  }
+
+  // Real nodes take memory and time, so the first cluster of them is the smallest.
+  private Recipe recipe() {
+    return new Recipe(
+        infrastructure,
+        namespace,
+        name,
+        requireNonNullElse(
+            kubernetesVersion, inContainers() ? NODE_IMAGE_VERSION : Recipe.KUBERNETES),
+        requireNonNullElse(controlPlane, inContainers() ? 1 : 3),
+        requireNonNullElse(workers, inContainers() ? 1 : 2));
+  }
+
+  /** The engine that provider-docker will use. */
+  private String engineHost() {
+    String key = "capi.docker.host";
+    return Optional.ofNullable(capi.settings().handedOn().get(key))
+        .or(() -> Optional.ofNullable(System.getenv(LocalSettings.variable(key))))
+        .orElseGet(() -> EngineHost.find(System.getenv()));
+  }
+
+  private void showFirstPod(Path kubeconfig, Recipe recipe) throws InterruptedException {
+    FirstPod pod = new FirstPod(ApiClient.of(kubeconfig));
+    capi.terminal().line("");
+    capi.terminal().line("Starting a web server, and calling it from another Pod.");
+    String answer =
+        pod.startAndCall(recipe.workers() > 0, Duration.ofSeconds(timeout))
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "The Nodes are ready, but Service hello has not answered for %d s."
+                            .formatted(timeout),
+                        "See which Pod does not run: kubectl --kubeconfig %s get pods -A"
+                            .formatted(NextSteps.shown(capi.project(), kubeconfig))));
+    capi.terminal().line("http://hello    " + answer);
+    capi.terminal().line("Storage class   " + pod.defaultStorageClass());
   }
 
   // The environment of a user of real clouds may name regions and keys that the simulated ones

@@ -101,6 +101,15 @@ class CapiTest {
   }
 
   @Test
+  void realNodesWithoutAnEngineSayWhatToInstall() throws Exception {
+    Files.writeString(
+        project.resolve("capi.properties"), "capi.docker.host=unix://" + project + "/none.sock\n");
+    assertThat(run("quickstart", "--infrastructure", "docker")).isEqualTo(1);
+    assertThat(err.toString()).contains("none.sock", "Install Docker Engine", "podman.socket");
+    assertThat(project.resolve(".local")).doesNotExist();
+  }
+
+  @Test
   void anInvalidNameIsRefusedBeforeAnythingStarts() {
     assertThat(run("quickstart", "--name", "Not_A_Name")).isEqualTo(1);
     assertThat(err.toString()).startsWith("error: The cluster name");
