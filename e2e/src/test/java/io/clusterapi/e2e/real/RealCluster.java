@@ -1,0 +1,257 @@
+package io.clusterapi.e2e.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.local.StateFolder;
+import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** The cluster that {@code ./capi quickstart --infrastructure docker} makes, and its engine. */
+final class RealCluster implements AutoCloseable {
+  static final String CORE = "cluster.x-k8s.io/v1beta2";
+  static final String CONTROL_PLANE = "controlplane.cluster.x-k8s.io/v1beta2";
+  static final String NAMESPACE = "default";
+
+  /** On a busy machine, a control-plane node takes minutes to join. */
+  static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  private static final String UNIX = "unix://";
+
+  private final StateFolder state;
+  private final String socket;
+  private ApiClient api;
+  private ApiClient workload;
+
+  /** Skips the test unless it runs beside an engine that is meant for it. */
+  RealCluster(String folder) throws IOException {
+    String host = System.getenv().getOrDefault("DOCKER_HOST", "");
+    assumeTrue(
+        host.startsWith(UNIX) && System.getenv("CAPI_DOCKER_NODE_IMAGE") != null,
+        "needs a container engine with node images: run it with e2e/real-lane");
+    socket = host.substring(UNIX.length());
+    state = new StateFolder(Files.createTempDirectory(Path.of("target").toAbsolutePath(), folder));
+  }
+
+  /** Runs the README's command with these further options, and answers what it printed. */
+  String quickstart(String... options) {
+    List<String> command = new ArrayList<>(List.of("quickstart", "--infrastructure", "docker"));
+    command.addAll(List.of(options));
+    String output = capi(command);
+    api = ApiClient.of(state.adminKubeconfig());
+    workload = ApiClient.of(state.clusterKubeconfig(NAMESPACE, "demo"));
+    return output;
+  }
+
+  ApiClient api() {
+    return api;
+  }
+
+  ApiClient workload() {
+    return workload;
+  }
+
+  Path adminKubeconfig() {
+    return state.adminKubeconfig();
+  }
+
+  // ---------------------------------------------------------------- objects
+
+  static void apply(ApiClient target, String yaml) {
+    Bundle.read(yaml, name -> Optional.empty()).apply(target, System.out::println);
+  }
+
+  void patch(String apiVersion, String kind, String name, String yaml) {
+    ObjectNode patch = (ObjectNode) Manifests.value(yaml, Limits.DEFAULT);
+    assertThat(api.patch(apiVersion, kind, NAMESPACE, name, patch)).isPresent();
+  }
+
+  List<ObjectNode> controlPlane() {
+    return machines("cluster.x-k8s.io/control-plane");
+  }
+
+  List<ObjectNode> workers() {
+    return machines("cluster.x-k8s.io/deployment-name=demo-md-0");
+  }
+
+  List<ObjectNode> machines(String selector) {
+    return api.list(CORE, "Machine", NAMESPACE, selector).items();
+  }
+
+  JsonNode machine(String name) {
+    return api.get(CORE, "Machine", NAMESPACE, name).orElseThrow();
+  }
+
+  List<ObjectNode> nodes() {
+    return workload.list("v1", "Node", "").items();
+  }
+
+  static String name(JsonNode object) {
+    return object.at("/metadata/name").asText();
+  }
+
+  /** A condition of an object; a missing node if it has none of that type. */
+  static JsonNode condition(JsonNode object, String type) {
+    return elements(object.at("/status/conditions"))
+        .filter(condition -> condition.path("type").asText().equals(type))
+        .findFirst()
+        .orElse(Mapper.json().missingNode());
+  }
+
+  static boolean is(JsonNode object, String type) {
+    return condition(object, type).path("status").asText().equals("True");
+  }
+
+  private static Stream<JsonNode> elements(JsonNode list) {
+    return StreamSupport.stream(list.spliterator(), false);
+  }
+
+  /** Waits until the cluster has exactly these Machines, with Ready Nodes, and no other Node. */
+  void awaitReady(int controlPlane, int workers) {
+    until(
+        "%d + %d machines are ready".formatted(controlPlane, workers),
+        () ->
+            areReady(controlPlane(), controlPlane)
+                && areReady(workers(), workers)
+                && areReady(nodes(), controlPlane + workers)
+                && is(api.get(CORE, "Cluster", NAMESPACE, "demo").orElseThrow(), "Available"));
+  }
+
+  private static boolean areReady(List<ObjectNode> objects, int count) {
+    return objects.size() == count && objects.stream().allMatch(object -> is(object, "Ready"));
+  }
+
+  /** Waits for a fact, and prints how long that took. A failure shows the Machines' conditions. */
+  void until(String fact, Callable<Boolean> holds) {
+    Instant start = Instant.now();
+    try {
+      await(fact)
+          .atMost(PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(500))
+          .ignoreExceptions()
+          .until(holds);
+    } catch (RuntimeException e) {
+      machines("").forEach(one -> System.out.println(name(one) + ": " + one.path("status")));
+      throw e;
+    }
+    System.out.printf("%s after %d s%n", fact, Duration.between(start, Instant.now()).toSeconds());
+  }
+
+  /** Deletes the Cluster, and checks that neither the API nor the engine has anything of it. */
+  void deleteAndCheck() {
+    assertThat(inEngine()).isNotEmpty();
+    api.delete(CORE, "Cluster", NAMESPACE, "demo");
+    until("the cluster is gone", () -> api.get(CORE, "Cluster", NAMESPACE, "demo").isEmpty());
+    assertThat(inEngine()).as("containers, volumes and networks").isEmpty();
+    until(
+        "its Machines and Secrets are gone",
+        () -> machines("").isEmpty() && api.list("v1", "Secret", NAMESPACE).items().isEmpty());
+  }
+
+  // ---------------------------------------------------------------- the engine
+
+  /** Cuts the power of a Machine's container. */
+  void kill(JsonNode machine) {
+    String container = machine.at("/spec/providerID").asText().replace("docker:////", "");
+    engine("POST", "/containers/" + container + "/kill");
+  }
+
+  // Other tests may have left resources in the engine, so those of this cluster count. A volume
+  // without labels would be one that an image asked for.
+  private List<String> inEngine() {
+    return Stream.of(
+            engine("GET", "/containers/json?all=true"),
+            engine("GET", "/volumes").path("Volumes"),
+            engine("GET", "/networks"))
+        .flatMap(RealCluster::elements)
+        .filter(one -> one.toString().contains("demo") || isAnonymousVolume(one))
+        .map(one -> one.has("Names") ? one.path("Names").toString() : one.path("Name").asText())
+        .toList();
+  }
+
+  private static boolean isAnonymousVolume(JsonNode resource) {
+    return resource.has("Mountpoint") && resource.path("Labels").isEmpty();
+  }
+
+  private JsonNode engine(String method, String path) {
+    String answer =
+        run(
+            List.of(
+                "curl",
+                "--silent",
+                "--show-error",
+                "--fail",
+                "--noproxy",
+                "*",
+                "--unix-socket",
+                socket,
+                "--request",
+                method,
+                "http://localhost" + path));
+    try {
+      return Mapper.json().readTree(answer);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  // ---------------------------------------------------------------- programs
+
+  private String capi(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(Settings.root().resolve("capi").toString()));
+    command.addAll(arguments);
+    String output = run(command);
+    System.out.printf("$ ./capi %s%n%s", String.join(" ", arguments), output);
+    return output;
+  }
+
+  // Into a file: the stack that the quick start leaves running would keep a pipe open.
+  private String run(List<String> command) {
+    try {
+      Path file = state.root().resolve("last-command.log");
+      ProcessBuilder builder =
+          new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(file.toFile());
+      builder.environment().put("CAPI_LOCAL_STATE", state.root().toString());
+      int code = builder.start().waitFor();
+      String output = Files.readString(file, StandardCharsets.UTF_8);
+      assertThat(code).as("%s printed:%n%s", command, output).isZero();
+      return output;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Prints the services' warnings, and stops the stack. */
+  @Override
+  public void close() {
+    try {
+      capi(List.of("logs"));
+    } finally {
+      capi(List.of("down"));
+    }
+  }
+}

@@ -1,0 +1,297 @@
+package io.clusterapi.e2e.real;
+
+import static io.clusterapi.e2e.real.RealCluster.CONTROL_PLANE;
+import static io.clusterapi.e2e.real.RealCluster.CORE;
+import static io.clusterapi.e2e.real.RealCluster.NAMESPACE;
+import static io.clusterapi.e2e.real.RealCluster.condition;
+import static io.clusterapi.e2e.real.RealCluster.is;
+import static io.clusterapi.e2e.real.RealCluster.name;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.clusterctl.Watch;
+import io.clusterapi.e2e.stack.Commands;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** The life of one cluster of real nodes. Each step starts where the one before has ended. */
+@Tag("long")
+@Tag("real")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RealStoryTest {
+  // The versions of deploy/node-image/versions.
+  private static final String OLD = "v1.33.4";
+  private static final String NEW = "v1.34.3";
+
+  private static final Duration NOTICED = Duration.ofSeconds(10);
+
+  private RealCluster cluster;
+  private JsonNode killed;
+
+  @BeforeAll
+  void createCluster() throws Exception {
+    cluster = new RealCluster("real-story-");
+    assertThat(cluster.quickstart("--kubernetes-version", OLD)).contains("Hello from Pod");
+    cluster.awaitReady(1, 1);
+  }
+
+  @AfterAll
+  void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void aBudgetHoldsADrainUntilItIsDeleted() {
+    RealCluster.apply(
+        cluster.workload(),
+        """
+        apiVersion: policy/v1
+        kind: PodDisruptionBudget
+        metadata: {name: keep-hello, namespace: default}
+        spec: {minAvailable: 1, selector: {matchLabels: {app: hello}}}
+        """);
+    String worker = name(cluster.workers().get(0));
+    keeping(
+        "ControlPlaneAvailable",
+        () -> {
+          cluster.api().delete(CORE, "Machine", NAMESPACE, worker);
+          cluster.until(
+              "the drain names the budget",
+              () -> message(cluster.machine(worker), "Deleting").contains("keep-hello"));
+          cluster.until(
+              "the next worker is ready",
+              () ->
+                  cluster.workers().stream()
+                      .anyMatch(one -> !name(one).equals(worker) && is(one, "Ready")));
+          assertThat(nodesOfHello()).containsExactly(worker);
+          cluster.workload().delete("policy/v1", "PodDisruptionBudget", NAMESPACE, "keep-hello");
+          awaitReplaced(worker, 1);
+        });
+    cluster.until(
+        "the Pod runs on the next worker",
+        () -> nodesOfHello().equals(List.of(name(cluster.workers().get(0)))));
+  }
+
+  @Test
+  @Order(2)
+  void aFailedBootSaysWhy() {
+    RealCluster.apply(
+        cluster.api(),
+        """
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+        kind: KubeadmConfigTemplate
+        metadata: {name: broken, namespace: default}
+        spec: {template: {spec: {preKubeadmCommands: [echo in the way >/etc/kubernetes/kubelet.conf]}}}
+        ---
+        apiVersion: cluster.x-k8s.io/v1beta2
+        kind: MachineDeployment
+        metadata: {name: broken, namespace: default}
+        spec:
+          clusterName: demo
+          replicas: 1
+          selector: {matchLabels: {pool: broken}}
+          template:
+            metadata: {labels: {pool: broken}}
+            spec:
+              clusterName: demo
+              version: VERSION
+              bootstrap:
+                configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: broken}
+              infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: demo-md-0}
+        """
+            .replace("VERSION", OLD));
+    try {
+      cluster.until(
+          "the boot has failed",
+          () -> brokenInfrastructure().path("reason").asText().equals("BootstrapFailed"));
+      String message = brokenInfrastructure().path("message").asText();
+      System.out.println(message);
+      assertThat(message)
+          .contains("preflight", "/etc/kubernetes/kubelet.conf already exists")
+          .doesNotContainPattern("\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b");
+    } finally {
+      cluster.api().delete(CORE, "MachineDeployment", NAMESPACE, "broken");
+    }
+    cluster.until("its Machine is gone", () -> cluster.machines("pool=broken").isEmpty());
+    cluster.awaitReady(1, 1);
+  }
+
+  private JsonNode brokenInfrastructure() {
+    return condition(cluster.machines("pool=broken").get(0), "InfrastructureReady");
+  }
+
+  @Test
+  @Order(3)
+  void aKilledWorkerIsReplaced() {
+    checkHealth("workers", "{matchLabels: {cluster.x-k8s.io/deployment-name: demo-md-0}}");
+    JsonNode worker = cluster.workers().get(0);
+    keeping(
+        "ControlPlaneAvailable",
+        () -> {
+          cluster.kill(worker);
+          awaitReplaced(name(worker), 1);
+        });
+  }
+
+  @Test
+  @Order(4)
+  void theControlPlaneGrowsToThree() {
+    keeping("Available", () -> scaleControlPlane(3));
+  }
+
+  @Test
+  @Order(5)
+  void theLossOfOneOfThreeApiServersIsNoticedWithinTenSeconds() {
+    // The oldest has the connections that were opened before the others came.
+    killed =
+        cluster.controlPlane().stream()
+            .min(Comparator.comparing(one -> one.at("/metadata/creationTimestamp").asText()))
+            .orElseThrow();
+    String worker = name(cluster.workers().get(0));
+    keeping(
+        "Available",
+        () -> {
+          cluster.kill(killed);
+          Instant start = Instant.now();
+          // The management plane copies this label to the Node, for which it needs an API server.
+          cluster.patch(
+              CORE, "Machine", worker, "metadata: {labels: {node.cluster.x-k8s.io/after: loss}}");
+          cluster.until(
+              "the Machine is not ready", () -> !is(cluster.machine(name(killed)), "Ready"));
+          cluster.until(
+              "the management plane works through another API server",
+              () ->
+                  !cluster
+                      .workload()
+                      .list("v1", "Node", "", "node.cluster.x-k8s.io/after=loss")
+                      .items()
+                      .isEmpty());
+          assertThat(Duration.between(start, Instant.now())).isLessThan(NOTICED);
+        });
+  }
+
+  @Test
+  @Order(6)
+  void aKilledControlPlaneNodeIsReplaced() {
+    keeping(
+        "Available",
+        () -> {
+          checkHealth(
+              "control-plane",
+              "{matchExpressions: [{key: cluster.x-k8s.io/control-plane, operator: Exists}]}");
+          awaitReplaced(name(killed), 3);
+        });
+  }
+
+  @Test
+  @Order(7)
+  void theControlPlaneShrinksToOne() {
+    keeping("Available", () -> scaleControlPlane(1));
+  }
+
+  @Test
+  @Order(8)
+  void anUpgradeByOneMinorVersionReplacesEveryNode() {
+    keeping(
+        "Available",
+        () -> {
+          Commands.clusterctl(
+              cluster.adminKubeconfig(), 0, "upgrade cluster demo --yes --to " + NEW);
+          cluster.awaitReady(1, 1);
+        });
+    assertThat(cluster.nodes())
+        .extracting(node -> node.at("/status/nodeInfo/kubeletVersion").asText())
+        .containsExactly(NEW, NEW);
+    cluster.until("the Pod runs again", () -> nodesOfHello().size() == 1);
+  }
+
+  @Test
+  @Order(9)
+  void theDeletionLeavesNothing() {
+    cluster.deleteAndCheck();
+  }
+
+  /**
+   * Makes a change, and checks that a condition of the Cluster is True in every state meanwhile.
+   */
+  private void keeping(String type, Runnable change) {
+    Set<String> lapses = new CopyOnWriteArraySet<>();
+    try (Watch states =
+        cluster
+            .api()
+            .watch(
+                CORE,
+                "Cluster",
+                NAMESPACE,
+                "",
+                () -> {},
+                event -> {
+                  if (!is(event.object(), type)) {
+                    lapses.add(condition(event.object(), type).toString());
+                  }
+                })) {
+      change.run();
+    }
+    assertThat(lapses).as("states in which %s was not True", type).isEmpty();
+  }
+
+  private void scaleControlPlane(int replicas) {
+    cluster.patch(
+        CONTROL_PLANE,
+        "KubeadmControlPlane",
+        "demo-control-plane",
+        "spec: {replicas: " + replicas + "}");
+    cluster.awaitReady(replicas, 1);
+  }
+
+  private void checkHealth(String name, String selector) {
+    RealCluster.apply(
+        cluster.api(),
+        """
+        apiVersion: cluster.x-k8s.io/v1beta2
+        kind: MachineHealthCheck
+        metadata: {name: %s, namespace: default}
+        spec:
+          clusterName: demo
+          selector: %s
+          checks:
+            unhealthyNodeConditions: [{type: Ready, status: Unknown, timeoutSeconds: 5}]
+        """
+            .formatted(name, selector));
+  }
+
+  private void awaitReplaced(String machine, int controlPlane) {
+    cluster.until(
+        machine + " is gone",
+        () -> cluster.api().get(CORE, "Machine", NAMESPACE, machine).isEmpty());
+    cluster.awaitReady(controlPlane, 1);
+  }
+
+  /** The Nodes of the quick start's ready Pods. */
+  private List<String> nodesOfHello() {
+    return cluster.workload().list("v1", "Pod", NAMESPACE, "app=hello").items().stream()
+        .filter(pod -> is(pod, "Ready"))
+        .map(pod -> pod.at("/spec/nodeName").asText())
+        .toList();
+  }
+
+  private static String message(JsonNode object, String type) {
+    return condition(object, type).path("message").asText();
+  }
+}
