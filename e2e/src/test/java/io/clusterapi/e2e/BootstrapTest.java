@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code ./capi bootstrap} from nothing to a cluster that manages itself. The command is killed in
  * its steps and called again.
  */
-@Tag("ci")
+@Tag("long")
+@Tag("turn-1")
+@Tag("turn-4")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class BootstrapTest {
   private static final Set<String> MACHINES =
@@ -109,8 +112,8 @@ class BootstrapTest {
   }
 
   @Test
-  @Tag("long")
   void anAbortedBootstrapLeavesNothing() throws Exception {
+    Assumptions.assumeTrue(Settings.thorough(), "part of the long lane");
     killAt("Machines ready", "aws");
     new StackRecords(folder.plane()).stopAll(StackListener.NONE);
     assertThat(LedgerReader.read(cloudPort, true)).isNotEmpty();

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
  * the package: an ordinary user without Maven and compiler, in a folder with a space in its name,
  * with Java in Turkish.
  */
-@Tag("ci")
+@Tag("long")
+@Tag("turn-2")
+@Tag("turn-5")
 class FirstHourTest {
   private static final String NOBODY = "65534";
   private static final int MINUTES = 30;

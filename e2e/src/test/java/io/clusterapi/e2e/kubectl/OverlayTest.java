@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of an installation, on a simulated cluster whose Pods run the built programs. */
-@Tag("ci")
+@Tag("long")
+@Tag("turn-3")
+@Tag("turn-6")
 class OverlayTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String SYSTEM = "--namespace=capi-system";

@@ -24,7 +24,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the AWS kinds may be left out. */
-@Tag("ci")
+@Tag("long")
+@Tag("turn-5")
 class AwsOptionalFieldsTest extends OptionalFieldsContract {
   AwsOptionalFieldsTest() {
     super(

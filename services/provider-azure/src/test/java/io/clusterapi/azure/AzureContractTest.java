@@ -1,7 +1,9 @@
 package io.clusterapi.azure;
 
 import io.clusterapi.provider.contract.ProviderContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("turn-4")
 class AzureContractTest extends ProviderContract {
   AzureContractTest() {
     super(new AzureFixture());

@@ -12,7 +12,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the Azure kinds may be left out. */
-@Tag("ci")
+@Tag("long")
+@Tag("turn-6")
 class AzureOptionalFieldsTest extends OptionalFieldsContract {
   private static final String CLUSTER_TEMPLATE =
       """

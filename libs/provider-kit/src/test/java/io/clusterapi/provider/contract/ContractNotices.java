@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  * tested protections, and passes for the intact one. A provider's test subclasses this with its
  * fixture.
  */
-@Tag("ci")
+@Tag("long")
 @TestInstance(Lifecycle.PER_CLASS)
 public abstract class ContractNotices {
   /** How many cases of a family are tried before one must fail. */
@@ -98,8 +99,8 @@ public abstract class ContractNotices {
    * them. A case that nothing can fail proves nothing or repeats another.
    */
   @TestFactory
-  @Tag("long")
   List<DynamicTest> eachCaseNotices() {
+    Assumptions.assumeTrue(Family.allRun(), "runs every case once for each protection: -Plong");
     return Arrays.stream(Family.values())
         .filter(family -> !cases(family, intact).isEmpty())
         .map(family -> DynamicTest.dynamicTest(family.title(), () -> eachNotices(family)))

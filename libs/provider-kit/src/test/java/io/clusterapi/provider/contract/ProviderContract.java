@@ -45,7 +45,7 @@ public abstract class ProviderContract {
   }
 
   /** A larger sample of each family, or all cases. */
-  @Tag("ci")
+  @Tag("long")
   @TestFactory
   List<DynamicContainer> keepsMoreOfTheContract() {
     return families(family -> family.beyondTheSample(cases, lives));
