@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,24 @@ class ClusterServiceTest extends HttpApiContract {
          "spec":{"clusterSelector":{"matchLabels":{"no":"cluster"}},
           "resources":[{"kind":"ConfigMap","name":"none"}]}}
         """;
+  }
+
+  @Test
+  void aNamespaceHoldsNoMoreClustersThanItsQuotaOf2() {
+    String manifest =
+        """
+      {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"%s"},
+       "spec":{"topology":{"classRef":{"name":"absent"},"version":"v1.35.3"}}}
+      """;
+
+    assertThat(
+            Stream.of("a", "b", "c")
+                .map(
+                    name ->
+                        withBody("application/json", manifest.formatted(name))
+                            .post("/apis/cluster.x-k8s.io/v1beta2/namespaces/quota/clusters")
+                            .statusCode()))
+        .containsExactly(201, 201, 403);
   }
 
   @Test

@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,6 +145,40 @@ class MachineServiceTest extends HttpApiContract {
                           assertThat(summary.getRemainingWorkerCount()).isZero();
                         }));
     assertThat(machines()).isEmpty();
+  }
+
+  @Test
+  void concurrentRequestsTogetherStayWithinTheQuotaOf20Machines() {
+    String sets = "/apis/cluster.x-k8s.io/v1beta2/namespaces/quota/machinesets";
+    String set =
+        """
+      {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineSet","metadata":{"name":"%s"},
+       "spec":{"clusterName":"absent","replicas":8,"selector":{},
+        "template":{"spec":{"clusterName":"absent","bootstrap":{"dataSecretName":"data"},
+         "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"workers"}}}}}
+      """;
+
+    List<String> created =
+        Stream.of("a", "b", "c", "d")
+            .parallel()
+            .filter(
+                name ->
+                    withBody("application/json", set.formatted(name)).post(sets).statusCode()
+                        == 201)
+            .toList();
+
+    assertThat(created).hasSize(2);
+    String scale = sets + "/" + created.get(0) + "/scale";
+    String merge = "application/merge-patch+json";
+    withBody(merge, "{\"spec\":{\"replicas\":12}}").patch(scale).then().statusCode(200);
+    assertThat(
+            withBody(merge, "{\"spec\":{\"replicas\":13}}")
+                .patch(scale)
+                .then()
+                .statusCode(403)
+                .extract()
+                .asString())
+        .contains("quota uses 20 and would use 21, but capi.quota.machines-per-namespace is 20");
   }
 
   private List<StoredResource> machines() {

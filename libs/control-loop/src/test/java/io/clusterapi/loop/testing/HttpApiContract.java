@@ -156,7 +156,7 @@ public abstract class HttpApiContract {
     response.statusCode(code).body("kind", equalTo("Status")).body("reason", equalTo(reason));
   }
 
-  private static RequestSpecification withBody(String type, Object body) {
+  protected static RequestSpecification withBody(String type, Object body) {
     return caller().contentType(type).body(body.toString().getBytes(StandardCharsets.UTF_8));
   }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The rules of the resource model: its conversion, its admission and its schemas. */
-public final class ModelRules implements ObjectRules {
+public class ModelRules implements ObjectRules {
   private final Map<Kind, TypeShape> shapes = new ConcurrentHashMap<>();
 
   @Override

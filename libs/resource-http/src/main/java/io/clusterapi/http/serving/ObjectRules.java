@@ -27,6 +27,12 @@ public interface ObjectRules {
     return Uni.createFrom().item(object);
   }
 
+  /** The quota that a write of this admitted object must fit into, if any. */
+  default Optional<NamespaceQuota> quota(
+      Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    return Optional.empty();
+  }
+
   /** Fails with an {@code ApiFailure} when others still need an object that is to be deleted. */
   default Uni<Void> deletable(Kind kind, ObjectNode object) {
     return Uni.createFrom().voidItem();

@@ -21,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Create, replace and patch of objects and of their status. */
 public final class Writing {
@@ -183,7 +184,7 @@ public final class Writing {
                 .chain(found -> update(call, found, change.next(found.object()), note)));
   }
 
-  private Uni<Answer> attempt(int attempts, java.util.function.Supplier<Uni<Answer>> once) {
+  private Uni<Answer> attempt(int attempts, Supplier<Uni<Answer>> once) {
     return Uni.createFrom()
         .deferred(once::get)
         .onFailure(failure -> attempts > 1 && lostRace(failure))
@@ -258,7 +259,11 @@ public final class Writing {
       NamespaceObjects.complete(object);
     }
     return completed(call, object, Optional.empty())
-        .chain(complete -> insertAdmitted(call, admit(call, complete, Optional.empty()), note));
+        .map(complete -> admit(call, complete, Optional.empty()))
+        .chain(
+            admitted ->
+                withinQuota(
+                    call, admitted, Optional.empty(), () -> insertAdmitted(call, admitted, note)));
   }
 
   private Uni<Answer> insertAdmitted(Call call, Admitted admitted, Note note) {
@@ -294,12 +299,25 @@ public final class Writing {
         .map(complete -> admit(call, complete, existing))
         .chain(
             admitted ->
-                call.dryRun()
-                    ? Uni.createFrom()
-                        .item(answer(call, 200, admitted.object(), admitted.warnings()))
-                    : store
-                        .replace(found, admitted.object(), List.of(note))
-                        .map(stored -> answer(call, 200, stored.object(), admitted.warnings())));
+                withinQuota(
+                    call, admitted, existing, () -> replaceAdmitted(call, found, admitted, note)));
+  }
+
+  private Uni<Answer> replaceAdmitted(
+      Call call, StoredResource found, Admitted admitted, Note note) {
+    return call.dryRun()
+        ? Uni.createFrom().item(answer(call, 200, admitted.object(), admitted.warnings()))
+        : store
+            .replace(found, admitted.object(), List.of(note))
+            .map(stored -> answer(call, 200, stored.object(), admitted.warnings()));
+  }
+
+  private Uni<Answer> withinQuota(
+      Call call, Admitted admitted, Optional<ObjectNode> existing, Supplier<Uni<Answer>> write) {
+    return rules
+        .quota(call.kind(), admitted.object(), existing)
+        .map(quota -> quota.write(call.kind(), admitted.object(), write))
+        .orElseGet(write);
   }
 
   private Uni<ObjectNode> completed(Call call, ObjectNode object, Optional<ObjectNode> existing) {

@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.operation.TopologyThreads;
 import io.clusterapi.http.ServiceClient;
-import io.clusterapi.http.apply.TypeShape;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.serving.ModelRules;
-import io.clusterapi.http.serving.ObjectRules;
+import io.clusterapi.http.serving.NamespaceQuota;
 import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -15,7 +14,6 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.AdmissionRefused;
-import io.clusterapi.model.admission.Admitted;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
@@ -30,6 +28,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * Admits Clusters and ClusterClasses, which depend on each other. Variables get the defaults of the
@@ -37,41 +36,34 @@ import java.util.Optional;
  * class.
  */
 @ApplicationScoped
-class TopologyAdmission implements ObjectRules {
+class TopologyAdmission extends ModelRules {
+  private static final String QUOTA = "capi.quota.clusters-per-namespace";
   private static final Kind CLUSTER = Kinds.of(Cluster.class);
   private static final Kind CLASS = Kinds.of(ClusterClass.class);
 
   private final ResourceStore store;
-  private final ObjectRules model = new ModelRules();
 
   private final ServiceClient objects;
   private final TopologyThreads threads;
+  private final Optional<NamespaceQuota> clusterQuota;
 
-  TopologyAdmission(ResourceStore store, ServiceClient objects, TopologyThreads threads) {
+  TopologyAdmission(
+      ResourceStore store,
+      ServiceClient objects,
+      TopologyThreads threads,
+      @ConfigProperty(name = QUOTA) Optional<Integer> maxClusters) {
+    this.clusterQuota =
+        maxClusters.map(
+            limit -> new NamespaceQuota(store, QUOTA, limit, List.of(CLUSTER), List::size));
     this.store = store;
     this.objects = objects;
     this.threads = threads;
   }
 
   @Override
-  public ObjectNode toStorage(Kind kind, ObjectNode object) {
-    return model.toStorage(kind, object);
-  }
-
-  @Override
-  public ObjectNode toVersion(Kind kind, ObjectNode stored, String version) {
-    return model.toVersion(kind, stored, version);
-  }
-
-  @Override
-  public TypeShape shape(Kind kind) {
-    return model.shape(kind);
-  }
-
-  @Override
-  public Admitted admit(
-      Kind kind, ObjectNode object, Optional<ObjectNode> existing, FieldValidation validation) {
-    return model.admit(kind, object, existing, validation);
+  public Optional<NamespaceQuota> quota(
+      Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    return clusterQuota.filter(quota -> kind.equals(CLUSTER) && existing.isEmpty());
   }
 
   @Override

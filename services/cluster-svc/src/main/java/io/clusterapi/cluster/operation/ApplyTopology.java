@@ -8,6 +8,7 @@ import io.clusterapi.cluster.planning.TopologyRequest;
 import io.clusterapi.cluster.planning.TopologyState;
 import io.clusterapi.cluster.planning.TopologyStep;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.serving.NamespaceQuota;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -117,37 +118,47 @@ class ApplyTopology implements OperationHandler {
                     .all()
                     .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
                     .asTuple())
-        .chain(
-            read -> {
-              plans.increment();
-              List<ObjectNode> before = read.getItem2();
-              String namespace = request.namespace();
-              return threads
-                  .run(
-                      namespace,
-                      () ->
-                          TopologyPlanner.plan(
-                              cluster, spec, read.getItem1(), CurrentTopology.of(before)))
-                  .chain(
-                      plan ->
-                          applyPlan(plan, namespace)
-                              .chain(
-                                  after ->
-                                      threads.run(
-                                          namespace,
-                                          () ->
-                                              result(request, Optional.of(plan), before, after))));
-            })
+        .chain(read -> planAndApply(request, cluster, spec, read.getItem1(), read.getItem2()))
         .onFailure(TopologyFailure.class)
         .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()))
         .onFailure(ServiceClient.Failure.class)
         .transform(ApplyTopology::classify);
   }
 
-  /** A refused object is not sent again until something changes. Other failures may pass. */
+  private Uni<OperationResult> planAndApply(
+      TopologyRequest request,
+      Cluster cluster,
+      ClusterClassSpec spec,
+      Map<TemplateKey, ObjectNode> templates,
+      List<ObjectNode> before) {
+    plans.increment();
+    return threads
+        .run(
+            request.namespace(),
+            () -> TopologyPlanner.plan(cluster, spec, templates, CurrentTopology.of(before)))
+        .chain(
+            plan ->
+                applyPlan(plan, request.namespace())
+                    .chain(after -> summarize(request, plan, before, after)));
+  }
+
+  /**
+   * Comparing all objects is work in proportion to the plan, so it stays off the event loop too.
+   */
+  private Uni<OperationResult> summarize(
+      TopologyRequest request, TopologyPlan plan, List<ObjectNode> before, List<ObjectNode> after) {
+    return threads.run(
+        request.namespace(), () -> result(request, Optional.of(plan), before, after));
+  }
+
+  /**
+   * A refused object is not sent again until the topology changes. A full quota is the exception:
+   * another Cluster may free it. Other failures may pass.
+   */
   private static OperationFailure classify(ServiceClient.Failure failure) {
     String reason = failure.problem().name();
     return failure.problem() == ServiceClient.Problem.Refused
+            && !failure.getMessage().contains(NamespaceQuota.EXCEEDED)
         ? OperationFailure.terminal(reason, failure.getMessage())
         : OperationFailure.transientProblem(reason, failure.getMessage(), failure.getCause());
   }
