@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.e2e.stack.ManifestTopic;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.RawApi.Answer;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.events.ManifestResult;
@@ -57,7 +58,7 @@ class BadInputTest {
     assertThat(answer.text().toLowerCase(Locale.ROOT))
         .contains(input.told().stream().map(text -> text.toLowerCase(Locale.ROOT)).toList());
     assertNoInsides(answer.text());
-    assertThat(took).isLessThan(Duration.ofSeconds(10));
+    assertThat(took).isLessThan(Settings.limit(Duration.ofSeconds(10)));
     assertNothingStored();
   }
 

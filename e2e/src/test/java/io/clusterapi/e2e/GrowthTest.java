@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>Rows and records repeat. CPU depends on the machine's neighbours, so it is told in yardsticks
  * taken beside each batch, and the cheaper of the two batches between 40 and 80 is what a cluster
- * costs there: work that grows with the clusters is in both. A stack of its own, because the
- * suite's holds calls back to what a real AWS account allows: two instances a second.
+ * costs there: work that grows with the clusters is in both. It has a stack of its own, so that no
+ * other test's clusters count.
  */
 @Tag("long")
 @Tag("turn-4")

@@ -64,8 +64,8 @@ class KillTest {
           nemesis.recovery(0.5).toMillis(),
           nemesis.recovery(0.99).toMillis(),
           nemesis.recoveries());
-      // Beside a build a JVM takes longer to start; the figure is the long lane's.
-      Duration recovery = Duration.ofSeconds(FaultSettings.size(60, 10));
+      // A JVM that starts beside a second stack takes much longer.
+      Duration recovery = Duration.ofSeconds(FaultSettings.size(20, 10));
       run.measure("recovery of a service, p99", recovery, nemesis.recovery(0.99));
       run.converge(Duration.ofSeconds(60), clusters.toArray(FaultCluster[]::new));
       run.awaitQuiet();

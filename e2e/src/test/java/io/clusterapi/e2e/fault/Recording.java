@@ -202,7 +202,8 @@ public final class Recording implements AutoCloseable {
   }
 
   /** Writes down how long something took and may take; more is a violation of I12. */
-  public void measure(String what, Duration limit, Duration took) {
+  public void measure(String what, Duration stated, Duration took) {
+    Duration limit = Settings.limit(stated);
     ObjectNode measure = RunFolder.JSON.createObjectNode();
     measure.put("what", what).put("limitMillis", limit.toMillis());
     measures.add(measure.put("tookMillis", took.toMillis()));

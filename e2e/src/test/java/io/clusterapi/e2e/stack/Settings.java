@@ -37,9 +37,17 @@ public final class Settings {
     return "long".equals(System.getProperty("capi.test.lane"));
   }
 
+  /**
+   * Returns a time limit for this lane. The long lane has the machine to itself and checks the
+   * stated limit. In the other lanes a second stack or a build takes some of the processor.
+   */
+  public static Duration limit(Duration stated) {
+    return thorough() ? stated : stated.multipliedBy(3);
+  }
+
   /** {@code capi.e2e.patience}: seconds anything may take before it counts as stuck. */
   public static Duration patience() {
-    return Duration.ofSeconds(Integer.getInteger("capi.e2e.patience", 120));
+    return Duration.ofSeconds(Integer.getInteger("capi.e2e.patience", 180));
   }
 
   /**

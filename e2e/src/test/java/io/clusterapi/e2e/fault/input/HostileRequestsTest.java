@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.ResourceType;
 import io.clusterapi.e2e.fault.FaultSettings;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.RawApi.Answer;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Recipe;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @Tag("turn-6")
 @OnTheStack
 class HostileRequestsTest {
-  private static final Duration HANG = Duration.ofSeconds(1);
+  private static final Duration HANG = Settings.limit(Duration.ofSeconds(1));
   private static final String NAMESPACE = "hostile";
 
   private final Stack stack;

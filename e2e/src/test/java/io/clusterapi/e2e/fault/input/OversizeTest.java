@@ -7,6 +7,7 @@ import io.clusterapi.e2e.fault.FaultSettings;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.ProcessMemory;
 import io.clusterapi.e2e.stack.RawApi.Answer;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.AdminTls;
 import io.clusterapi.local.Component;
@@ -133,7 +134,7 @@ class OversizeTest {
           "F14: %d watchers that do not read: slowest of 40 writes %d ms, %d ms alone; heap of"
               + " controlplane-svc %d KiB before, %d KiB after%n",
           watchers, beside.toMillis(), alone.toMillis(), before >> 10, after >> 10);
-      assertThat(beside).isLessThan(alone.multipliedBy(3).plusSeconds(2));
+      assertThat(beside).isLessThan(Settings.limit(alone.multipliedBy(3).plusSeconds(2)));
       assertThat(stack.local().isAlive(Component.CONTROL_PLANE)).isTrue();
       assertThat(stack.local().isAlive(Component.GATEWAY)).isTrue();
     } finally {

@@ -35,7 +35,7 @@ class SlowProviderTest {
    */
   private static final double MOST_TIMES_SLOWER = 2.0;
 
-  private static final Duration NOISE = Duration.ofSeconds(5);
+  private static final Duration NOISE = Duration.ofSeconds(FaultSettings.size(30, 5));
 
   private final Stack stack;
 
