@@ -17,6 +17,10 @@
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-smallrye-health</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-http-proxy</artifactId></dependency>
+    <!-- The host cluster, and the expressions of its admission policies. -->
+    <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-kubernetes-client</artifactId></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <!-- OpenID Connect tokens: their signatures and the issuer's keys. -->
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope>
@@ -31,6 +35,7 @@
     <!-- A host cluster with its aggregator. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.rest-assured</groupId><artifactId>rest-assured</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -20,8 +20,14 @@ rules:
 - {apiGroups: [""], resources: [configmaps, namespaces], verbs: [get, list, watch]}
 # A kubeconfig's owner is a KubeadmControlPlane; clusters with OwnerReferencesPermissionEnforcement ask for this right.
 - {apiGroups: [controlplane.cluster.x-k8s.io], resources: [kubeadmcontrolplanes/finalizers], verbs: [update]}
-# To see whether upstream's Cluster API is installed.
-- {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [list, watch]}
+# It applies the cluster's admission to its own kinds, as every aggregated API server has to.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations, validatingadmissionpolicies, validatingadmissionpolicybindings]
+  verbs: [list, watch]
+- {apiGroups: [""], resources: [resourcequotas], verbs: [get, list, watch]}
+- {apiGroups: [""], resources: [resourcequotas/status], verbs: [update]}
+# It looks for definitions whose objects its APIServices would hide.
+- {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

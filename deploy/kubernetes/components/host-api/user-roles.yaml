@@ -1,4 +1,4 @@
-# Who has the role view, edit or admin in a namespace has it for the clusters in it, too.
+# The roles view, edit and admin of a namespace cover the clusters in it, too.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -22,12 +22,38 @@ metadata:
   labels:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
+# By name, since "*" would include status and identities.
 rules:
-- apiGroups:
-  - cluster.x-k8s.io
-  - controlplane.cluster.x-k8s.io
-  - bootstrap.cluster.x-k8s.io
-  - infrastructure.cluster.x-k8s.io
-  - addons.cluster.x-k8s.io
-  resources: ["*"]
+- apiGroups: [cluster.x-k8s.io]
+  resources: [clusters, clusterclasses, machines, machinesets, machinedeployments, machinehealthchecks, machinedrainrules]
+  verbs: [create, update, patch, delete, deletecollection]
+- apiGroups: [controlplane.cluster.x-k8s.io]
+  resources: [kubeadmcontrolplanes, kubeadmcontrolplanetemplates]
+  verbs: [create, update, patch, delete, deletecollection]
+- apiGroups: [bootstrap.cluster.x-k8s.io]
+  resources: [kubeadmconfigs, kubeadmconfigtemplates]
+  verbs: [create, update, patch, delete, deletecollection]
+- apiGroups: [addons.cluster.x-k8s.io]
+  resources: [clusterresourcesets, clusterresourcesetbindings]
+  verbs: [create, update, patch, delete, deletecollection]
+- apiGroups: [infrastructure.cluster.x-k8s.io]
+  resources: [
+    awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates,
+    azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates,
+    devclusters, devclustertemplates, devmachines, devmachinetemplates,
+    maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,
+    vsphereclusters, vsphereclustertemplates, vspheremachines, vspheremachinetemplates, vspherevms]
+  verbs: [create, update, patch, delete, deletecollection]
+- apiGroups: [cluster.x-k8s.io, controlplane.cluster.x-k8s.io, bootstrap.cluster.x-k8s.io, infrastructure.cluster.x-k8s.io, addons.cluster.x-k8s.io]
+  resources: ["*/scale", "*/finalizers"]
+  verbs: [update, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: capi-admin
+  labels: {rbac.authorization.k8s.io/aggregate-to-admin: "true"}
+rules:
+- apiGroups: [infrastructure.cluster.x-k8s.io]
+  resources: [azureclusteridentities]
   verbs: [create, update, patch, delete, deletecollection]

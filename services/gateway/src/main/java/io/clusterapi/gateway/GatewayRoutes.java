@@ -2,13 +2,15 @@ package io.clusterapi.gateway;
 
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorization;
-import io.clusterapi.gateway.access.HostAccess;
 import io.clusterapi.gateway.access.OidcSettings;
 import io.clusterapi.gateway.access.Roles;
+import io.clusterapi.gateway.host.HostCluster;
+import io.clusterapi.gateway.host.HostLink;
 import io.clusterapi.gateway.http.EventLists;
 import io.clusterapi.gateway.http.Gateway;
 import io.clusterapi.gateway.http.MoveSteps;
 import io.clusterapi.gateway.http.OwnerConnections;
+import io.clusterapi.gateway.http.Writes;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
@@ -23,25 +25,27 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Puts the gateway on the router. */
+/** Assembles the gateway and mounts it on the router. */
 @ApplicationScoped
 public class GatewayRoutes {
 
   /**
    * @param tokensFile {@code capi.gateway.tokens-file}: lines {@code
    *     token,user,uid,"group1,group2"}
-   * @param rolesFile {@code capi.gateway.roles-file}: who may do what, besides {@code capi:admins}
+   * @param rolesFile {@code capi.gateway.roles-file}: the rights of users outside {@code
+   *     capi:admins}
    * @param config {@code capi.oidc.*}: the issuer whose tokens are accepted
    * @param maxBody {@code capi.http.max-body}: most bytes of a request body
-   * @param version of the project
+   * @param version the project's version
    */
   void mount(
       @Observes Router router,
       Vertx vertx,
-      OwnerConnections parts,
+      OwnerConnections connections,
       KnownNamespaces namespaces,
       AuditTrail audit,
-      KnownClients clients,
+      ClientAuthorities clients,
+      Writes writes,
       HostLink host,
       Config config,
       @ConfigProperty(name = "capi.gateway.tokens-file") Optional<String> tokensFile,
@@ -49,33 +53,39 @@ public class GatewayRoutes {
       @ConfigProperty(name = "capi.http.max-body") long maxBody,
       @ConfigProperty(name = "quarkus.application.version") String version) {
     ServiceInfo.mount(router, "gateway", version);
-    Authentication authentication = Authentication.read(tokensFile).withClients(clients.own());
+    Authentication authentication = Authentication.read(tokensFile).withClients(clients::current);
     OidcSettings.read(config).ifPresent(settings -> authentication.withIssuer(vertx, settings));
-    clients.hostAccess().ifPresent(access -> authentication.withHost(access.identities()));
+    host.cluster().ifPresent(cluster -> authentication.withHost(cluster.users()));
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(
-                new MoveSteps(parts.owners(), parts.client(), HostLink.identityNamespaces(config)),
+                new MoveSteps(
+                    connections.owners(),
+                    connections.client(),
+                    HostLink.identityNamespaces(config)),
                 vertx,
                 authentication,
                 new Authorization(
-                    Roles.read(rolesFile), clients.hostAccess().map(HostAccess::rights)),
-                parts.owners(),
-                parts.forwarding(),
+                    Roles.read(rolesFile), host.cluster().map(HostCluster::authorizer)),
+                connections.owners(),
+                connections.forwarding(),
                 namespaces,
-                parts.client(),
+                writes,
                 new InstallationReader(
                     vertx,
-                    Kinds.all().stream().filter(parts.owners()::present).toList(),
+                    Kinds.all().stream().filter(connections.owners()::present).toList(),
                     version,
                     Clock.systemUTC()),
                 new EventLists(
-                    parts.client(), parts.forwarding(), parts.owners(), Clock.systemUTC()),
+                    connections.client(),
+                    connections.forwarding(),
+                    connections.owners(),
+                    Clock.systemUTC()),
                 audit,
-                host.objects(),
+                host.host(),
                 maxBody));
     Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
-    host.start();
+    host.cluster().ifPresent(HostCluster::start);
     namespaces.start();
   }
 }

@@ -1,7 +1,7 @@
 package io.clusterapi.gateway;
 
+import io.clusterapi.gateway.tls.AnyClientCertificate;
 import io.clusterapi.gateway.tls.ServingCertificate;
-import io.clusterapi.gateway.tls.ShownCertificates;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -13,19 +13,18 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * How clients connect. The certificate may be renewed at any time, and so may the authorities of
- * clients.
+ * Sets up TLS for clients. The certificate and the clients' authorities may be renewed at any time.
  *
- * <p>TLS handshakes get more time than the ten seconds they usually have. When a thousand watchers
- * connect together, as they do after a restart, each waits for those before it: of 1,000, on two
- * busy cores, between 3 and 129 did not get through with ten seconds, and all with this.
+ * <p>A handshake gets more than the usual ten seconds. After a restart a thousand watchers connect
+ * together, and each waits for its turn. On two busy cores, up to 129 of 1,000 failed with ten
+ * seconds, and none with this limit.
  */
 @Singleton
 public class Handshakes implements HttpServerOptionsCustomizer {
-  private static final int SECONDS = 120;
+  private static final int HANDSHAKE_SECONDS = 120;
 
   private final ServingCertificate certificate;
-  private final ShownCertificates clients;
+  private final AnyClientCertificate clients;
 
   /**
    * @param certificate {@code capi.gateway.tls.certificate}
@@ -33,16 +32,16 @@ public class Handshakes implements HttpServerOptionsCustomizer {
    */
   Handshakes(
       Vertx vertx,
-      KnownClients clients,
+      ClientAuthorities clients,
       @ConfigProperty(name = "capi.gateway.tls.certificate") String certificate,
       @ConfigProperty(name = "capi.gateway.tls.key") String key) {
     this.certificate = new ServingCertificate(vertx, Path.of(certificate), Path.of(key));
-    this.clients = new ShownCertificates(clients::asked);
+    this.clients = new AnyClientCertificate(clients::namedInHandshake);
   }
 
   @Override
   public void customizeHttpsServer(HttpServerOptions options) {
-    options.setSslHandshakeTimeout(SECONDS).setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
+    options.setSslHandshakeTimeout(HANDSHAKE_SECONDS).setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
     options.setKeyCertOptions(KeyCertOptions.wrap(certificate));
     options.setTrustOptions(TrustOptions.wrap(clients));
   }

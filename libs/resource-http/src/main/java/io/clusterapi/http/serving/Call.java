@@ -6,6 +6,7 @@ import io.clusterapi.http.protocol.FieldSelector;
 import io.clusterapi.http.protocol.LabelSelector;
 import io.clusterapi.http.protocol.ListOptions;
 import io.clusterapi.http.protocol.Representation;
+import io.clusterapi.http.protocol.ReviewStage;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.schema.FieldValidation;
 import java.util.Map;
@@ -57,6 +58,16 @@ public record Call(
       throw ApiFailure.badRequest("dryRun: wanted All, found " + value);
     }
     return true;
+  }
+
+  /** Whether the gateway asks for the resulting object before defaults and validation. */
+  boolean isPreview() {
+    return dryRun() && ReviewStage.PREVIEW.equals(query.get(ReviewStage.PARAMETER));
+  }
+
+  /** Whether the body is the result of a preview, whose managed fields must stay as they are. */
+  boolean isReviewed() {
+    return ReviewStage.REVIEWED.equals(query.get(ReviewStage.PARAMETER));
   }
 
   /** Unknown fields are refused unless the client asks for less. */

@@ -68,7 +68,9 @@ public final class Writing {
     }
     ObjectNode object = rules.toStorage(call.kind(), sent);
     Metadata.dropEmpty(object);
-    ownership(call).record(null, object, call.manager(), "", clock.instant());
+    if (!call.isReviewed()) {
+      ownership(call).record(null, object, call.manager(), "", clock.instant());
+    }
     return insert(call, object, note(ApiReason.Created, call));
   }
 
@@ -84,8 +86,10 @@ public final class Writing {
         live -> {
           Metadata.checkPreconditions(call.kind(), live, version, uid);
           ObjectNode next = onlyOwnPart(call, live, wanted.deepCopy());
-          ownership(call)
-              .record(live, next, call.manager(), call.path().subresource(), clock.instant());
+          if (!call.isReviewed()) {
+            ownership(call)
+                .record(live, next, call.manager(), call.path().subresource(), clock.instant());
+          }
           return next;
         },
         reason(call, ApiReason.Updated),
@@ -258,6 +262,9 @@ public final class Writing {
     if (NamespaceObjects.isNamespace(kind)) {
       NamespaceObjects.complete(object);
     }
+    if (call.isPreview()) {
+      return Uni.createFrom().item(answer(call, 201, object, List.of()));
+    }
     return completed(call, object, Optional.empty())
         .map(complete -> admit(call, complete, Optional.empty()))
         .chain(
@@ -293,6 +300,9 @@ public final class Writing {
     Metadata.refuseNewFinalizers(kind, found.object(), next);
     if (next.equals(found.object())) {
       return Uni.createFrom().item(answer(call, 200, found.object(), List.of()));
+    }
+    if (call.isPreview()) {
+      return Uni.createFrom().item(answer(call, 200, next, List.of()));
     }
     Optional<ObjectNode> existing = Optional.of(found.object());
     return completed(call, next, existing)

@@ -23,20 +23,20 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Finds out who makes a request, as Kubernetes does: by client certificate (common name is the
- * user, organizations are the groups), by a bearer token of the tokens file, or by one that an
- * OpenID Connect issuer has signed. With a host cluster, also by what that vouches for.
+ * Identifies the user of a request, as Kubernetes does. It accepts client certificates (the common
+ * name is the user, the organizations are the groups), tokens of the tokens file, tokens of an
+ * OpenID Connect issuer, and the identities of a host cluster.
  */
 public final class Authentication {
-  static final String AUTHENTICATED = "system:authenticated";
+  public static final String AUTHENTICATED = "system:authenticated";
 
-  /** Users by the SHA-256 of their token: looking one up tells nothing about tokens by its time. */
+  /** Users by the SHA-256 of their token, so that the time of a look-up reveals no token. */
   private final Map<String, User> byTokenHash;
 
   private Supplier<Authorities> clients = () -> Authorities.NONE;
   private Vertx vertx;
   private Optional<OidcTokens> oidc = Optional.empty();
-  private Optional<HostIdentities> host = Optional.empty();
+  private Optional<HostUsers> host = Optional.empty();
 
   private Authentication(Map<String, User> byTokenHash) {
     this.byTokenHash = byTokenHash;
@@ -56,7 +56,7 @@ public final class Authentication {
   }
 
   /** Accepts the identities of a host cluster too. */
-  public Authentication withHost(HostIdentities host) {
+  public Authentication withHost(HostUsers host) {
     this.host = Optional.of(host);
     return this;
   }
@@ -65,7 +65,7 @@ public final class Authentication {
    * Reads the tokens file ({@code capi.gateway.tokens-file}): lines {@code
    * token,user,uid,"group1,group2"}; empty lines and lines that begin with # are skipped.
    *
-   * @throws IllegalStateException naming the line that is wrong, never its token
+   * @throws IllegalStateException with the number of the wrong line, never with its token
    */
   public static Authentication read(Optional<String> tokensFile) {
     if (tokensFile.isEmpty() || tokensFile.get().isBlank()) {
@@ -110,14 +110,15 @@ public final class Authentication {
 
   /**
    * The user of a request. The host's API server may pass on any header of its clients, so the user
-   * it names counts before all others.
+   * that it names outranks all other credentials.
    *
    * @return complete at once unless a token is seen for the first time; fails with {@link
    *     ApiFailure} 401 when there are no valid credentials, 503 when they cannot be checked now
    */
   public Future<User> authenticate(HttpServerRequest request) {
-    List<X509Certificate> chain = chain(request);
-    Optional<User> passedOn = host.flatMap(known -> known.passedOn(chain, request.headers()));
+    List<X509Certificate> chain = peerCertificates(request);
+    Optional<User> passedOn =
+        host.flatMap(known -> known.findByProxyHeaders(chain, request.headers()));
     if (passedOn.isPresent()) {
       return Future.succeededFuture(passedOn.get());
     }
@@ -125,45 +126,45 @@ public final class Authentication {
     if (authorization != null) {
       String[] parts = authorization.split(" ", 2);
       return parts.length == 2 && parts[0].equalsIgnoreCase("Bearer")
-          ? bearer(parts[1].strip())
+          ? findByToken(parts[1].strip())
           : Future.failedFuture(ApiFailure.unauthorized());
     }
-    return subject(chain)
-        .or(() -> host.flatMap(known -> known.client(chain)))
+    return findByCertificate(chain)
+        .or(() -> host.flatMap(known -> known.findByCertificate(chain)))
         .map(Future::succeededFuture)
-        .orElseGet(() -> Future.failedFuture(unknown()));
+        .orElseGet(() -> Future.failedFuture(refuseUnknownUser()));
   }
 
-  /** Just started, the gateway cannot say that the host cluster does not know somebody. */
-  private ApiFailure unknown() {
-    return host.map(HostIdentities::ready).orElse(true)
+  /** 401, or 503 while the gateway has not read the host's settings yet. */
+  private ApiFailure refuseUnknownUser() {
+    return host.map(HostUsers::isReady).orElse(true)
         ? ApiFailure.unauthorized()
         : ApiFailure.unavailable(
             1, "the gateway has just started and does not know the users of its host cluster yet");
   }
 
-  private Future<User> bearer(String token) {
+  private Future<User> findByToken(String token) {
     String hash = hash(token);
     User user = byTokenHash.get(hash);
     if (user != null) {
       return Future.succeededFuture(user);
     }
     if (oidc.isEmpty() || !OidcTokens.looksLikeOne(token)) {
-      return ofHost(token, hash, ApiFailure.unauthorized());
+      return findByHostToken(token, hash, ApiFailure.unauthorized());
     }
     // Tokens of the host's service accounts look the same.
     return oidc.get()
         .known(hash)
         .map(Future::succeededFuture)
         .orElseGet(() -> vertx.executeBlocking(() -> oidc.get().check(token, hash), false))
-        .recover(refused -> ofHost(token, hash, refused));
+        .recover(refused -> findByHostToken(token, hash, refused));
   }
 
-  private Future<User> ofHost(String token, String hash, Throwable otherwise) {
+  private Future<User> findByHostToken(String token, String hash, Throwable otherwise) {
     return host.map(
             known ->
                 known
-                    .token(token, hash)
+                    .findByToken(token, hash)
                     .compose(
                         user ->
                             user.map(Future::succeededFuture)
@@ -171,8 +172,8 @@ public final class Authentication {
         .orElseGet(() -> Future.failedFuture(otherwise));
   }
 
-  /** What the client has shown. Nobody has checked yet who signed it. */
-  private static List<X509Certificate> chain(HttpServerRequest request) {
+  /** The client's certificates. Their signatures are not checked yet. */
+  private static List<X509Certificate> peerCertificates(HttpServerRequest request) {
     SSLSession session = request.sslSession();
     if (session == null) {
       return List.of();
@@ -186,12 +187,12 @@ public final class Authentication {
       }
       return chain;
     } catch (SSLPeerUnverifiedException e) {
-      // The client showed no certificate.
+      // The client sent no certificate.
       return List.of();
     }
   }
 
-  private Optional<User> subject(List<X509Certificate> chain) {
+  private Optional<User> findByCertificate(List<X509Certificate> chain) {
     if (!clients.get().vouchFor(chain)) {
       return Optional.empty();
     }

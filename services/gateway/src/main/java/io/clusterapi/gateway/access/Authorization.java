@@ -5,14 +5,14 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * Decides whether a request is allowed: by the roles file for users of the gateway, by the RBAC of
- * the host cluster for users of that.
+ * Decides whether a request is allowed. The roles file decides for the gateway's own users, and the
+ * host's RBAC for the host's users.
  */
 public final class Authorization {
   private final Roles roles;
-  private final Optional<HostRights> host;
+  private final Optional<HostAuthorizer> host;
 
-  public Authorization(Roles roles, Optional<HostRights> host) {
+  public Authorization(Roles roles, Optional<HostAuthorizer> host) {
     this.roles = roles;
     this.host = host;
   }
@@ -21,39 +21,39 @@ public final class Authorization {
     return roles;
   }
 
-  /** Whether a user has a right; fails with 503 when the host cluster does not say. */
-  Future<Boolean> allows(User user, Right right) {
+  /** Whether a user has a right; fails with 503 if the host does not answer. */
+  public Future<Boolean> allows(User user, Right right) {
     return user.ofHost()
-        ? host().decide(user, right).map(HostRights.Decision::allowed)
+        ? host().decide(user, right).map(HostAuthorizer.Decision::allowed)
         : Future.succeededFuture(roles.allows(user, right));
   }
 
   /**
    * Completes when a user has a right.
    *
-   * @return complete at once for users of the gateway; fails with {@link ApiFailure} 403, or 503
-   *     when the host cluster does not say
+   * @return complete at once for users of the gateway; fails with {@link ApiFailure} 403, or 503 if
+   *     the host does not answer
    */
   public Future<Void> check(User user, Right right) {
     if (user.ofHost()) {
       return host()
           .decide(user, right)
-          .compose(decision -> decision.allowed() ? done() : refused(user, right, decision));
+          .compose(decision -> decision.allowed() ? allow() : refuse(user, right, decision));
     }
-    return roles.allows(user, right) ? done() : refused(user, right, null);
+    return roles.allows(user, right) ? allow() : refuse(user, right, null);
   }
 
-  /** The same for a document. Users of the gateway may read all there are. */
+  /** Completes when a user may read a document. The gateway's own users may read all documents. */
   public Future<Void> checkDocument(User user, String method, String path) {
     if (!user.ofHost()) {
-      return done();
+      return allow();
     }
     return host()
         .decide(user, method, path)
         .compose(
             decision ->
                 decision.allowed()
-                    ? done()
+                    ? allow()
                     : Future.failedFuture(
                         ApiFailure.of(
                             403,
@@ -65,16 +65,17 @@ public final class Authorization {
                                     path))));
   }
 
-  private HostRights host() {
+  private HostAuthorizer host() {
     return host.orElseThrow(
-        () -> new IllegalStateException("a user of a host cluster needs one to decide"));
+        () ->
+            new IllegalStateException("the user belongs to a host cluster, but there is no host"));
   }
 
-  private static Future<Void> done() {
+  private static Future<Void> allow() {
     return Future.succeededFuture();
   }
 
-  private static Future<Void> refused(User user, Right right, HostRights.Decision decision) {
+  private static Future<Void> refuse(User user, Right right, HostAuthorizer.Decision decision) {
     String reason = decision == null || decision.reason().isEmpty() ? "" : ": " + decision.reason();
     return Future.failedFuture(
         ApiFailure.forbidden(

@@ -3,6 +3,8 @@ package io.clusterapi.gateway.access;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Lets a user act as another one, by the headers and the verb {@code impersonate} of Kubernetes.
+ * Lets a user act as another user, by the headers and the verb {@code impersonate} of Kubernetes.
  * Flux applies each tenant's manifests as that tenant's service account.
  */
 public final class Impersonation {
@@ -23,7 +25,7 @@ public final class Impersonation {
   private static final String EXTRA = "impersonate-extra-";
   private static final String ACCOUNT = "system:serviceaccount:";
   private static final String ACCOUNTS = "system:serviceaccounts";
-  static final String ANONYMOUS = "system:anonymous";
+  public static final String ANONYMOUS = "system:anonymous";
   private static final String UNAUTHENTICATED = "system:unauthenticated";
 
   private final Authorization authorization;
@@ -35,15 +37,15 @@ public final class Impersonation {
   /**
    * The user on whose behalf a request is made.
    *
-   * @param user who has shown credentials
-   * @return fails with {@link ApiFailure}: 403 when the user may not impersonate one of what the
-   *     headers name, 400 when they name no user
+   * @param user the authenticated user
+   * @return fails with {@link ApiFailure}: 403 when the user may not impersonate a user, group or
+   *     value in the headers, 400 when the headers name no user
    */
   public Future<User> actingUser(User user, MultiMap headers) {
     String name = headers.get(USER);
     List<String> groups = headers.getAll(GROUP);
     String uid = Optional.ofNullable(headers.get(UID)).orElse("");
-    Map<String, List<String>> extra = extra(headers);
+    Map<String, List<String>> extra = readExtra(headers);
     if (name == null || name.isEmpty()) {
       if (!groups.isEmpty() || !uid.isEmpty() || !extra.isEmpty()) {
         return Future.failedFuture(
@@ -53,14 +55,15 @@ public final class Impersonation {
       return Future.succeededFuture(user);
     }
     List<Right> needed = new ArrayList<>(List.of(ofUser(name)));
-    groups.forEach(group -> needed.add(right("", "groups", "", group)));
+    groups.forEach(group -> needed.add(newRight("", "groups", "", group)));
     if (!uid.isEmpty()) {
-      needed.add(right(SelfReviews.AUTHENTICATION, "uids", "", uid));
+      needed.add(newRight(SelfReviews.AUTHENTICATION, "uids", "", uid));
     }
     extra.forEach(
         (key, values) ->
             values.forEach(
-                value -> needed.add(right(SelfReviews.AUTHENTICATION, "userextras", key, value))));
+                value ->
+                    needed.add(newRight(SelfReviews.AUTHENTICATION, "userextras", key, value))));
     Future<Void> allowed = Future.succeededFuture();
     for (Right right : needed) {
       allowed = allowed.compose(before -> authorization.check(user, right));
@@ -69,19 +72,19 @@ public final class Impersonation {
         all -> new User(name, uid, groups(name, groups), extra, Optional.of(user), user.origin()));
   }
 
-  /** The right to act as a user; a service account is one by its namespace and name. */
+  /** The right to act as a user; for a service account it names namespace and name. */
   public static Right ofUser(String name) {
     String[] account = name.startsWith(ACCOUNT) ? name.split(":", -1) : new String[0];
     return account.length == 4
         ? new Right(VERB, "", "serviceaccounts", "", account[2], account[3])
-        : right("", "users", "", name);
+        : newRight("", "users", "", name);
   }
 
-  private static Right right(String group, String resource, String subresource, String name) {
+  private static Right newRight(String group, String resource, String subresource, String name) {
     return new Right(VERB, group, resource, subresource, "", name);
   }
 
-  /** A service account has its groups by what it is, unless others are named. */
+  /** The groups of the impersonated user. A service account has default groups. */
   private static List<String> groups(String name, List<String> named) {
     List<String> groups = new ArrayList<>(named);
     Right right = ofUser(name);
@@ -100,17 +103,26 @@ public final class Impersonation {
     return List.copyOf(groups);
   }
 
-  private static Map<String, List<String>> extra(MultiMap headers) {
+  private static Map<String, List<String>> readExtra(MultiMap headers) {
     Map<String, List<String>> extra = new TreeMap<>();
     for (Map.Entry<String, String> header : headers) {
       String name = header.getKey().toLowerCase(Locale.ROOT);
       if (name.startsWith(EXTRA)) {
         extra
             .computeIfAbsent(
-                HostTrust.decoded(name.substring(EXTRA.length())), key -> new ArrayList<>())
+                decodeExtraKey(name.substring(EXTRA.length())), key -> new ArrayList<>())
             .add(header.getValue());
       }
     }
     return extra;
+  }
+
+  /** Decodes the key of an extra value. Characters that header names lack are percent escapes. */
+  public static String decodeExtraKey(String key) {
+    try {
+      return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      return key;
+    }
   }
 }

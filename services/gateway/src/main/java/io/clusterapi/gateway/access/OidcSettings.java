@@ -5,15 +5,15 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Whose OpenID Connect tokens are accepted and who they stand for. The names follow Kubernetes'
+ * The accepted OpenID Connect issuer, and how its tokens map to users. The names follow Kubernetes'
  * {@code --oidc-*} flags.
  *
  * @param issuer {@code capi.oidc.issuer}: the {@code iss} of every token
- * @param clientId {@code capi.oidc.client-id}: what must be among the {@code aud} of a token
- * @param keysUrl {@code capi.oidc.jwks-url}: where the issuer's keys are; empty to ask the issuer's
- *     discovery document
+ * @param clientId {@code capi.oidc.client-id}: a value that every token must have in {@code aud}
+ * @param keysUrl {@code capi.oidc.jwks-url}: the address of the issuer's keys; empty to ask the
+ *     issuer's discovery document
  * @param caFile {@code capi.oidc.ca-file}: PEM file of the authority of the issuer's certificate;
- *     empty for those the JDK trusts
+ *     empty for the JDK's authorities
  * @param usernameClaim {@code capi.oidc.username-claim}
  * @param usernamePrefix {@code capi.oidc.username-prefix}: in front of every name, so that no
  *     issuer can name a user of the tokens file or of a certificate
@@ -33,11 +33,11 @@ public record OidcSettings(
 
   private static final String PREFIX = "capi.oidc.";
 
-  /** What a prefix is set to when there shall be none. */
+  /** The value of a prefix setting that turns the prefix off. */
   private static final String NONE = "-";
 
   /**
-   * @throws IllegalStateException naming the key that is missing or wrong
+   * @throws IllegalStateException with the key that is missing or wrong
    */
   public OidcSettings {
     if (clientId.isBlank()) {
@@ -50,21 +50,21 @@ public record OidcSettings(
 
   /** Reads {@code capi.oidc.*}; empty when no issuer is set. */
   public static Optional<OidcSettings> read(Config config) {
-    return text(config, PREFIX + "issuer")
+    return readText(config, PREFIX + "issuer")
         .map(
             issuer ->
                 new OidcSettings(
                     issuer,
-                    text(config, PREFIX + "client-id").orElse(""),
-                    text(config, PREFIX + "jwks-url"),
-                    text(config, PREFIX + "ca-file"),
-                    text(config, PREFIX + "username-claim").orElse("sub"),
-                    prefix(text(config, PREFIX + "username-prefix").orElse("oidc:")),
-                    text(config, PREFIX + "groups-claim").orElse("groups"),
-                    prefix(text(config, PREFIX + "groups-prefix").orElse("oidc:"))));
+                    readText(config, PREFIX + "client-id").orElse(""),
+                    readText(config, PREFIX + "jwks-url"),
+                    readText(config, PREFIX + "ca-file"),
+                    readText(config, PREFIX + "username-claim").orElse("sub"),
+                    prefix(readText(config, PREFIX + "username-prefix").orElse("oidc:")),
+                    readText(config, PREFIX + "groups-claim").orElse("groups"),
+                    prefix(readText(config, PREFIX + "groups-prefix").orElse("oidc:"))));
   }
 
-  private static Optional<String> text(Config config, String key) {
+  private static Optional<String> readText(Config config, String key) {
     return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
   }
 
@@ -72,7 +72,7 @@ public record OidcSettings(
     return text.equals(NONE) ? "" : text;
   }
 
-  // Keys that anybody on the way could replace would let anybody in.
+  // Demands TLS: an attacker who replaces the keys could sign any token.
   private static void checkAddress(String key, String text) {
     URI address;
     try {

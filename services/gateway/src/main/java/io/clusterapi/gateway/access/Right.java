@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a request needs permission for.
+ * The permission that a request needs.
  *
  * @param verb get, list, watch, create, update, patch, delete or deletecollection
- * @param version of the group; no right of the gateway's own depends on it
- * @param namespace empty for all namespaces and for kinds without
+ * @param version the version of the group; the roles file ignores it
+ * @param namespace empty for all namespaces and for cluster-scoped kinds
  * @param subresource {@code status}, {@code scale}, or empty
- * @param name empty for a collection, unless only one object of it is asked for
+ * @param name empty for a collection, unless a field selector names a single object
  */
 public record Right(
     String verb,
@@ -24,7 +24,7 @@ public record Right(
     String namespace,
     String name) {
 
-  /** In any version. */
+  /** A right in any version. */
   public Right(
       String verb,
       String group,
@@ -44,13 +44,13 @@ public record Right(
     String verb =
         switch (method) {
           case "GET", "HEAD" ->
-              // As the owner of the kind reads it: who may only list must not watch with watch=2.
+              // Read as the owner reads it: a user who may only list must not watch with watch=2.
               ListOptions.watch(query) ? "watch" : path.collection() ? "list" : "get";
           case "POST" -> "create";
           case "PUT" -> "update";
           case "PATCH" -> "patch";
           case "DELETE" -> path.collection() ? "deletecollection" : "delete";
-          // A write role allows every verb but reading ones: an unknown one must not pass as such.
+          // An unknown method must not pass as a write.
           default ->
               throw ApiFailure.methodNotAllowed(
                   "%s is not allowed; GET, HEAD, POST, PUT, PATCH and DELETE are"
@@ -63,26 +63,32 @@ public record Right(
         path.resource(),
         path.subresource(),
         path.namespace().orElse(""),
-        verb.equals("list") || verb.equals("watch") ? selected(path.name(), query) : path.name());
+        verb.equals("list") || verb.equals("watch")
+            ? selectedName(path.name(), query)
+            : path.name());
   }
 
-  /** Who may read one object by name may also list and watch it, selected by its name. */
-  private static String selected(String name, Map<String, String> query) {
+  /** The name in a field selector. A right to a single object allows to list and watch it. */
+  private static String selectedName(String name, Map<String, String> query) {
     if (name.isEmpty()) {
       for (String part : query.getOrDefault("fieldSelector", "").split(",")) {
-        if (part.startsWith(NAME)) {
-          return part.substring(NAME.length()).replaceFirst("^=", "");
+        if (part.startsWith(NAME_SELECTOR)) {
+          return part.substring(NAME_SELECTOR.length()).replaceFirst("^=", "");
         }
       }
     }
     return name;
   }
 
-  private static final String NAME = "metadata.name=";
+  private static final String NAME_SELECTOR = "metadata.name=";
 
   static final List<String> READING = List.of("get", "list", "watch");
   static final List<String> WRITING =
       List.of("create", "update", "patch", "delete", "deletecollection");
+
+  public Right withVerb(String other) {
+    return new Right(other, group, version, resource, subresource, namespace, name);
+  }
 
   public boolean readOnly() {
     return READING.contains(verb);
@@ -96,14 +102,14 @@ public record Right(
     return group.isEmpty() && resource.equals("secrets");
   }
 
-  /** As Kubernetes words it: {@code User "bob" cannot list resource "secrets" in ...}. */
+  /** The refusal in Kubernetes' words: {@code User "bob" cannot list resource "secrets" in ...}. */
   public String refusal(User user) {
-    String what = subresource.isEmpty() ? resource : resource + "/" + subresource;
+    String target = subresource.isEmpty() ? resource : resource + "/" + subresource;
     return "User \"%s\" cannot %s resource \"%s\" in API group \"%s\" %s"
         .formatted(
             user.name(),
             verb,
-            what,
+            target,
             group,
             namespace.isEmpty()
                 ? "at the cluster scope"

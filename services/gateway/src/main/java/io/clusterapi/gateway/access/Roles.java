@@ -14,20 +14,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who may do what. Nothing is allowed that no grant allows; members of {@link User#ADMINS} may do
- * everything.
+ * The rights of the gateway's own users. A request needs a grant; members of {@link User#ADMINS}
+ * may do everything.
  *
  * <p>The file ({@code capi.gateway.roles-file}):
  *
  * <pre>
  * grants:
  * - groups: [team-a]        # or users: [alice]
- *   namespaces: [team-a]    # or ["*"], which also covers what lies outside namespaces
+ *   namespaces: [team-a]    # or ["*"], which also covers cluster-scoped objects
  *   role: edit              # view, edit or admin
  *   secrets: none           # none, read or write; default none, for admin write
  * - users: [flux]
  *   namespaces: [team-a]
- *   impersonate:            # whom the user may act as; "*" for all
+ *   impersonate:            # the identities that the user may take; "*" for all
  *     serviceaccounts: [deployer]
  * </pre>
  */
@@ -54,7 +54,7 @@ public final class Roles {
       Role role,
       SecretAccess secrets,
       Map<String, Set<String>> impersonate) {
-    boolean concerns(User user) {
+    boolean appliesTo(User user) {
       return users.contains(user.name()) || user.groups().stream().anyMatch(groups::contains);
     }
 
@@ -72,7 +72,7 @@ public final class Roles {
       return right.readOnly() || (right.writes() && role != Role.VIEW);
     }
 
-    /** Service accounts are those of the namespaces, all others are named for themselves. */
+    /** The grant's namespaces limit service accounts. All other identities go by name alone. */
     boolean allowsToImpersonate(Right right) {
       boolean account = right.resource().equals("serviceaccounts");
       String resource =
@@ -95,9 +95,9 @@ public final class Roles {
   }
 
   /**
-   * Reads the file; without one only administrators may do anything.
+   * Reads the file; without a file, only administrators have rights.
    *
-   * @throws IllegalStateException naming the grant and field that is wrong
+   * @throws IllegalStateException with the grant and the field that is wrong
    */
   public static Roles read(Optional<String> file) {
     if (file.isEmpty() || file.get().isBlank()) {
@@ -117,13 +117,13 @@ public final class Roles {
     int index = 0;
     for (JsonNode node : root.path("grants")) {
       String where = file + ": grants[" + index++ + "]";
-      Set<String> users = strings(node, "users", where);
-      Set<String> groups = strings(node, "groups", where);
+      Set<String> users = readStrings(node, "users", where);
+      Set<String> groups = readStrings(node, "groups", where);
       if (users.isEmpty() && groups.isEmpty()) {
         throw new IllegalStateException(where + ": wanted users or groups, found neither");
       }
-      Set<String> namespaces = strings(node, "namespaces", where);
-      Map<String, Set<String>> impersonate = impersonated(node, where + ".impersonate");
+      Set<String> namespaces = readStrings(node, "namespaces", where);
+      Map<String, Set<String>> impersonate = readImpersonation(node, where + ".impersonate");
       if (namespaces.isEmpty()
           && (impersonate.isEmpty() || impersonate.containsKey("serviceaccounts"))) {
         throw new IllegalStateException(
@@ -131,11 +131,11 @@ public final class Roles {
       }
       Role role =
           node.has("role") || impersonate.isEmpty()
-              ? oneOf(Role.values(), node.path("role").asText(""), where + ".role")
+              ? parseEnum(Role.values(), node.path("role").asText(""), where + ".role")
               : Role.NONE;
       SecretAccess secrets =
           node.has("secrets")
-              ? oneOf(SecretAccess.values(), node.path("secrets").asText(), where + ".secrets")
+              ? parseEnum(SecretAccess.values(), node.path("secrets").asText(), where + ".secrets")
               : role == Role.ADMIN ? SecretAccess.WRITE : SecretAccess.NONE;
       grants.add(new Grant(users, groups, namespaces, role, secrets, impersonate));
     }
@@ -148,7 +148,7 @@ public final class Roles {
     }
     if (right.verb().equals(Impersonation.VERB)) {
       return grants.stream()
-          .anyMatch(grant -> grant.concerns(user) && grant.allowsToImpersonate(right));
+          .anyMatch(grant -> grant.appliesTo(user) && grant.allowsToImpersonate(right));
     }
     // A Namespace object is outside namespaces, but users with rights in a namespace may read it.
     String namespace =
@@ -156,15 +156,15 @@ public final class Roles {
             ? right.name()
             : right.namespace();
     return grants.stream()
-        .anyMatch(grant -> grant.concerns(user) && grant.covers(namespace) && grant.allows(right));
+        .anyMatch(grant -> grant.appliesTo(user) && grant.covers(namespace) && grant.allows(right));
   }
 
-  /** Grants that concern a user. */
+  /** The grants that apply to a user. */
   List<Grant> grants(User user) {
-    return grants.stream().filter(grant -> grant.concerns(user)).toList();
+    return grants.stream().filter(grant -> grant.appliesTo(user)).toList();
   }
 
-  private static Map<String, Set<String>> impersonated(JsonNode node, String where) {
+  private static Map<String, Set<String>> readImpersonation(JsonNode node, String where) {
     Map<String, Set<String>> result = new LinkedHashMap<>();
     for (Map.Entry<String, JsonNode> entry : node.path("impersonate").properties()) {
       String resource = entry.getKey();
@@ -173,12 +173,12 @@ public final class Roles {
             "%s: wanted one of %s or userextras/KEY, found \"%s\""
                 .formatted(where, IMPERSONATED, resource));
       }
-      result.put(resource, strings(node.path("impersonate"), resource, where));
+      result.put(resource, readStrings(node.path("impersonate"), resource, where));
     }
     return result;
   }
 
-  private static Set<String> strings(JsonNode node, String field, String where) {
+  private static Set<String> readStrings(JsonNode node, String field, String where) {
     JsonNode value = node.path(field);
     if (value.isMissingNode()) {
       return Set.of();
@@ -191,7 +191,7 @@ public final class Roles {
     return result;
   }
 
-  private static <E extends Enum<E>> E oneOf(E[] values, String text, String where) {
+  private static <E extends Enum<E>> E parseEnum(E[] values, String text, String where) {
     List<String> names = new ArrayList<>();
     for (E value : values) {
       String name = value.name().toLowerCase(java.util.Locale.ROOT);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Answers what a user may do and who it is: {@code kubectl auth can-i} and {@code whoami}. */
+/** Tells users their own rights and identity: {@code kubectl auth can-i} and {@code whoami}. */
 public final class SelfReviews {
   public static final String AUTHORIZATION = "authorization.k8s.io";
   public static final String AUTHENTICATION = "authentication.k8s.io";
@@ -40,7 +40,7 @@ public final class SelfReviews {
   private final List<Resource> resources = new ArrayList<>();
 
   /**
-   * @param discovery what is served
+   * @param discovery the served resources
    */
   public SelfReviews(Authorization authorization, Discovery discovery) {
     this.authorization = authorization;
@@ -73,15 +73,16 @@ public final class SelfReviews {
   /** Fills in the status of a review; fails with 404 when the resource is none of these. */
   public Future<ObjectNode> answer(User user, String group, String resource, ObjectNode review) {
     return switch (group + "/" + resource) {
-      case AUTHORIZATION + "/selfsubjectaccessreviews" -> access(user, review);
+      case AUTHORIZATION + "/selfsubjectaccessreviews" -> reviewAccess(user, review);
       case AUTHORIZATION + "/selfsubjectrulesreviews" ->
-          Future.succeededFuture(rules(user, review));
-      case AUTHENTICATION + "/selfsubjectreviews" -> Future.succeededFuture(self(user, review));
+          Future.succeededFuture(reviewRules(user, review));
+      case AUTHENTICATION + "/selfsubjectreviews" ->
+          Future.succeededFuture(reviewIdentity(user, review));
       default -> Future.failedFuture(ApiFailure.noSuchResource());
     };
   }
 
-  private Future<ObjectNode> access(User user, ObjectNode review) {
+  private Future<ObjectNode> reviewAccess(User user, ObjectNode review) {
     JsonNode attributes = review.path("spec").path("resourceAttributes");
     ObjectNode status = review.putObject("status");
     if (attributes.isObject()) {
@@ -105,16 +106,15 @@ public final class SelfReviews {
               });
     }
     String verb = review.path("spec").path("nonResourceAttributes").path("verb").asText();
-    // Discovery, version and OpenAPI are open to everyone who is known.
+    // Discovery, version and OpenAPI are open to every authenticated user.
     status.put("allowed", verb.equals("get") || user.isAdmin());
     return Future.succeededFuture(review);
   }
 
   /**
-   * All that a user may do in a namespace, resource by resource: "all but Secrets" is nothing a
-   * rule can say.
+   * Lists a user's rights in a namespace by resource, since a rule cannot say "all but Secrets".
    */
-  private ObjectNode rules(User user, ObjectNode review) {
+  private ObjectNode reviewRules(User user, ObjectNode review) {
     String namespace = review.path("spec").path("namespace").asText();
     ObjectNode status = review.putObject("status");
     ArrayNode rules = status.putArray("resourceRules");
@@ -126,14 +126,14 @@ public final class SelfReviews {
           "the RBAC of the host cluster decides: ask its API server for these rules");
       return review;
     }
-    rule(
+    addRule(
         rules,
         List.of("create"),
         AUTHORIZATION,
         List.of("selfsubjectaccessreviews", "selfsubjectrulesreviews"));
-    rule(rules, List.of("create"), AUTHENTICATION, List.of("selfsubjectreviews"));
+    addRule(rules, List.of("create"), AUTHENTICATION, List.of("selfsubjectreviews"));
     if (user.isAdmin()) {
-      rule(rules, List.of("*"), "*", List.of("*"));
+      addRule(rules, List.of("*"), "*", List.of("*"));
     } else {
       Map<String, Map<List<String>, List<String>>> allowed = new TreeMap<>();
       for (Resource resource : resources) {
@@ -149,11 +149,14 @@ public final class SelfReviews {
         }
       }
       allowed.forEach(
-          (group, byVerbs) -> byVerbs.forEach((verbs, names) -> rule(rules, verbs, group, names)));
+          (group, byVerbs) ->
+              byVerbs.forEach((verbs, names) -> addRule(rules, verbs, group, names)));
       for (Roles.Grant grant : roles.grants(user)) {
         grant
             .impersonate()
-            .forEach((resource, names) -> impersonation(rules, grant, namespace, resource, names));
+            .forEach(
+                (resource, names) ->
+                    addImpersonationRule(rules, grant, namespace, resource, names));
       }
     }
     ObjectNode open = status.putArray("nonResourceRules").addObject();
@@ -163,20 +166,20 @@ public final class SelfReviews {
     return review;
   }
 
-  private static void impersonation(
+  private static void addImpersonationRule(
       ArrayNode rules, Roles.Grant grant, String namespace, String resource, Set<String> names) {
     if (resource.equals("serviceaccounts") && !grant.covers(namespace)) {
       return;
     }
     boolean core = !resource.startsWith("u") || resource.equals("users");
     ObjectNode rule =
-        rule(rules, List.of(Impersonation.VERB), core ? "" : AUTHENTICATION, List.of(resource));
+        addRule(rules, List.of(Impersonation.VERB), core ? "" : AUTHENTICATION, List.of(resource));
     if (!names.contains("*")) {
       names.forEach(rule.putArray("resourceNames")::add);
     }
   }
 
-  private static ObjectNode rule(
+  private static ObjectNode addRule(
       ArrayNode rules, List<String> verbs, String group, List<String> resources) {
     ObjectNode rule = rules.addObject();
     verbs.forEach(rule.putArray("verbs")::add);
@@ -185,7 +188,7 @@ public final class SelfReviews {
     return rule;
   }
 
-  private static ObjectNode self(User user, ObjectNode review) {
+  private static ObjectNode reviewIdentity(User user, ObjectNode review) {
     ObjectNode info = review.putObject("status").putObject("userInfo");
     info.put("username", user.name());
     if (!user.uid().isEmpty()) {

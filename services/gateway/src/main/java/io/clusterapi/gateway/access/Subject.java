@@ -8,14 +8,14 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /**
- * Whom a client certificate names, as Kubernetes reads it.
+ * The user in a client certificate, as Kubernetes reads it.
  *
  * @param name the common name, empty when there is none
  * @param organizations the groups
  */
-record Subject(String name, List<String> organizations) {
+public record Subject(String name, List<String> organizations) {
 
-  static Subject of(X509Certificate certificate) {
+  public static Subject of(X509Certificate certificate) {
     String name = "";
     List<String> organizations = new ArrayList<>();
     try {

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who makes a request.
+ * The user of a request.
  *
  * @param uid empty when the credentials carry none
- * @param extra what else is said of the user, by the host cluster or an impersonator
- * @param impersonator who has taken this user's place
- * @param origin who vouches for the user, and decides what the user may do
+ * @param extra further attributes, from the host cluster or from an impersonator
+ * @param impersonator the user who acts as this user
+ * @param origin the system that authenticated the user, and decides on the user's rights
  */
 public record User(
     String name,
@@ -19,10 +19,10 @@ public record User(
     Map<String, List<String>> extra,
     Optional<User> impersonator,
     Origin origin) {
-  /** Members may do everything, if the gateway itself knows them. */
+  /** Members may do everything, if the gateway itself authenticated them. */
   public static final String ADMINS = "capi:admins";
 
-  /** Where a user is known. */
+  /** The system that authenticated a user. */
   public enum Origin {
     /** The gateway's tokens, certificates and issuer; rights are those of the roles file. */
     GATEWAY,
@@ -36,7 +36,7 @@ public record User(
     this(name, uid, groups, Map.of(), Optional.empty(), Origin.GATEWAY);
   }
 
-  /** Whether the RBAC of the host cluster decides what the user may do. */
+  /** Whether the host's RBAC decides on the user's rights. */
   public boolean ofHost() {
     return origin != Origin.GATEWAY;
   }

@@ -1,84 +1,153 @@
 package io.clusterapi.gateway.host;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.gateway.follow.CollectionApi;
-import io.clusterapi.gateway.follow.FollowedCollection;
+import io.clusterapi.gateway.host.client.HostApi;
+import io.clusterapi.gateway.host.client.HostApi.Resource;
+import io.clusterapi.gateway.http.Answer;
+import io.clusterapi.gateway.http.CollectionListener;
+import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.http.protocol.ApiPath;
 import io.vertx.core.Vertx;
-import java.util.Optional;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jboss.logging.Logger;
 
 /**
- * Looks whether the host cluster has CustomResourceDefinitions in the groups the gateway serves, as
- * upstream's Cluster API does. Its objects would seem to be gone: whatever belongs to them,
- * certificates of clusters among it, would then be deleted by the cluster's garbage collector. So
- * the gateway answers nobody of the cluster while there are any.
+ * Finds the host's CustomResourceDefinitions in a group and version that the gateway serves. The
+ * gateway's APIService hides their objects. After a 404 for such an object, the host's garbage
+ * collector would delete its dependants, such as the certificates of an upstream cluster. So the
+ * gateway refuses the host's users in that group and version. Other versions do no harm.
  */
-public final class HostDefinitions implements FollowedCollection.Listener {
+final class HostDefinitions implements CollectionListener {
   private static final Logger LOG = Logger.getLogger(HostDefinitions.class);
-  private static final String DEFINITIONS =
-      "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+  private static final String GROUP = "apiextensions.k8s.io";
+  private static final long RETRY_MILLIS = 1_000;
 
-  private final Set<String> groups;
-  private final FollowedCollection definitions;
-  private final Set<String> found = new TreeSet<>();
+  private final Vertx vertx;
+  private final HostApi api;
+
+  /** The hidden {@code group/version}s of each definition that has any. */
+  private final Map<String, Set<String>> hidden = new TreeMap<>();
+
+  /** The newest metadata of each definition whose versions are being read. */
+  private final Map<String, ObjectNode> unread = new HashMap<>();
+
   private boolean listed;
+  private boolean ready;
+
+  HostDefinitions(Vertx vertx, HostApi api) {
+    this.vertx = vertx;
+    this.api = api;
+  }
+
+  void start() {
+    api.watch(Resource.all(GROUP, "customresourcedefinitions"), Content.METADATA, this);
+  }
+
+  synchronized boolean isReady() {
+    return ready;
+  }
 
   /**
-   * @param groups that the gateway serves
+   * Checks a request of a user of the host.
+   *
+   * @return a warning if another version of the same group is hidden
+   * @throws ApiFailure 503 if the request's group and version is hidden, or if that is not known
    */
-  public HostDefinitions(Vertx vertx, HostClient client, Set<String> groups) {
-    this.groups = groups;
-    this.definitions =
-        new FollowedCollection(vertx, client, DEFINITIONS, CollectionApi.Content.METADATA, this);
-  }
-
-  public void start() {
-    definitions.follow();
-  }
-
-  public void stop() {
-    definitions.stop();
-  }
-
-  /** Why nobody of the host cluster can be answered; empty when they can. */
-  public synchronized Optional<String> conflict() {
-    if (!listed) {
-      return Optional.of("the gateway has just started and does not know the host cluster yet");
+  synchronized List<String> check(ApiPath path) {
+    if (!ready) {
+      throw ApiFailure.unavailable(
+          2, "the gateway has just started and does not know the host cluster yet");
     }
-    return found.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            ("Cluster API is installed in this cluster (CustomResourceDefinition %s%s), and its"
-                    + " clusters would be hidden: run the gateway in another cluster, or without"
-                    + " the component host-api")
-                .formatted(
-                    found.iterator().next(),
-                    found.size() == 1 ? "" : " and %d more".formatted(found.size() - 1)));
+    List<String> warnings = List.of();
+    for (Map.Entry<String, Set<String>> definition : hidden.entrySet()) {
+      for (String version : definition.getValue()) {
+        if (version.equals(path.apiVersion())) {
+          // Without Retry-After: the conflict lasts until somebody ends it.
+          throw ApiFailure.of(503, "ServiceUnavailable", describe(definition.getKey(), version));
+        }
+        if (version.startsWith(path.group() + "/")) {
+          warnings = List.of(describe(definition.getKey(), version));
+        }
+      }
+    }
+    return warnings;
   }
 
-  public synchronized boolean ready() {
-    return listed;
+  private static String describe(String definition, String version) {
+    return ("CustomResourceDefinition %s serves %s, and the gateway's APIService for that version hides its objects:"
+            + " delete the definition, or run the gateway in another cluster or without the component host-api")
+        .formatted(definition, version);
   }
 
   @Override
-  public synchronized void changed(ObjectNode definition) {
-    String name = FollowedCollection.key(definition);
-    if (groups.contains(name.substring(name.indexOf('.') + 1)) && found.add(name)) {
+  public synchronized void onChanged(ObjectNode metadata) {
+    String name = CollectionListener.key(metadata);
+    if (HostGroups.NAMES.contains(group(name))) {
+      unread.put(name, metadata);
+      read(name, metadata);
+    }
+  }
+
+  /** Reads the whole definition, since the watch delivers only metadata. */
+  private void read(String name, ObjectNode metadata) {
+    api.get("/apis/" + GROUP + "/v1/customresourcedefinitions/" + name)
+        .onComplete(result -> recordVersions(name, metadata, result.result()));
+  }
+
+  private synchronized void recordVersions(String name, ObjectNode metadata, Answer answer) {
+    if (!metadata.equals(unread.get(name))) {
+      return;
+    }
+    if (answer == null || !(answer.ok() || answer.code() == 404 || answer.code() == 403)) {
+      vertx.setTimer(RETRY_MILLIS, id -> read(name, metadata));
+      return;
+    }
+    Set<String> served = HostGroups.versions().get(group(name));
+    Set<String> conflicts = new TreeSet<>();
+    for (JsonNode version : answer.body().at("/spec/versions")) {
+      if (version.path("served").asBoolean() && served.contains(version.path("name").asText())) {
+        conflicts.add(group(name) + "/" + version.path("name").asText());
+      }
+    }
+    if (answer.code() == 403) {
       LOG.errorf(
-          "the host cluster has CustomResourceDefinition %s, so its users are not answered", name);
+          "cannot read the versions of %s, so all count as hidden: %s", name, answer.message());
+      served.forEach(version -> conflicts.add(group(name) + "/" + version));
     }
+    if (conflicts.isEmpty()) {
+      hidden.remove(name);
+    } else if (!conflicts.equals(hidden.put(name, conflicts))) {
+      LOG.error(describe(name, String.join(" and ", conflicts)));
+    }
+    unread.remove(name);
+    updateReadiness();
   }
 
   @Override
-  public synchronized void deleted(ObjectNode definition) {
-    found.remove(FollowedCollection.key(definition));
+  public synchronized void onDeleted(ObjectNode metadata) {
+    hidden.remove(CollectionListener.key(metadata));
+    unread.remove(CollectionListener.key(metadata));
+    updateReadiness();
   }
 
   @Override
-  public synchronized void listed(Set<String> all) {
-    found.retainAll(all);
+  public synchronized void onListed() {
     listed = true;
+    updateReadiness();
+  }
+
+  private void updateReadiness() {
+    ready |= listed && unread.isEmpty();
+  }
+
+  /** The name of a definition is {@code plural.group}. */
+  private static String group(String name) {
+    return name.substring(name.indexOf('.') + 1);
   }
 }

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/** Discovery, version and OpenAPI: what a client asks before it asks for objects. */
+/** Discovery, version and OpenAPI: the documents that a client reads before any object. */
 final class Documents {
   /** Reported as Kubernetes' version: clients decide by it which features to use. */
   private static final String KUBERNETES = "v1.35.0";
@@ -49,7 +49,7 @@ final class Documents {
     this.hash = hash(kinds);
   }
 
-  /** Of all that the gateway serves. */
+  /** The documents for the gateway's own address. */
   static Documents all(Vertx vertx, Owners owners) {
     List<Kind> kinds = served(owners).toList();
     Discovery discovery = new Discovery(kinds).addEvents();
@@ -58,22 +58,20 @@ final class Documents {
   }
 
   /**
-   * Of what the host cluster's API server is told to pass on. It puts the documents of all its
-   * servers together: one that described Secrets, too, would replace its own description of them.
+   * The documents for the host's API server, with only the groups that it passes on. It merges the
+   * documents of all its servers, so a description of Secrets here would replace its own.
    *
-   * <p>A version without kinds would fail the discovery of the whole cluster. So it has those of
-   * services that are not configured. They can be read only, and the cluster's controllers, which
-   * go by what can be deleted, leave them alone.
+   * <p>A version without kinds would fail the discovery of the whole host. So such a version lists
+   * the kinds of services that are not configured, as read-only. The host's controllers skip them,
+   * because they cannot be deleted.
    */
-  static Documents aggregated(Vertx vertx, Owners owners) {
-    List<Kind> kinds =
-        served(owners).filter(kind -> HostGroups.NAMES.contains(kind.group())).toList();
+  static Documents aggregated(Vertx vertx, Owners owners, Set<String> groups) {
+    List<Kind> kinds = served(owners).filter(kind -> groups.contains(kind.group())).toList();
     Discovery discovery = new Discovery(kinds);
-    Set<String> there = Set.copyOf(discovery.groupVersions());
+    Set<String> served = Set.copyOf(discovery.groupVersions());
     for (Kind kind : Kinds.all()) {
       for (String version : kind.servedVersions()) {
-        if (HostGroups.NAMES.contains(kind.group())
-            && !there.contains("apis/" + kind.apiVersion(version))) {
+        if (groups.contains(kind.group()) && !served.contains("apis/" + kind.apiVersion(version))) {
           discovery.addReadable(kind, version);
         }
       }
@@ -90,7 +88,7 @@ final class Documents {
     return discovery;
   }
 
-  /** Answers when the path is one of these documents. */
+  /** Answers a request for a document; returns false if the path names none. */
   boolean answer(HttpServerRequest request) {
     String path = request.path();
     if (path.length() > 1 && path.endsWith("/")) {
@@ -119,10 +117,10 @@ final class Documents {
         send(request, Optional.empty(), version());
         return true;
       case "/openapi":
-        openApi(request, WHOLE, "application/json");
+        answerOpenApi(request, WHOLE, "application/json");
         return true;
       case "/openapi/v2":
-        openApi2(request);
+        answerOpenApiV2(request);
         return true;
       case "/openapi/v3":
         send(request, Optional.empty(), OpenApi.index(discovery.groupVersions(), hash));
@@ -131,7 +129,7 @@ final class Documents {
         break;
     }
     if (path.startsWith("/openapi/v3/")) {
-      openApi(request, path.substring("/openapi/v3/".length()), "application/json");
+      answerOpenApi(request, path.substring("/openapi/v3/".length()), "application/json");
       return true;
     }
     Optional<ObjectNode> found = Optional.empty();
@@ -154,7 +152,7 @@ final class Documents {
     crc.update(document);
     HttpServerResponse response = request.response();
     response.putHeader("Vary", "Accept").putHeader("Cache-Control", "no-cache, private");
-    if (!isKnown(request, Long.toHexString(crc.getValue()))) {
+    if (!answerIfCached(request, Long.toHexString(crc.getValue()))) {
       response
           .putHeader("Content-Type", form.map(Aggregated::contentType).orElse("application/json"))
           .end(Buffer.buffer(document));
@@ -162,10 +160,10 @@ final class Documents {
   }
 
   /**
-   * Says which document it is, and answers a client that has it. An API server that passes requests
-   * on asks for each of its groups every minute.
+   * Sets the ETag, and answers 304 to a client that has the document. The host's API server asks
+   * for each group every minute.
    */
-  private static boolean isKnown(HttpServerRequest request, String tag) {
+  private static boolean answerIfCached(HttpServerRequest request, String tag) {
     String quoted = "\"" + tag + "\"";
     request.response().putHeader("ETag", quoted);
     if (!quoted.equals(request.getHeader("If-None-Match"))) {
@@ -175,16 +173,16 @@ final class Documents {
     return true;
   }
 
-  private void openApi2(HttpServerRequest request) {
+  private void answerOpenApiV2(HttpServerRequest request) {
     boolean protobuf = OpenApiV2.wantsProtobuf(request.getHeader("Accept"));
-    openApi(
+    answerOpenApi(
         request,
         protobuf ? VERSION_2_PROTOBUF : VERSION_2,
         protobuf ? OpenApiV2.PROTOBUF_TYPE : "application/json");
   }
 
   /** A document takes up to 100 ms to build, so it is built once, off the event loop. */
-  private void openApi(HttpServerRequest request, String name, String type) {
+  private void answerOpenApi(HttpServerRequest request, String name, String type) {
     Buffer known = openApi.get(name);
     Future<Buffer> document =
         known != null
@@ -212,25 +210,25 @@ final class Documents {
       response.putHeader("Cache-Control", "public, immutable");
     }
     // The same contents in another form are another document.
-    if (!isKnown(request, hash + "-" + Integer.toHexString(type.hashCode()))) {
+    if (!answerIfCached(request, hash + "-" + Integer.toHexString(type.hashCode()))) {
       response.putHeader("Content-Type", type).end(document);
     }
   }
 
   private byte[] build(String name) {
     return switch (name) {
-      case WHOLE -> Mapper.toBytes(whole());
-      case VERSION_2 -> Mapper.toBytes(OpenApiV2.of(whole()));
-      case VERSION_2_PROTOBUF -> OpenApiV2.protobuf(OpenApiV2.of(whole()));
-      default -> Mapper.toBytes(ofGroupVersion(name));
+      case WHOLE -> Mapper.toBytes(buildWhole());
+      case VERSION_2 -> Mapper.toBytes(OpenApiV2.of(buildWhole()));
+      case VERSION_2_PROTOBUF -> OpenApiV2.protobuf(OpenApiV2.of(buildWhole()));
+      default -> Mapper.toBytes(buildGroupVersion(name));
     };
   }
 
-  private ObjectNode whole() {
+  private ObjectNode buildWhole() {
     return OpenApi.whole(kinds, discovery.groupVersions());
   }
 
-  private ObjectNode ofGroupVersion(String groupVersion) {
+  private ObjectNode buildGroupVersion(String groupVersion) {
     String[] parts = groupVersion.split("/");
     boolean core = parts.length == 2 && parts[0].equals("api");
     if (!core && !(parts.length == 3 && parts[0].equals("apis"))) {

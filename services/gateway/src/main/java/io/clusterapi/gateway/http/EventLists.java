@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Puts together the Events of all services: each knows what was done to its own kinds. */
+/** Merges the Events of all services. Each service has the Events of its own kinds. */
 public final class EventLists {
   private final OwnerClient client;
   private final Forwarding forwarding;
@@ -41,11 +41,11 @@ public final class EventLists {
   }
 
   /**
-   * Answers a read of Events. Those of a service that is away are missing, and a warning says so.
+   * Answers a read of Events. A warning names each service that is down.
    *
    * @throws ApiFailure 405 when it is not a read
    */
-  Future<Answered> answer(
+  Future<Answer> answer(
       String method,
       ApiPath path,
       Map<String, String> query,
@@ -58,7 +58,7 @@ public final class EventLists {
     Events.selector(path.group(), query.get("fieldSelector"));
     String address = address(path, query);
     List<Owner> asked = List.copyOf(owners.present());
-    List<Future<OwnerClient.Reply>> replies =
+    List<Future<Answer>> replies =
         asked.stream()
             .map(owner -> client.send(owner, HttpMethod.GET, address, null, null, user.name()))
             .toList();
@@ -69,27 +69,27 @@ public final class EventLists {
               List<String> warnings = new ArrayList<>();
               EventVersion version = new EventVersion();
               for (int i = 0; i < asked.size(); i++) {
-                OwnerClient.Reply reply = replies.get(i).result();
+                Answer reply = replies.get(i).result();
                 if (reply != null && reply.ok()) {
                   reply.body().path("items").forEach(event -> events.add((ObjectNode) event));
                   version.set(asked.get(i), reply.body().at("/metadata/resourceVersion").asLong());
                 } else {
-                  warnings.add(missing(asked.get(i)));
+                  warnings.add(describeOutage(asked.get(i)));
                 }
               }
               return Future.succeededFuture(
-                  new Answered(
+                  new Answer(
                       200,
-                      shaped(path, query, representation, events, version.toString()),
+                      shape(path, query, representation, events, version.toString()),
                       List.copyOf(warnings)));
             });
   }
 
   /**
-   * Streams Events as they happen, from those the client has seen on. A service that is away is
-   * left out, and a warning says so; a client that resumes later gets what it missed.
+   * Streams the Events after the client's version. A warning names each service that is down; a
+   * client that resumes later gets that service's Events too.
    *
-   * @throws ApiFailure 410 when the resource version is not one of Events
+   * @throws ApiFailure 410 if the resource version does not belong to Events
    */
   void watch(
       HttpServerRequest request,
@@ -108,12 +108,12 @@ public final class EventLists {
             request.response(),
             version,
             clock,
-            forwarding.pace(request));
+            forwarding.newPace(request));
     String timeout = query.getOrDefault("timeoutSeconds", "");
     String address =
         address(path, query)
             + "&watch=true"
-            + (timeout.isEmpty() ? "" : "&timeoutSeconds=" + encoded(timeout));
+            + (timeout.isEmpty() ? "" : "&timeoutSeconds=" + encode(timeout));
     List<Owner> asked = List.copyOf(owners.present());
     List<Future<HttpClientResponse>> answers =
         asked.stream()
@@ -127,23 +127,23 @@ public final class EventLists {
         .onComplete(
             done -> {
               Map<Owner, HttpClientResponse> parts = new TreeMap<>();
-              List<String> away = new ArrayList<>();
+              List<String> warnings = new ArrayList<>();
               for (int i = 0; i < asked.size(); i++) {
                 if (answers.get(i).succeeded()) {
                   parts.put(asked.get(i), answers.get(i).result());
                 } else {
-                  away.add(missing(asked.get(i)));
+                  warnings.add(describeOutage(asked.get(i)));
                 }
               }
-              watch.start(parts, away);
+              watch.start(parts, warnings);
             });
   }
 
-  private static String missing(Owner owner) {
+  private static String describeOutage(Owner owner) {
     return "%s does not answer: events about its objects are missing".formatted(Owners.key(owner));
   }
 
-  // A service answers a list whatever is asked for: which of them has an event is not known.
+  // Always a list, even for a single Event: the gateway does not know which service has it.
   private static String address(ApiPath path, Map<String, String> query) {
     String root = path.group().isEmpty() ? "/api/v1" : "/apis/" + path.group() + "/v1";
     String fields = query.getOrDefault("fieldSelector", "");
@@ -151,14 +151,14 @@ public final class EventLists {
       fields = (fields.isEmpty() ? "" : fields + ",") + "metadata.name=" + path.name();
     }
     return root
-        + path.namespace().map(namespace -> "/namespaces/" + encoded(namespace)).orElse("")
+        + path.namespace().map(namespace -> "/namespaces/" + encode(namespace)).orElse("")
         + "/events?fieldSelector="
-        + encoded(fields)
+        + encode(fields)
         + "&labelSelector="
-        + encoded(query.getOrDefault("labelSelector", ""));
+        + encode(query.getOrDefault("labelSelector", ""));
   }
 
-  private ObjectNode shaped(
+  private ObjectNode shape(
       ApiPath path,
       Map<String, String> query,
       Representation representation,
@@ -191,7 +191,7 @@ public final class EventLists {
     return list;
   }
 
-  private static String encoded(String text) {
+  private static String encode(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The resource version of Events of all services: each counts revisions of its own, so it is one
- * revision for each of them. Written as a decimal number, as clients expect: a 1, then twelve
- * digits for each owner of kinds.
+ * The resource version of Events of all services. Each service counts its own revisions, so the
+ * version holds a revision for each. Clients expect a decimal number, so it is written as a 1 and
+ * twelve digits for each owner.
  */
 final class EventVersion {
   private static final int DIGITS = 12;
@@ -16,14 +16,14 @@ final class EventVersion {
 
   private final Map<Owner, Long> revisions = new TreeMap<>();
 
-  /** The beginning: everything that is known. */
+  /** The version before the first Event. */
   EventVersion() {}
 
   /**
-   * Reads what {@link #toString} has written; nothing, {@code 0} and {@code 1} are the beginning.
+   * Parses the result of {@link #toString}. No text, {@code 0} and {@code 1} mean the beginning.
    *
-   * @throws ApiFailure 410 for a version of something else, such as of an installation with other
-   *     services: the client lists again
+   * @throws ApiFailure 410 for a foreign version, such as that of an installation with other
+   *     services; the client then lists again
    */
   static EventVersion parse(String text) {
     EventVersion version = new EventVersion();
@@ -48,7 +48,7 @@ final class EventVersion {
     return revisions.getOrDefault(owner, 0L);
   }
 
-  /** Takes up how far one service has told; never goes back. */
+  /** Raises the revision of a service. */
   void set(Owner owner, long revision) {
     revisions.merge(owner, revision, Math::max);
   }

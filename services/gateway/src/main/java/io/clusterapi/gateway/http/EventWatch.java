@@ -22,9 +22,9 @@ import java.util.Map;
 import org.jboss.logging.Logger;
 
 /**
- * One watch of Events: joins the watches of all services. Each event carries how far every service
- * has told, so a client resumes from any of them. When one of the services ends its part, the whole
- * watch ends, and the client comes back.
+ * A watch of Events, which merges the watches of all services. Each event carries the revision of
+ * every service, so a client can resume from any event. When a service ends its watch, the whole
+ * watch ends and the client reconnects.
  *
  * <p>Everything runs on the event loop of the client's connection.
  */
@@ -60,53 +60,53 @@ final class EventWatch {
   }
 
   /**
-   * Begins; the parts are paused until now.
+   * Starts the watch, and resumes the services' responses.
    *
-   * @param away what to warn of
+   * @param warnings a warning for each service that is down
    */
-  void start(Map<Owner, HttpClientResponse> answers, List<String> away) {
+  void start(Map<Owner, HttpClientResponse> answers, List<String> warnings) {
     parts.addAll(answers.values());
     if (response.closed()) {
-      end();
+      closeSources();
       return;
     }
-    response.closeHandler(gone -> end());
-    response.exceptionHandler(gone -> end());
-    away.forEach(warning -> response.headers().add("Warning", "299 - \"" + warning + "\""));
+    response.closeHandler(gone -> closeSources());
+    response.exceptionHandler(gone -> closeSources());
+    warnings.forEach(warning -> response.headers().add("Warning", "299 - \"" + warning + "\""));
     response.putHeader("Content-Type", representation.contentType());
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);
-    // Headers go out now: a client must know that its watch stands before anything happens.
+    // Headers go out now: a client must know that its watch is open before any event.
     response.writeHead();
-    answers.forEach(this::follow);
+    answers.forEach(this::relay);
   }
 
-  private void follow(Owner owner, HttpClientResponse part) {
-    part.handler(RecordParser.newDelimited("\n", line -> line(owner, line)));
+  private void relay(Owner owner, HttpClientResponse part) {
+    part.handler(RecordParser.newDelimited("\n", line -> relayLine(owner, line)));
     part.exceptionHandler(cut -> finish());
     part.endHandler(over -> finish());
     part.resume();
   }
 
-  private void line(Owner owner, Buffer line) {
+  private void relayLine(Owner owner, Buffer line) {
     if (ended || line.length() == 0) {
       return;
     }
     try {
       ObjectNode event = (ObjectNode) Mapper.json().readTree(line.getBytes());
-      told(owner, event.path("type").asText(), (ObjectNode) event.path("object"));
+      relayEvent(owner, event.path("type").asText(), (ObjectNode) event.path("object"));
     } catch (IOException | ClassCastException e) {
       LOG.warnf("%s sent an event in an unknown format; the watch ends", owner);
       finish();
     }
     if (!ended) {
-      pace.wrote(
+      pace.throttle(
           () -> parts.forEach(HttpClientResponse::pause),
           () -> parts.forEach(HttpClientResponse::resume));
     }
   }
 
-  private void told(Owner owner, String type, ObjectNode object) {
+  private void relayEvent(Owner owner, String type, ObjectNode object) {
     if (type.equals("ERROR")) {
       write(type, object);
       finish();
@@ -116,13 +116,13 @@ final class EventWatch {
     version.set(owner, metadata.path("resourceVersion").asLong());
     metadata.put("resourceVersion", version.toString());
     if (!type.equals("BOOKMARK")) {
-      write(type, shaped(List.of(object), object));
+      write(type, shape(List.of(object), object));
     } else if (ListOptions.flag(query, "allowWatchBookmarks")) {
-      write(type, shaped(List.of(), object));
+      write(type, shape(List.of(), object));
     }
   }
 
-  private ObjectNode shaped(List<ObjectNode> rows, ObjectNode object) {
+  private ObjectNode shape(List<ObjectNode> rows, ObjectNode object) {
     return switch (representation.shape()) {
       case OBJECT -> object;
       case METADATA -> Tables.metadataOnly(object);
@@ -155,12 +155,12 @@ final class EventWatch {
 
   private void finish() {
     if (!ended) {
-      end();
+      closeSources();
       response.end();
     }
   }
 
-  private void end() {
+  private void closeSources() {
     ended = true;
     parts.forEach(part -> part.request().reset());
   }

@@ -1,7 +1,9 @@
 package io.clusterapi.gateway.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.ResponseWriter;
@@ -33,23 +35,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
-/** Passes requests on to the owner of a kind, streaming both ways. */
+/** Passes requests on to the owner of a kind. */
 public final class Forwarding {
   private static final Logger LOG = Logger.getLogger(Forwarding.class);
-  private static final int RETRY_AFTER_SECONDS = 2;
 
-  /**
-   * Each watch holds a connection for as long as it lasts: 1,000 watchers, and room for requests.
-   */
-  private static final int MOST_CONNECTIONS = 2_000;
+  /** Each watch holds a connection. This allows 1,000 watchers, and leaves room for requests. */
+  private static final int MAX_CONNECTIONS = 2_000;
 
-  /** A watch whose client does not read holds a few of these. */
-  private static final int WATCH_READ = 8 << 10;
+  /** A watch whose client does not read holds a few buffers of this size. */
+  private static final int WATCH_BUFFER_BYTES = 8 << 10;
 
-  private static final Set<String> ONE_HOP =
+  /** Kubernetes' limit for a request that is not a watch. */
+  private static final long TIMEOUT_MILLIS = 60_000;
+
+  private static final Set<String> HOP_BY_HOP_HEADERS =
       Set.of(
           "connection",
           "keep-alive",
@@ -62,101 +64,161 @@ public final class Forwarding {
 
   private final InternalToken token;
   private final Owners owners;
+  private final HttpClient requests;
   private final HttpClient watches;
   private final Vertx vertx;
-  private final Duration watchersPatience;
-  private final Map<Owner, HttpProxy> proxies = new TreeMap<>();
+  private final Duration watcherTimeout;
+  private final Outages outages;
 
   public Forwarding(Vertx vertx, InternalTls tls, Owners owners, InternalToken token) {
-    this(vertx, tls, owners, token, WatcherPace.PATIENCE);
+    this(vertx, tls, owners, token, WatcherPace.TIMEOUT, System::nanoTime);
   }
 
   /**
-   * @param watchersPatience how long a watcher may take nothing before it is cut
+   * @param watcherTimeout how long a watcher may read nothing before the gateway closes its watch
    */
   Forwarding(
-      Vertx vertx, InternalTls tls, Owners owners, InternalToken token, Duration watchersPatience) {
+      Vertx vertx,
+      InternalTls tls,
+      Owners owners,
+      InternalToken token,
+      Duration watcherTimeout,
+      LongSupplier nanos) {
     this.token = token;
     this.owners = owners;
     this.vertx = vertx;
-    this.watchersPatience = watchersPatience;
-    HttpClient client = tls.client(vertx, options(), pool());
-    watches = tls.client(vertx, options().setReceiveBufferSize(WATCH_READ), pool());
-    for (Owner owner : owners.present()) {
-      URI url = owners.of(owner);
-      proxies.put(
-          owner,
-          HttpProxy.reverseProxy(client)
-              .origin(url.getPort(), url.getHost())
-              .addInterceptor(new Away(owner)));
-    }
+    this.watcherTimeout = watcherTimeout;
+    this.outages = new Outages(nanos);
+    this.requests = tls.client(vertx, clientOptions(), poolOptions());
+    this.watches =
+        tls.client(vertx, clientOptions().setReceiveBufferSize(WATCH_BUFFER_BYTES), poolOptions());
   }
 
-  private static HttpClientOptions options() {
+  private static HttpClientOptions clientOptions() {
     return new HttpClientOptions()
         .setConnectTimeout(2_000)
         .setKeepAliveTimeout(30)
         .setDecompressionSupported(false);
   }
 
-  private static PoolOptions pool() {
-    return new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS);
+  private static PoolOptions poolOptions() {
+    return new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS);
   }
 
-  /** What keeps a watch to the pace of its client. */
-  WatcherPace pace(HttpServerRequest request) {
-    return new WatcherPace(vertx, request, watchersPatience);
+  WatcherPace newPace(HttpServerRequest request) {
+    return new WatcherPace(vertx, request, watcherTimeout);
   }
 
-  /** Forwards one request on behalf of a user. */
+  /** Streams a request to its owner on behalf of a user, and the answer back. */
   void forward(HttpServerRequest request, Kind kind, User user) {
-    owners.of(kind);
+    URI url = owners.of(kind);
     identify(request.headers(), user);
-    proxies.get(kind.owner()).handle(request);
+    HttpProxy.reverseProxy(requests)
+        .origin(url.getPort(), url.getHost())
+        .addInterceptor(new OutageReporting(kind.owner(), user))
+        .handle(request);
   }
 
   /**
-   * Forwards a watch. The proxy holds a response's head back until the first byte of its body, but
-   * a watcher must learn at once that its watch stands, and the first change may be hours away.
+   * Sends a request and reads the whole answer.
+   *
+   * @return never fails: an owner that cannot be reached gives an answer with 503
    */
-  void forwardWatch(HttpServerRequest request, Kind kind, User user) {
-    owners.of(kind);
-    WatchConnection.prepare(request);
-    forwardRead(request, Buffer.buffer(), kind, user);
+  public Future<Answer> send(ApiCall call) {
+    Owner owner = call.kind().owner();
+    RequestOptions options;
+    try {
+      options =
+          newRequest(
+              owners.of(call.kind()), call.method(), ApiPaths.format(call.path(), call.query()));
+    } catch (ApiFailure notConfigured) {
+      return Future.succeededFuture(Answer.of(notConfigured));
+    }
+    options
+        .setTimeout(TIMEOUT_MILLIS)
+        .putHeader("Accept", ApiCall.JSON)
+        .putHeader("User-Agent", call.agent());
+    if (call.contentType() != null) {
+      options.putHeader("Content-Type", call.contentType());
+    }
+    identify(options.getHeaders(), call.user());
+    return WholeAnswer.of(
+            requests, options, call.body().length == 0 ? null : Buffer.buffer(call.body()))
+        .map(
+            whole -> {
+              Answer answer =
+                  Answer.parse(
+                      whole.code(), whole.body().getBytes(), readWarnings(whole.response()));
+              if (!recordAnswer(owner, whole.code(), call.user())
+                  && answer.body().path("details") instanceof ObjectNode details) {
+                details.remove("retryAfterSeconds");
+              }
+              return answer;
+            })
+        .otherwise(unreachable -> Answer.of(outages.recordUnreachable(owner)));
   }
 
-  /** Forwards a request whose body was read. */
-  void forwardRead(HttpServerRequest request, Buffer body, Kind kind, User user) {
-    URI url = owners.of(kind);
-    identify(request.headers(), user);
+  /**
+   * Records an answer of an owner, and returns whether its {@code Retry-After} may go out. An owner
+   * answers 503 while its database is down, and the host's controllers must not hang on that.
+   */
+  private boolean recordAnswer(Owner owner, int code, User user) {
+    if (code == 503) {
+      return outages.recordFailure(owner) || !user.ofHost();
+    }
+    outages.recordAnswer(owner);
+    return true;
+  }
+
+  /** The texts of headers of the form {@code 299 - "text"}. */
+  private static List<String> readWarnings(HttpClientResponse response) {
+    return response.headers().getAll("Warning").stream()
+        .map(header -> header.replaceFirst("^299 - \"(.*)\"$", "$1").replaceAll("\\\\(.)", "$1"))
+        .toList();
+  }
+
+  /**
+   * Forwards a watch. The proxy would hold the response's head back until the first byte of its
+   * body. But a watcher must learn at once that its watch is open, and the first change may be
+   * hours away.
+   */
+  void forwardWatch(HttpServerRequest request, Kind kind, User user) {
+    RequestOptions options = newRequest(owners.of(kind), request.method().name(), request.uri());
+    WatchConnection.prepare(request);
+    copyHeaders(request.headers(), options.getHeaders());
+    identify(options.getHeaders(), user);
     HttpServerResponse response = request.response();
-    RequestOptions options =
-        new RequestOptions()
-            .setMethod(request.method())
-            .setHost(url.getHost())
-            .setPort(url.getPort())
-            .setURI(request.uri());
-    request.headers().forEach(header -> copy(header, options));
     watches
         .request(options)
         .compose(
             upstream -> {
               response.closeHandler(gone -> upstream.reset());
               response.exceptionHandler(gone -> upstream.reset());
-              return body.length() == 0 ? upstream.send() : upstream.send(body);
+              return upstream.send();
             })
-        .onSuccess(answer -> stream(answer, request))
+        .onSuccess(
+            answer -> {
+              if (!recordAnswer(kind.owner(), answer.statusCode(), user)) {
+                answer.headers().remove("Retry-After");
+              }
+              new RelayedWatch(answer, response, newPace(request)).start();
+            })
         .onFailure(
-            failure -> ResponseWriter.failure(response, Representation.JSON, away(kind.owner())));
+            failure -> {
+              if (!response.closed()) {
+                ResponseWriter.failure(
+                    response, Representation.JSON, outages.recordUnreachable(kind.owner()));
+              }
+            });
   }
 
   /**
-   * Opens a watch at one owner.
+   * Opens a watch at an owner.
    *
-   * @return the answer, paused; fails when there is none or it is none of a watch
+   * @return the paused response; fails unless the owner answers 200
    */
   public Future<HttpClientResponse> openWatch(Owner owner, String address, User user) {
-    return openWatch(owner, address, user, "application/json")
+    return openWatch(owner, address, user, ApiCall.JSON)
         .compose(
             answer -> {
               if (answer.statusCode() != 200) {
@@ -167,99 +229,85 @@ public final class Forwarding {
             });
   }
 
-  /** The same for a media type; any answer is one, whatever its code. */
+  /** Opens a watch in a media type, and returns the paused response with any status code. */
   Future<HttpClientResponse> openWatch(Owner owner, String address, User user, String accept) {
-    URI url = owners.of(owner);
     RequestOptions options =
-        new RequestOptions()
-            .setMethod(HttpMethod.GET)
-            .setHost(url.getHost())
-            .setPort(url.getPort())
-            .setURI(address)
-            .putHeader("Authorization", token.authorization())
-            .putHeader("X-Remote-User", user.name())
-            .putHeader("Accept", accept);
+        newRequest(owners.of(owner), "GET", address).putHeader("Accept", accept);
+    identify(options.getHeaders(), user);
     return watches
         .request(options)
-        .compose(request -> request.send().onSuccess(HttpClientResponse::pause));
+        .compose(request -> request.send().onSuccess(HttpClientResponse::pause))
+        .onSuccess(answer -> recordAnswer(owner, answer.statusCode(), user))
+        .onFailure(unreachable -> outages.recordFailure(owner));
   }
 
-  private void stream(HttpClientResponse answer, HttpServerRequest request) {
-    HttpServerResponse response = request.response();
-    if (response.closed()) {
-      answer.request().reset();
-      return;
-    }
-    response.setStatusCode(answer.statusCode());
-    answer
-        .headers()
-        .forEach(
-            header -> {
-              if (!ONE_HOP.contains(header.getKey().toLowerCase(Locale.ROOT))) {
-                response.headers().add(header.getKey(), header.getValue());
-              }
-            });
-    String length = answer.getHeader("Content-Length");
-    if (length == null) {
-      response.setChunked(true);
-    } else {
-      response.putHeader("Content-Length", length);
-    }
-    response.writeHead();
-    // A stream the owner cut must not look complete to the watcher.
-    answer.exceptionHandler(failure -> response.reset());
-    answer.endHandler(over -> response.end());
-    WatcherPace pace = pace(request);
-    answer.handler(
-        chunk -> {
-          response.write(chunk);
-          pace.wrote(answer::pause, answer::resume);
-        });
+  private static RequestOptions newRequest(URI owner, String method, String address) {
+    return new RequestOptions()
+        .setMethod(HttpMethod.valueOf(method))
+        .setHost(owner.getHost())
+        .setPort(owner.getPort())
+        .setURI(address)
+        .setHeaders(MultiMap.caseInsensitiveMultiMap());
   }
 
-  private static void copy(Map.Entry<String, String> header, RequestOptions options) {
-    if (!ONE_HOP.contains(header.getKey().toLowerCase(Locale.ROOT))) {
-      options.addHeader(header.getKey(), header.getValue());
+  /** Copies the headers that are meant for the other end. */
+  static void copyHeaders(MultiMap from, MultiMap to) {
+    for (Map.Entry<String, String> header : from) {
+      if (!HOP_BY_HOP_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))) {
+        to.add(header.getKey(), header.getValue());
+      }
     }
   }
 
-  /** What a client says about itself is replaced by what we know. */
+  /**
+   * Replaces the client's credentials by the gateway's token and the user's name. Owners need no
+   * groups, and the groups of a user may exceed an owner's limit on headers.
+   */
   private void identify(MultiMap headers, User user) {
     headers.remove("Cookie");
     for (String name : List.copyOf(headers.names())) {
-      if (name.regionMatches(true, 0, "X-Remote-", 0, 9)) {
+      String lower = name.toLowerCase(Locale.ROOT);
+      if (lower.startsWith("x-remote-") || lower.startsWith("impersonate-")) {
         headers.remove(name);
       }
     }
     headers.set("Authorization", token.authorization());
     headers.set("X-Remote-User", user.name());
-    user.groups().forEach(group -> headers.add("X-Remote-Group", group));
   }
 
-  /** An owner that cannot be reached is a 503 that says so, not the proxy's bare 502. */
-  private record Away(Owner owner) implements ProxyInterceptor {
+  /** Answers for an owner that cannot be reached with a 503 that names it, not with a bare 502. */
+  private final class OutageReporting implements ProxyInterceptor {
+    private final Owner owner;
+    private final User user;
+
+    OutageReporting(Owner owner, User user) {
+      this.owner = owner;
+      this.user = user;
+    }
+
     @Override
     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
       return context
           .sendRequest()
-          .recover(
+          .map(
+              response -> {
+                if (!recordAnswer(owner, response.getStatusCode(), user)) {
+                  response.headers().remove("Retry-After");
+                }
+                return response;
+              })
+          .otherwise(
               failure -> {
                 LOG.debugf("%s does not answer: %s", owner, failure.getMessage());
-                ApiFailure status = away(owner);
+                ApiFailure status = outages.recordUnreachable(owner);
                 ProxyResponse response = context.request().response();
                 response.setStatusCode(status.code());
-                response.putHeader("Content-Type", "application/json");
-                response.putHeader("Retry-After", Integer.toString(status.retryAfter()));
-                response.setBody(Body.body(Buffer.buffer(Mapper.toBytes(status.status()))));
-                return Future.succeededFuture(response);
+                response.putHeader("Content-Type", ApiCall.JSON);
+                if (status.retryAfter() > 0) {
+                  response.putHeader("Retry-After", Integer.toString(status.retryAfter()));
+                }
+                return response.setBody(Body.body(Buffer.buffer(Mapper.toBytes(status.status()))));
               });
     }
-  }
-
-  static ApiFailure away(Owner owner) {
-    return ApiFailure.unavailable(
-        RETRY_AFTER_SECONDS,
-        "the service that owns this kind (%s) does not answer; try again shortly"
-            .formatted(Owners.key(owner).replace("capi.services.", "").replace(".url", "")));
   }
 }

@@ -14,14 +14,14 @@ import io.clusterapi.http.protocol.Events;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.RequestBody;
 import io.clusterapi.http.protocol.ResponseWriter;
-import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,142 +29,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
- * The one address: finds out who asks and whether they may, answers what is the gateway's own, and
- * passes everything else on to the owner of the kind.
+ * The API's single address. It authenticates and authorizes each request, answers those about the
+ * API itself, and passes all others on to the owner of the kind.
  */
 public final class Gateway {
-  private static final Logger LOG = Logger.getLogger(Gateway.class);
-
-  private static final int RETRY_AFTER_SECONDS = 2;
-
-  private final Vertx vertx;
-  private final Authentication authentication;
-  private final Authorization authorization;
-  private final SelfReviews reviews;
-  private final Documents documents;
-  private final Documents aggregated;
-  private final Owners owners;
-  private final Forwarding forwarding;
-  private final NamespaceGuard namespaces;
-  private final InstallationReader installation;
-  private final Impersonation impersonation;
-  private final EventLists events;
-  private final MoveSteps moves;
-  private final AccessLog accessLog;
-  private final Optional<HostObjects> host;
-  private final long maxBody;
-
-  /** Told of every access that changes something or reads a Secret, when it was answered. */
-  public interface AccessLog {
-    void accessed(User user, Right right, int code);
-  }
-
-  /**
-   * The parts a gateway is made of.
-   *
-   * @param host empty without a host cluster
-   * @param maxBody most bytes of a request body
-   */
-  public record Parts(
-      MoveSteps moves,
-      Vertx vertx,
-      Authentication authentication,
-      Authorization authorization,
-      Owners owners,
-      Forwarding forwarding,
-      Namespaces namespaces,
-      OwnerClient client,
-      InstallationReader installation,
-      EventLists events,
-      AccessLog accessLog,
-      Optional<HostObjects> host,
-      long maxBody) {}
-
-  public Gateway(Parts parts) {
-    this.vertx = parts.vertx();
-    this.authentication = parts.authentication();
-    this.authorization = parts.authorization();
-    this.documents = Documents.all(parts.vertx(), parts.owners());
-    this.aggregated = Documents.aggregated(parts.vertx(), parts.owners());
-    this.reviews = new SelfReviews(parts.authorization(), documents.discovery());
-    this.impersonation = new Impersonation(parts.authorization());
-    this.owners = parts.owners();
-    this.forwarding = parts.forwarding();
-    this.namespaces = new NamespaceGuard(parts.namespaces(), parts.client());
-    this.installation = parts.installation();
-    this.events = parts.events();
-    this.moves = parts.moves();
-    this.accessLog = parts.accessLog();
-    this.host = parts.host();
-    this.maxBody = parts.maxBody();
-  }
-
-  /** Handles a request under one of {@link #PATHS}. */
-  public void handle(RoutingContext context) {
-    HttpServerRequest request = context.request();
-    try {
-      if (isHealth(request.path())) {
-        request.response().putHeader("Content-Type", "text/plain").end("ok");
-        return;
-      }
-      next(
-          context,
-          authentication
-              .authenticate(request)
-              .compose(known -> impersonation.actingUser(known, request.headers())),
-          user -> answer(context, user));
-    } catch (RuntimeException e) {
-      fail(request, e);
-    }
-  }
-
-  /** Goes on with a request when something is known, which it mostly is at once. */
-  private static <T> void next(RoutingContext context, Future<T> known, Consumer<T> then) {
-    HttpServerRequest request = context.request();
-    if (!known.isComplete()) {
-      // Nobody reads the body meanwhile; what of it nobody wants must not block the connection.
-      request.pause();
-      context.addEndHandler(
-          done -> {
-            if (!request.isEnded()) {
-              request.resume();
-            }
-          });
-    }
-    known
-        .onSuccess(
-            result -> {
-              try {
-                then.accept(result);
-              } catch (RuntimeException e) {
-                fail(request, e);
-              }
-            })
-        .onFailure(failure -> fail(request, failure));
-  }
-
-  private void answer(RoutingContext context, User user) {
-    HttpServerRequest request = context.request();
-    Optional<ApiPath> path = ApiPath.parse(request.path());
-    if (path.isPresent()) {
-      resource(context, user, path.get());
-      return;
-    }
-    Documents known = user.origin() == User.Origin.AGGREGATOR ? aggregated : documents;
-    next(
-        context,
-        authorization.checkDocument(user, request.method().name(), request.path()),
-        allowed -> {
-          if (!request.method().name().equals("GET") || !known.answer(request)) {
-            throw ApiFailure.noSuchResource();
-          }
-        });
-  }
-
-  /** Paths the gateway answers, for the router. */
+  /** The paths that the gateway answers, for the router. */
   public static final List<String> PATHS =
       List.of(
           "/api",
@@ -183,192 +56,334 @@ public final class Gateway {
           "/livez/*",
           "/readyz/*");
 
-  private void resource(RoutingContext context, User user, ApiPath path) {
+  private static final Logger LOG = Logger.getLogger(Gateway.class);
+
+  private final Vertx vertx;
+  private final Authentication authentication;
+  private final Authorization authorization;
+  private final SelfReviews selfReviews;
+  private final Documents documents;
+  private final Documents aggregatedDocuments;
+  private final Owners owners;
+  private final Forwarding forwarding;
+  private final Writes writes;
+  private final NamespaceGuard namespaces;
+  private final InstallationReader installation;
+  private final Impersonation impersonation;
+  private final EventLists events;
+  private final MoveSteps moves;
+  private final AccessLog accessLog;
+  private final Host host;
+  private final long maxBody;
+
+  /** Records each write and each read of a Secret, after the answer. */
+  public interface AccessLog {
+    void record(User user, Right right, int code);
+  }
+
+  /**
+   * The parts of a gateway.
+   *
+   * @param maxBody most bytes of a request body
+   */
+  public record Parts(
+      MoveSteps moves,
+      Vertx vertx,
+      Authentication authentication,
+      Authorization authorization,
+      Owners owners,
+      Forwarding forwarding,
+      Namespaces namespaces,
+      Writes writes,
+      InstallationReader installation,
+      EventLists events,
+      AccessLog accessLog,
+      Host host,
+      long maxBody) {}
+
+  public Gateway(Parts parts) {
+    this.vertx = parts.vertx();
+    this.authentication = parts.authentication();
+    this.authorization = parts.authorization();
+    this.documents = Documents.all(parts.vertx(), parts.owners());
+    this.aggregatedDocuments =
+        Documents.aggregated(parts.vertx(), parts.owners(), parts.host().groups());
+    this.selfReviews = new SelfReviews(parts.authorization(), documents.discovery());
+    this.impersonation = new Impersonation(parts.authorization());
+    this.owners = parts.owners();
+    this.forwarding = parts.forwarding();
+    this.writes = parts.writes();
+    this.namespaces = new NamespaceGuard(parts.namespaces(), parts.forwarding());
+    this.installation = parts.installation();
+    this.events = parts.events();
+    this.moves = parts.moves();
+    this.accessLog = parts.accessLog();
+    this.host = parts.host();
+    this.maxBody = parts.maxBody();
+  }
+
+  /** Handles a request under {@link #PATHS}. */
+  public void handle(RoutingContext context) {
     HttpServerRequest request = context.request();
-    Map<String, String> query = new LinkedHashMap<>();
-    request.params().forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
-    if (isReview(path)) {
-      review(request, user, path);
-      return;
-    }
-    if (MoveSteps.isStep(path)) {
-      move(context, user, path);
-      return;
-    }
-    Optional<Kind> kind =
-        Kinds.find(path.group(), path.resource())
-            .filter(found -> found.plural().equals(path.resource()))
-            .filter(found -> found.serves(path.version()))
-            .or(() -> InstallationReader.find(path));
-    if (kind.isEmpty() && !Events.isEvents(path)) {
-      throw ApiFailure.noSuchResource(path, servedVersions(path));
-    }
-    Right right = Right.of(request.method().name(), path, query);
-    if (!right.readOnly() || right.ofSecrets()) {
-      context.addEndHandler(done -> log(user, right, request.response().getStatusCode()));
-    }
-    next(
-        context,
-        authorization.check(user, right),
-        allowed -> {
-          if (kind.isEmpty()) {
-            events(request, user, path, query, right);
-          } else {
-            object(context, user, path, query, kind.get(), right);
-          }
-        });
-  }
-
-  private void move(RoutingContext context, User user, ApiPath path) {
-    HttpServerRequest request = context.request();
-    List<Right> rights = MoveSteps.rights(path);
-    context.addEndHandler(done -> log(user, rights.get(0), request.response().getStatusCode()));
-    next(
-        context,
-        Future.all(rights.stream().map(right -> authorization.check(user, right)).toList()),
-        allowed ->
-            moves
-                .answer(request, user, path, maxBody)
-                .onSuccess(
-                    reply ->
-                        write(
-                            request,
-                            Representation.JSON,
-                            new Answered(reply.code(), reply.body(), List.of())))
-                .onFailure(failure -> fail(request, failure)));
-  }
-
-  /** Logs the request. If another user acted as this one, that is a second event. */
-  private void log(User user, Right right, int code) {
-    user.impersonator()
-        .ifPresent(real -> accessLog.accessed(real, Impersonation.ofUser(user.name()), code));
-    accessLog.accessed(user, right, code);
-  }
-
-  private static List<String> servedVersions(ApiPath path) {
-    return Kinds.find(path.group(), path.resource())
-        .filter(found -> found.plural().equals(path.resource()))
-        .map(Kind::servedVersions)
-        .orElse(List.of());
-  }
-
-  private void object(
-      RoutingContext context,
-      User user,
-      ApiPath path,
-      Map<String, String> query,
-      Kind kind,
-      Right right) {
-    HttpServerRequest request = context.request();
-    if (RequestBody.declaredLength(request) > maxBody) {
-      throw ApiFailure.tooLarge(maxBody);
-    }
-    if (right.verb().equals("watch") && asksForWebSocket(request)) {
-      refuseWebSocket(request);
-      return;
-    }
-    if (kind.owner() == Owner.GATEWAY) {
-      installation.answer(request, kind, path, query).onFailure(failure -> fail(request, failure));
-      return;
-    }
-    if (user.ofHost() && !owners.present(kind)) {
-      if (!path.collection() || !right.readOnly()) {
-        // The host's garbage collector would take a 404 for the loss of an owner.
-        throw ApiFailure.unavailable(
-            RETRY_AFTER_SECONDS,
-            "no service for %s is configured (%s)"
-                .formatted(kind.resourceName(), Owners.key(kind.owner())));
+    try {
+      if (isHealth(request.path())) {
+        request.response().putHeader("Content-Type", "text/plain").end("ok");
+        return;
       }
-      installation.answer(request, kind, path, query).onFailure(failure -> fail(request, failure));
-      return;
+      continueAfter(
+          context,
+          authentication
+              .authenticate(request)
+              .compose(user -> impersonation.actingUser(user, request.headers())),
+          user -> route(context, user));
+    } catch (RuntimeException e) {
+      fail(request, e);
     }
-    if (host.isPresent() && kind.group().equals(Groups.CORE) && !right.readOnly()) {
-      throw ApiFailure.methodNotAllowed(
-          "%s are those of the host cluster: change them there".formatted(kind.plural()));
-    }
-    next(
-        context,
-        namespaces.admit(context, kind, path, right, user),
-        admitted -> {
-          if (right.verb().equals("watch")) {
-            forwarding.forwardWatch(request, kind, user);
-          } else if (host.isPresent() && isWritten(kind, right)) {
-            cluster(request, user, path, kind, host.get());
-          } else {
-            forwarding.forward(request, kind, user);
-          }
-        });
   }
 
-  private static boolean isWritten(Kind kind, Right right) {
-    return kind.kind().equals("Cluster")
-        && right.subresource().isEmpty()
-        && List.of("create", "update", "patch").contains(right.verb());
-  }
-
-  /** A Cluster uses the certificates its user has made in the host cluster, if there are any. */
-  private void cluster(
-      HttpServerRequest request, User user, ApiPath path, Kind kind, HostObjects objects) {
-    RequestBody.read(request, maxBody)
-        .compose(
-            body ->
-                objects
-                    .beforeCluster(path.namespace().orElse(""), name(path, request, body))
-                    .recover(Gateway::hostIsAway)
-                    .map(body))
-        .map(
-            body -> {
-              forwarding.forwardRead(request, Buffer.buffer(body), kind, user);
-              return body;
+  /** Continues a request after a check. Most checks are complete at once. */
+  private static <T> void continueAfter(RoutingContext context, Future<T> check, Consumer<T> then) {
+    HttpServerRequest request = context.request();
+    if (!check.isComplete()) {
+      // The body waits for the check. If nobody reads it, it must not block the connection.
+      request.pause();
+      context.addEndHandler(
+          done -> {
+            if (!request.isEnded()) {
+              request.resume();
+            }
+          });
+    }
+    check
+        .onSuccess(
+            result -> {
+              try {
+                then.accept(result);
+              } catch (RuntimeException e) {
+                fail(request, e);
+              }
             })
         .onFailure(failure -> fail(request, failure));
   }
 
-  private static String name(ApiPath path, HttpServerRequest request, byte[] body) {
-    if (!path.collection()) {
-      return path.name();
-    }
-    try {
-      return Bodies.object(body, request.getHeader("Content-Type")).at("/metadata/name").asText();
-    } catch (ApiFailure unreadable) {
-      // The owner of the kind says what is wrong.
-      return "";
+  private void route(RoutingContext context, User user) {
+    Optional<ApiPath> path = ApiPath.parse(context.request().path());
+    if (path.isEmpty()) {
+      answerDocument(context, user);
+    } else if (isSelfReview(path.get())) {
+      answerSelfReview(context.request(), user, path.get());
+    } else if (MoveSteps.isStep(path.get())) {
+      forwardMoveStep(context, user, path.get());
+    } else {
+      authorizeAndServe(context, user, path.get());
     }
   }
 
-  private static Future<Void> hostIsAway(Throwable failure) {
-    return Future.failedFuture(
-        ApiFailure.unavailable(
-            RETRY_AFTER_SECONDS,
-            "cannot look for the cluster's certificates in the host cluster (%s); try again shortly"
-                .formatted(failure.getMessage())));
+  private void answerDocument(RoutingContext context, User user) {
+    HttpServerRequest request = context.request();
+    Documents visible = user.origin() == User.Origin.AGGREGATOR ? aggregatedDocuments : documents;
+    continueAfter(
+        context,
+        authorization.checkDocument(user, request.method().name(), request.path()),
+        allowed -> {
+          if (!request.method().name().equals("GET") || !visible.answer(request)) {
+            throw ApiFailure.noSuchResource();
+          }
+        });
   }
 
-  private void events(
-      HttpServerRequest request, User user, ApiPath path, Map<String, String> query, Right right) {
-    Representation representation = Representation.negotiate(request.getHeader("Accept"));
-    if (right.verb().equals("watch") && request.method().name().equals("GET")) {
-      if (asksForWebSocket(request)) {
-        refuseWebSocket(request);
-      } else {
-        events.watch(request, path, query, representation, user);
-      }
+  private void authorizeAndServe(RoutingContext context, User user, ApiPath path) {
+    HttpServerRequest request = context.request();
+    for (String warning : host.checkGroupVersion(user, path)) {
+      // Added last, since the proxy replaces earlier headers.
+      context.addHeadersEndHandler(
+          ready -> request.response().headers().add("Warning", "299 - \"" + warning + "\""));
+    }
+    Map<String, String> query = new LinkedHashMap<>();
+    request.params().forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
+    Optional<Kind> anyVersion =
+        Kinds.find(path.group(), path.resource())
+            .filter(found -> found.plural().equals(path.resource()));
+    Optional<Kind> kind =
+        anyVersion
+            .filter(found -> found.serves(path.version()))
+            .or(() -> InstallationReader.find(path));
+    if (kind.isEmpty() && !Events.isEvents(path)) {
+      throw ApiFailure.noSuchResource(path, anyVersion.map(Kind::servedVersions).orElse(List.of()));
+    }
+    Right right = Right.of(request.method().name(), path, query);
+    if (!right.readOnly() || right.ofSecrets()) {
+      context.addEndHandler(done -> audit(user, right, request.response().getStatusCode()));
+    }
+    continueAfter(
+        context,
+        authorization.check(user, right),
+        allowed -> {
+          if (kind.isEmpty()) {
+            serveEvents(request, user, path, query, right);
+          } else {
+            serveObjects(context, toCall(request, kind.get(), path, query, user), right);
+          }
+        });
+  }
+
+  private static ApiCall toCall(
+      HttpServerRequest request, Kind kind, ApiPath path, Map<String, String> query, User user) {
+    String agent = request.getHeader("User-Agent");
+    return new ApiCall(
+        request.method().name(),
+        kind,
+        path,
+        query,
+        request.getHeader("Content-Type"),
+        new byte[0],
+        user,
+        agent == null ? "" : agent);
+  }
+
+  private void forwardMoveStep(RoutingContext context, User user, ApiPath path) {
+    HttpServerRequest request = context.request();
+    List<Right> rights = MoveSteps.rights(path);
+    context.addEndHandler(done -> audit(user, rights.get(0), request.response().getStatusCode()));
+    continueAfter(
+        context,
+        Future.all(rights.stream().map(right -> authorization.check(user, right)).toList()),
+        allowed ->
+            respond(request, Representation.JSON, moves.answer(request, user, path, maxBody)));
+  }
+
+  /** Records a request. An impersonation is a second entry. */
+  private void audit(User user, Right right, int code) {
+    user.impersonator()
+        .ifPresent(real -> accessLog.record(real, Impersonation.ofUser(user.name()), code));
+    accessLog.record(user, right, code);
+  }
+
+  private void serveObjects(RoutingContext context, ApiCall call, Right right) {
+    HttpServerRequest request = context.request();
+    Kind kind = call.kind();
+    boolean watch = right.verb().equals("watch");
+    if (RequestBody.declaredLength(request) > maxBody) {
+      throw ApiFailure.tooLarge(maxBody);
+    }
+    if (watch && asksForWebSocket(request)) {
+      refuseWebSocket(request);
       return;
     }
-    events
-        .answer(request.method().name(), path, query, representation, user)
-        .onSuccess(answer -> write(request, representation, answer))
-        .onFailure(failure -> fail(request, failure));
+    host.checkRequest(call);
+    // The host's discovery also has kinds without a configured service. Their lists are empty.
+    if (kind.owner().equals(Owner.GATEWAY) || (call.user().ofHost() && !owners.present(kind))) {
+      installation
+          .answer(request, kind, call.path(), call.query())
+          .onFailure(failure -> fail(request, failure));
+      return;
+    }
+    continueAfter(
+        context,
+        namespaces.admit(context, call).compose(admitted -> findAccessReviews(call, right)),
+        reviews -> {
+          if (watch) {
+            forwarding.forwardWatch(request, kind, call.user());
+          } else if (host.allowsEmptyAnswer(call)) {
+            sendWhole(request, call, whole -> sendOrAnswerEmpty(request, whole));
+          } else if (!right.readOnly() && (!reviews.isEmpty() || writes.intercepts(call))) {
+            sendWhole(request, call, whole -> writes.send(whole, reviews));
+          } else {
+            forwarding.forward(request, kind, call.user());
+          }
+        });
   }
 
-  private void write(HttpServerRequest request, Representation representation, Answered answer) {
-    ResponseWriter.write(
-        vertx, request.response(), representation, answer.code(), answer.body(), answer.warnings());
+  /** The checks of a user's rights that depend on the object that a write would store. */
+  private Future<List<WriteReview>> findAccessReviews(ApiCall call, Right right) {
+    if (!call.isApply() || !call.mayCreate()) {
+      return Future.succeededFuture(List.of());
+    }
+    Right create = right.withVerb("create");
+    return authorization
+        .allows(call.user(), create)
+        .map(allowed -> allowed ? List.of() : List.of(new NoCreation(create.refusal(call.user()))));
+  }
+
+  /** Refuses an apply that would create its object, for a user who may only patch. */
+  private record NoCreation(String reason) implements WriteReview {
+    @Override
+    public boolean appliesTo(ApiCall write) {
+      return true;
+    }
+
+    @Override
+    public Future<Change> mutate(Change change) {
+      return change.operation() == Operation.CREATE
+          ? Future.failedFuture(change.forbid(reason))
+          : Future.succeededFuture(change);
+    }
+  }
+
+  /** Reads the body, sends the request, and writes the answer. */
+  private void sendWhole(
+      HttpServerRequest request, ApiCall call, Function<ApiCall, Future<Answer>> send) {
+    Representation wanted = Representation.negotiate(request.getHeader("Accept"));
+    Future<byte[]> body =
+        request.isEnded()
+            ? Future.succeededFuture(new byte[0])
+            : RequestBody.read(request, maxBody);
+    respond(
+        request,
+        wanted,
+        body.compose(bytes -> send.apply(call.withBody(call.contentType(), bytes))));
+  }
+
+  /** Sends a list or the deletion of a collection, and reports no objects if the owner is down. */
+  private Future<Answer> sendOrAnswerEmpty(HttpServerRequest request, ApiCall call) {
+    Representation wanted = Representation.negotiate(request.getHeader("Accept"));
+    return (call.method().equals("GET") ? forwarding.send(call) : writes.send(call))
+        .map(
+            answer ->
+                answer.ok() || answer.code() == 503
+                    ? new Answer(
+                        200,
+                        installation.shapeList(
+                            call.kind(), call.path(), call.query(), wanted, answer.body()),
+                        answer.warnings())
+                    : answer);
+  }
+
+  private void serveEvents(
+      HttpServerRequest request, User user, ApiPath path, Map<String, String> query, Right right) {
+    Representation representation = Representation.negotiate(request.getHeader("Accept"));
+    if (!right.verb().equals("watch") || !request.method().name().equals("GET")) {
+      respond(
+          request,
+          representation,
+          events.answer(request.method().name(), path, query, representation, user));
+    } else if (asksForWebSocket(request)) {
+      refuseWebSocket(request);
+    } else {
+      events.watch(request, path, query, representation, user);
+    }
+  }
+
+  private void respond(
+      HttpServerRequest request, Representation representation, Future<Answer> result) {
+    HttpServerResponse response = request.response();
+    result
+        .onFailure(failure -> fail(request, failure))
+        .onSuccess(
+            answer -> {
+              int retryAfter =
+                  answer.ok() ? 0 : answer.body().at("/details/retryAfterSeconds").asInt();
+              if (retryAfter > 0 && !response.closed()) {
+                response.putHeader("Retry-After", Integer.toString(retryAfter));
+              }
+              ResponseWriter.write(
+                  vertx, response, representation, answer.code(), answer.body(), answer.warnings());
+            });
   }
 
   /**
-   * The fabric8 client tries its watches as web sockets first. On a 200 it turns to plain HTTP at
-   * once; an endless answer would leave it waiting, a 5xx would be tried again for minutes.
+   * The fabric8 client first tries to watch by WebSocket. After a 200 it turns to plain HTTP at
+   * once. It would wait for an endless answer, and repeat a 5xx for minutes.
    */
   private static void refuseWebSocket(HttpServerRequest request) {
     request.response().putHeader("Connection", "close").end();
@@ -378,24 +393,23 @@ public final class Gateway {
     return "websocket".equalsIgnoreCase(request.getHeader("Upgrade"));
   }
 
-  private static boolean isReview(ApiPath path) {
+  private static boolean isSelfReview(ApiPath path) {
     return path.group().equals(SelfReviews.AUTHORIZATION)
         || path.group().equals(SelfReviews.AUTHENTICATION);
   }
 
-  /** Everybody who is known may ask about themselves. */
-  private void review(HttpServerRequest request, User user, ApiPath path) {
+  /** Every authenticated user may ask about their own rights. */
+  private void answerSelfReview(HttpServerRequest request, User user, ApiPath path) {
     if (!request.method().name().equals("POST")) {
       throw ApiFailure.methodNotAllowed("reviews are created, not read");
     }
-    RequestBody.read(request, maxBody)
-        .map(body -> Bodies.object(body, request.getHeader("Content-Type")))
-        .compose(sent -> reviews.answer(user, path.group(), path.resource(), sent))
-        .onSuccess(
-            answer ->
-                ResponseWriter.write(
-                    vertx, request.response(), Representation.JSON, 201, answer, List.of()))
-        .onFailure(failure -> fail(request, failure));
+    respond(
+        request,
+        Representation.JSON,
+        RequestBody.read(request, maxBody)
+            .map(body -> Bodies.object(body, request.getHeader("Content-Type")))
+            .compose(sent -> selfReviews.answer(user, path.group(), path.resource(), sent))
+            .map(review -> new Answer(201, review)));
   }
 
   private static boolean isHealth(String path) {
@@ -411,19 +425,19 @@ public final class Gateway {
       LOG.errorf(failure, "request failed, reference %s", reference);
       status = ApiFailure.internal(reference);
     }
-    if (status.code() == 413 && request.version() != io.vertx.core.http.HttpVersion.HTTP_2) {
+    if (status.code() == 413 && request.version() != HttpVersion.HTTP_2) {
       request.response().putHeader("Connection", "close");
     }
-    Optional<Representation> wanted = Optional.empty();
+    Representation wanted = Representation.JSON;
     try {
-      wanted = Optional.of(Representation.negotiate(request.getHeader("Accept")));
+      wanted = Representation.negotiate(request.getHeader("Accept"));
     } catch (ApiFailure notAcceptable) {
-      // A failure is told in JSON to a client that reads neither JSON nor YAML.
+      // A client that accepts neither JSON nor YAML gets the failure in JSON.
     }
-    // Without this a body on its way would block the connection.
+    // An unread body would block the connection.
     if (!request.isEnded()) {
       request.resume();
     }
-    ResponseWriter.failure(request.response(), wanted.orElse(Representation.JSON), status);
+    ResponseWriter.failure(request.response(), wanted, status);
   }
 }

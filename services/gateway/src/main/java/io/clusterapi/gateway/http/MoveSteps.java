@@ -22,7 +22,7 @@ public final class MoveSteps {
   private final Map<Owner, String> identityNamespaces;
 
   /**
-   * @param identityNamespaces where providers read the Secrets of cluster-scoped identities
+   * @param identityNamespaces the namespaces with the Secrets of cluster-scoped identities
    */
   public MoveSteps(Owners owners, OwnerClient client, Map<Owner, String> identityNamespaces) {
     this.owners = owners;
@@ -35,7 +35,7 @@ public final class MoveSteps {
         && MoveParticipant.PATH.equals("/apis/" + path.apiVersion() + "/" + path.resource());
   }
 
-  /** The rights that each step needs, its own first. A move reads and writes any Secret. */
+  /** The rights that a step needs. The first is the step's own; a move also handles any Secret. */
   static List<Right> rights(ApiPath path) {
     return List.of(
         new Right("create", path.group(), path.resource(), path.subresource(), "", path.name()),
@@ -43,9 +43,8 @@ public final class MoveSteps {
         new Right("create", "", "secrets", "", "", ""));
   }
 
-  /** Takes a step in the service that the path names. Without one, tells which there are. */
-  Future<OwnerClient.Reply> answer(
-      HttpServerRequest request, User user, ApiPath path, long maxBody) {
+  /** Runs a step in the service that the path names, or lists the services if it names none. */
+  Future<Answer> answer(HttpServerRequest request, User user, ApiPath path, long maxBody) {
     if (!request.method().equals(HttpMethod.POST)) {
       throw ApiFailure.methodNotAllowed("moves take POST only: use clusterctl move");
     }
@@ -53,9 +52,9 @@ public final class MoveSteps {
         .compose(
             body ->
                 path.collection()
-                    ? Future.succeededFuture(services())
+                    ? Future.succeededFuture(listServices())
                     : client.send(
-                        service(path),
+                        findService(path),
                         HttpMethod.POST,
                         MoveApi.PATH + path.subresource(),
                         "application/json",
@@ -63,14 +62,14 @@ public final class MoveSteps {
                         user.name()));
   }
 
-  private OwnerClient.Reply services() {
-    return new OwnerClient.Reply(
+  private Answer listServices() {
+    return new Answer(
         200,
         Mapper.valueToTree(
             Map.of("services", owners.present(), "identityNamespaces", identityNamespaces)));
   }
 
-  private Owner service(ApiPath path) {
+  private Owner findService(ApiPath path) {
     return owners.present().stream()
         .filter(
             owner ->

@@ -1,43 +1,42 @@
 package io.clusterapi.gateway.http;
 
-import io.clusterapi.gateway.access.Right;
-import io.clusterapi.gateway.access.User;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Kind;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Keeps namespaces in step with what is in them: the first object makes its namespace, and one that
- * is being deleted takes no new objects.
+ * Checks writes against the state of their namespace. The first object creates its namespace, and a
+ * namespace that is being deleted takes no new objects.
  */
 final class NamespaceGuard {
-  private static final String APPLY = "application/apply-patch";
-
   private final Namespaces namespaces;
-  private final OwnerClient client;
+  private final Forwarding forwarding;
 
-  NamespaceGuard(Namespaces namespaces, OwnerClient client) {
+  NamespaceGuard(Namespaces namespaces, Forwarding forwarding) {
     this.namespaces = namespaces;
-    this.client = client;
+    this.forwarding = forwarding;
   }
 
   /**
-   * To be asked before a request is forwarded.
+   * Checks a request before it is forwarded.
    *
-   * @return usually complete; fails with 403 when the request would create something in a namespace
-   *     that is being deleted, 404 when there is no such namespace, 409 when the request would
-   *     delete all objects of a kind too early
+   * @return usually complete; fails with 403 if the request would create an object in a namespace
+   *     that is being deleted, 404 if there is no such namespace, 409 if the request would delete
+   *     all objects of a kind too early
    */
-  Future<Void> admit(RoutingContext context, Kind kind, ApiPath path, Right right, User user) {
-    if (!kind.namespaced()) {
-      return kind.kind().equals("Namespace") ? namespaces.settled() : Future.succeededFuture();
+  Future<Void> admit(RoutingContext context, ApiCall call) {
+    Kind kind = call.kind();
+    String namespace = call.namespace();
+    if (!kind.namespaced() || namespace.isEmpty()) {
+      return kind.kind().equals("Namespace")
+          ? namespaces.awaitCreations()
+          : Future.succeededFuture();
     }
-    if (right.verb().equals("deletecollection")
-        && !path.namespace().map(namespace -> namespaces.mayEmpty(namespace, kind)).orElse(true)) {
+    if (call.method().equals("DELETE")
+        && call.path().collection()
+        && !namespaces.mayEmpty(namespace, kind)) {
       return Future.failedFuture(
           ApiFailure.conflict(
               kind,
@@ -45,55 +44,38 @@ final class NamespaceGuard {
               "%s are deleted when the clusters of the namespace are gone"
                   .formatted(kind.resourceName())));
     }
-    HttpServerRequest request = context.request();
-    boolean creates = right.verb().equals("create");
-    boolean mayCreate = creates || (right.verb().equals("patch") && isApply(request));
-    if (!mayCreate || path.namespace().isEmpty()) {
+    if (!call.mayCreate()) {
       return Future.succeededFuture();
     }
-    String namespace = path.namespace().get();
-    if (namespaces.isMissing(namespace)) {
-      return Future.failedFuture(
-          ApiFailure.of(
-              404,
-              "NotFound",
-              "namespaces \"%s\" not found: create it in the host cluster".formatted(namespace)));
+    if (namespaces.isTerminating(namespace)) {
+      return refuseCreation(call);
     }
-    if (!namespaces.isTerminating(namespace)) {
-      if (request.getParam("dryRun") == null) {
-        context.addEndHandler(done -> stored(request, namespace));
-      }
-      return Future.succeededFuture();
+    if (!call.isDryRun()) {
+      context.addEndHandler(
+          done -> {
+            if (context.response().getStatusCode() < 300) {
+              namespaces.recordUse(namespace, kind.owner());
+            }
+          });
     }
-    return creates
-        ? Future.failedFuture(refusal(path, namespace))
-        : client
-            .send(kind, HttpMethod.GET, request.path(), null, null, user.name())
-            .compose(
-                found ->
-                    found.code() == 404
-                        ? Future.failedFuture(refusal(path, namespace))
-                        : Future.succeededFuture());
+    return namespaces.checkExists(namespace);
   }
 
-  private void stored(HttpServerRequest request, String namespace) {
-    int code = request.response().getStatusCode();
-    if (code == 200 || code == 201) {
-      namespaces.used(namespace);
-    }
-  }
-
-  private static boolean isApply(HttpServerRequest request) {
-    String type = request.getHeader("Content-Type");
-    return type != null && type.startsWith(APPLY);
-  }
-
-  private static ApiFailure refusal(ApiPath path, String namespace) {
-    return ApiFailure.forbidden(
-        path.group(),
-        path.resource(),
-        path.name(),
-        "unable to create new content in namespace %s because it is being terminated"
-            .formatted(namespace));
+  /** Refuses a create, and an apply of an object that does not exist. */
+  private Future<Void> refuseCreation(ApiCall call) {
+    ApiPath path = call.path();
+    Future<Void> refusal =
+        Future.failedFuture(
+            ApiFailure.forbidden(
+                path.group(),
+                path.resource(),
+                path.name(),
+                "unable to create new content in namespace %s because it is being terminated"
+                    .formatted(call.namespace())));
+    return call.isApply()
+        ? forwarding
+            .send(ApiCall.of("GET", call.kind(), path, call.user()))
+            .compose(found -> found.code() == 404 ? refusal : Future.succeededFuture())
+        : refusal;
   }
 }

@@ -1,17 +1,17 @@
 package io.clusterapi.gateway.http;
 
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Owner;
 import io.vertx.core.Future;
 
-/** What has to be known of namespaces to serve the objects in them. */
+/** The state of the namespaces, as far as requests on their objects depend on it. */
 public interface Namespaces {
-
-  /** Whether a namespace is being deleted, and takes nothing new. */
+  /** Whether a namespace is being deleted, and so takes no new objects. */
   boolean isTerminating(String namespace);
 
-  /** Whether there is a host cluster that has no such namespace, so that nothing can be in it. */
-  default boolean isMissing(String namespace) {
-    return false;
+  /** Fails with 404 if there is a host cluster and it has no such namespace. */
+  default Future<Void> checkExists(String namespace) {
+    return Future.succeededFuture();
   }
 
   /**
@@ -22,9 +22,9 @@ public interface Namespaces {
     return true;
   }
 
-  /** An object was stored in a namespace, which now exists if it did not before. */
-  void used(String namespace);
+  /** Records that a service has stored an object in a namespace, and creates the Namespace. */
+  void recordUse(String namespace, Owner owner);
 
-  /** Done when each namespace that was used has its object. */
-  Future<Void> settled();
+  /** Completes when each used namespace has its Namespace object. */
+  Future<Void> awaitCreations();
 }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Where the owners answer and what to show them, read from the configuration once. */
+/** The addresses of the owners and the clients that call them, configured once. */
 @Singleton
 public class OwnerConnections {
   private final Owners owners;

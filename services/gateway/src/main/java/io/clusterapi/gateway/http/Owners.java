@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Where each service answers ({@code capi.services.OWNER.url}). */
+/** The address of each service ({@code capi.services.OWNER.url}). */
 public final class Owners {
   private static final Set<String> SCHEMES = Set.of("http", "https");
 
   private final Map<Owner, URI> urls = new TreeMap<>();
 
   /**
-   * @param configured base URLs; owners without one are not part of this installation
+   * @param configured base URLs; an owner without a URL is not part of this installation
    * @throws IllegalStateException when a URL is not of the form {@code http://host:port} or {@code
    *     https://host:port}
    */
@@ -27,18 +27,18 @@ public final class Owners {
           try {
             url = URI.create(text);
           } catch (IllegalArgumentException e) {
-            throw wrong(owner, text);
+            throw invalidUrl(owner, text);
           }
           if (!SCHEMES.contains(String.valueOf(url.getScheme()))
               || url.getHost() == null
               || url.getPort() < 0) {
-            throw wrong(owner, text);
+            throw invalidUrl(owner, text);
           }
           urls.put(owner, url);
         });
   }
 
-  /** The configuration key that says where an owner answers. */
+  /** The configuration key of an owner's address. */
   public static String key(Owner owner) {
     return "capi.services." + owner.name().toLowerCase(Locale.ROOT) + ".url";
   }
@@ -52,7 +52,7 @@ public final class Owners {
   }
 
   /**
-   * Where the owner of a kind answers.
+   * The address of a kind's owner.
    *
    * @throws ApiFailure 404 when it is not part of this installation
    */
@@ -72,7 +72,7 @@ public final class Owners {
     return urls.get(owner);
   }
 
-  private static IllegalStateException wrong(Owner owner, String text) {
+  private static IllegalStateException invalidUrl(Owner owner, String text) {
     return new IllegalStateException(
         key(owner) + ": wanted http://HOST:PORT or https://HOST:PORT, found \"" + text + "\"");
   }

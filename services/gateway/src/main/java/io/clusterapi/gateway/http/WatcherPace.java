@@ -9,58 +9,56 @@ import java.time.Duration;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps a watch to what its client reads: what feeds it waits while the client takes nothing, and
- * one that takes nothing for long is cut. It goes on from the last version it has seen. Without
- * this 1,000 clients that do not read held all the memory the gateway has beside its heap, 130 KB
- * each, and nobody was answered any more.
+ * Slows a watch to the pace of its client. The source pauses while the client does not read, and
+ * the watch is closed after a timeout; the client then resumes from its last version. Without this,
+ * 1,000 clients that did not read took 130 KB each and exhausted the gateway's direct memory.
  */
 final class WatcherPace {
-  /** Reading four kilobytes ends it; a client that is only slow is not cut. */
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  /** Reading four kilobytes resets the timeout, so a slow client keeps its watch. */
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final Logger LOG = Logger.getLogger(WatcherPace.class);
-  private static final int MOST_QUEUED = 8 << 10;
+  private static final int MAX_QUEUED_BYTES = 8 << 10;
 
   private final Vertx vertx;
   private final HttpServerRequest request;
   private final HttpServerResponse response;
-  private final Duration patience;
-  private boolean held;
+  private final Duration timeout;
+  private boolean paused;
 
   /**
-   * @param patience how long a client may take nothing
+   * @param timeout how long a client may read nothing
    */
-  WatcherPace(Vertx vertx, HttpServerRequest request, Duration patience) {
+  WatcherPace(Vertx vertx, HttpServerRequest request, Duration timeout) {
     this.vertx = vertx;
     this.request = request;
     this.response = request.response();
-    this.patience = patience;
-    response.setWriteQueueMaxSize(MOST_QUEUED);
+    this.timeout = timeout;
+    response.setWriteQueueMaxSize(MAX_QUEUED_BYTES);
   }
 
-  /** To be called after each write, on the response's own context. */
-  void wrote(Runnable pause, Runnable resume) {
-    if (held || !response.writeQueueFull()) {
+  /** Pauses the source if the client is behind. Call it after each write, on the same context. */
+  void throttle(Runnable pause, Runnable resume) {
+    if (paused || !response.writeQueueFull()) {
       return;
     }
-    held = true;
+    paused = true;
     pause.run();
-    long timer = vertx.setTimer(patience.toMillis(), over -> cut());
+    long timer = vertx.setTimer(timeout.toMillis(), over -> close());
     response.drainHandler(
         drained -> {
           vertx.cancelTimer(timer);
-          held = false;
+          paused = false;
           resume.run();
         });
   }
 
-  private void cut() {
-    if (held && !response.closed()) {
-      LOG.debugf("closing a watch whose client has read nothing for %d s", patience.toSeconds());
+  private void close() {
+    if (paused && !response.closed()) {
+      LOG.debugf("closing a watch whose client has read nothing for %d s", timeout.toSeconds());
       if (request.connection() instanceof ConnectionBase connection
           && request.version() != HttpVersion.HTTP_2) {
-        // A reset waits until all that was written has gone, which is what does not happen here;
-        // this one for 3 s, the time TLS has to say goodbye.
+        // A reset would wait for the unsent data forever. Closing waits only 3 s, for TLS.
         connection.channelHandlerContext().close();
       } else {
         response.reset();

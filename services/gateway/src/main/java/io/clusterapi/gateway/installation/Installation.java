@@ -22,24 +22,27 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * The objects that say what is installed: the definition of each kind that is served, with
- * upstream's contract labels, and the providers that run.
+ * The objects that describe the installation: a definition for each served kind, with upstream's
+ * contract labels, and the providers.
  */
 final class Installation {
   private static final String CLUSTERCTL = "clusterctl.cluster.x-k8s.io";
   private static final String INVENTORY = "clusterctl.cluster.x-k8s.io/core";
   private static final String PROVIDER = "cluster.x-k8s.io/provider";
 
+  /** All services share this namespace. */
+  private static final String NAMESPACE = "capi-system";
+
   private final List<Kind> kinds;
   private final String version;
   private final String created;
 
-  /** Text takes a tenth of the memory of trees, and hardly anybody asks. */
+  /** Kept as JSON text, which takes a tenth of the memory of trees. Few clients read them. */
   private volatile List<byte[]> definitions;
 
   /**
-   * @param kinds that are served
-   * @param version of the project
+   * @param kinds the served kinds
+   * @param version the project's version
    */
   Installation(Collection<Kind> kinds, String version, Instant started) {
     this.kinds =
@@ -51,10 +54,7 @@ final class Installation {
     this.created = started.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  /**
-   * The same for the same installation: who comes with another one has missed something and has to
-   * list again.
-   */
+  /** A hash of the installation. A client with another version has to list again. */
   String resourceVersion() {
     CRC32 crc = new CRC32();
     crc.update(version.getBytes(StandardCharsets.UTF_8));
@@ -62,7 +62,7 @@ final class Installation {
     return Long.toString(1 + crc.getValue());
   }
 
-  /** All objects of one of {@link InstallationKinds}; may read files. */
+  /** All objects of a kind in {@link InstallationKinds}; may read files. */
   List<ObjectNode> objects(Kind kind) {
     if (kind.equals(InstallationKinds.DEFINITION)) {
       return definitions().stream().map(Installation::read).toList();
@@ -84,31 +84,32 @@ final class Installation {
     try {
       return (ObjectNode) Mapper.json().readTree(json);
     } catch (IOException e) {
-      throw new UncheckedIOException("what was written cannot be read", e);
+      throw new UncheckedIOException("cannot parse a cached definition", e);
     }
   }
 
   private ObjectNode definition(Kind kind, ObjectMapper yaml) {
-    ObjectNode definition = kind.owner() == Owner.GATEWAY ? open(kind) : generated(kind, yaml);
+    ObjectNode definition =
+        kind.owner() == Owner.GATEWAY ? buildOpen(kind) : readGenerated(kind, yaml);
     ObjectNode metadata = (ObjectNode) definition.get("metadata");
     if (kind.equals(InstallationKinds.PROVIDER)) {
       metadata.putObject("labels").put(INVENTORY, "inventory");
     } else {
       metadata.withObject("/labels").put(CLUSTERCTL, "").put(PROVIDER, Providers.of(kind).label());
     }
-    complete(metadata);
+    addServerFields(metadata);
     ((ObjectNode) definition.get("spec")).putObject("conversion").put("strategy", "None");
     ObjectNode status = definition.putObject("status");
     status.set("acceptedNames", definition.at("/spec/names"));
     status.putArray("storedVersions").add(kind.storageVersion());
     ArrayNode conditions = status.putArray("conditions");
-    condition(conditions, "NamesAccepted", "NoConflicts", "no conflicts found");
-    condition(conditions, "Established", "InitialNamesAccepted", "the kind is served");
+    addCondition(conditions, "NamesAccepted", "NoConflicts", "no conflicts found");
+    addCondition(conditions, "Established", "InitialNamesAccepted", "the kind is served");
     return definition;
   }
 
-  /** As it is generated from the types and kept in {@code deploy/kubernetes/crds}. */
-  private static ObjectNode generated(Kind kind, ObjectMapper yaml) {
+  /** Reads the generated definition from {@code deploy/kubernetes/crds}. */
+  private static ObjectNode readGenerated(Kind kind, ObjectMapper yaml) {
     String file = "/crds/" + kind.resourceName() + ".yaml";
     try (InputStream in = Kind.class.getResourceAsStream(file)) {
       return (ObjectNode) yaml.readTree(in);
@@ -117,8 +118,8 @@ final class Installation {
     }
   }
 
-  /** Of a kind of the gateway's own, whose objects have whatever fields they have. */
-  private static ObjectNode open(Kind kind) {
+  /** Builds the definition of a kind of the gateway itself, which allows any fields. */
+  private static ObjectNode buildOpen(Kind kind) {
     ObjectNode definition = Mapper.json().createObjectNode();
     definition.put("apiVersion", "apiextensions.k8s.io/v1").put("kind", "CustomResourceDefinition");
     definition.putObject("metadata").put("name", kind.resourceName());
@@ -142,7 +143,7 @@ final class Installation {
     return definition;
   }
 
-  private void condition(ArrayNode conditions, String type, String reason, String message) {
+  private void addCondition(ArrayNode conditions, String type, String reason, String message) {
     conditions
         .addObject()
         .put("type", type)
@@ -156,20 +157,20 @@ final class Installation {
     ObjectNode object = Mapper.json().createObjectNode();
     object.put("apiVersion", "clusterctl.cluster.x-k8s.io/v1alpha3").put("kind", "Provider");
     ObjectNode metadata = object.putObject("metadata");
-    metadata.put("name", provider.label()).put("namespace", provider.namespace());
+    metadata.put("name", provider.label()).put("namespace", NAMESPACE);
     metadata
         .putObject("labels")
         .put(CLUSTERCTL, "")
         .put(INVENTORY, "inventory")
         .put(PROVIDER, provider.label());
-    complete(metadata);
+    addServerFields(metadata);
     return object
         .put("providerName", provider.provider())
         .put("type", provider.type())
         .put("version", "v" + version);
   }
 
-  private void complete(ObjectNode metadata) {
+  private void addServerFields(ObjectNode metadata) {
     JsonNode name = metadata.path("name");
     metadata
         .put(

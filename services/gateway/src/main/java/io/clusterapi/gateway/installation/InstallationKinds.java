@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Optional;
 
-/** Kinds that the gateway answers by itself. They are read and never written. */
+/** The read-only kinds that the gateway serves by itself. */
 public final class InstallationKinds {
-  /** What defines each kind; clients find versions and contracts by its labels. */
+  /** The definition of each kind. Clients find versions and contracts by its labels. */
   static final Kind DEFINITION =
       kind(
           "apiextensions.k8s.io",
@@ -36,7 +36,7 @@ public final class InstallationKinds {
               new Column("Provider", "string", ".providerName", 0),
               new Column("Version", "string", ".version", 0)));
 
-  /** There are none, and upstream's client does not go on without a list that says so. */
+  /** Machine pools are not supported, but upstream's clusterctl needs an empty list of them. */
   public static final Kind MACHINE_POOL =
       kind(
           Groups.CLUSTER,

@@ -37,8 +37,8 @@ public final class InstallationReader {
   private final Clock clock;
 
   /**
-   * @param kinds that are served
-   * @param version of the project
+   * @param kinds the served kinds
+   * @param version the project's version
    */
   public InstallationReader(Vertx vertx, Collection<Kind> kinds, String version, Clock clock) {
     this.vertx = vertx;
@@ -46,7 +46,7 @@ public final class InstallationReader {
     this.clock = clock;
   }
 
-  /** The kind a path names, if it is one of these. */
+  /** The installation kind that a path names, if any. */
   public static Optional<Kind> find(ApiPath path) {
     return InstallationKinds.ALL.stream()
         .filter(kind -> kind.group().equals(path.group()) && kind.plural().equals(path.resource()))
@@ -57,7 +57,7 @@ public final class InstallationReader {
   /**
    * Answers a request.
    *
-   * @return fails with {@link ApiFailure}: 405 for what is no read, 404 for what is not there
+   * @return fails with {@link ApiFailure}: 405 for a write, 404 for an unknown object
    */
   public Future<Void> answer(
       HttpServerRequest request, Kind kind, ApiPath path, Map<String, String> query) {
@@ -87,7 +87,7 @@ public final class InstallationReader {
                 installation.objects(kind).stream()
                     .filter(labels::matches)
                     .filter(fields::matches)
-                    .filter(object -> concerns(path, object))
+                    .filter(object -> matchesPath(path, object))
                     .toList(),
             false)
         .map(
@@ -100,23 +100,42 @@ public final class InstallationReader {
                 throw ApiFailure.notFound(kind, path.name());
               }
               Shaping shaping = new Shaping(kind, path, query, representation);
-              ObjectNode body = path.collection() ? shaping.list(found) : shaping.one(found.get(0));
+              ObjectNode body =
+                  path.collection() ? shaping.list(found) : shaping.single(found.get(0));
               ResponseWriter.write(vertx, request.response(), representation, 200, body, List.of());
               return null;
             });
   }
 
-  private static boolean concerns(ApiPath path, ObjectNode object) {
+  /** Brings the items of a list into the shape that a request asks for. A Status has no items. */
+  public ObjectNode shapeList(
+      Kind kind,
+      ApiPath path,
+      Map<String, String> query,
+      Representation representation,
+      ObjectNode list) {
+    ObjectNode shaped =
+        new Shaping(kind, path, query, representation)
+            .list(list.path("items").valueStream().map(ObjectNode.class::cast).toList());
+    // Without a version from the owner, a watch must start from the current objects.
+    shaped.putObject("metadata").put("resourceVersion", "0");
+    if (list.has("items")) {
+      shaped.set("metadata", list.get("metadata"));
+    }
+    return shaped;
+  }
+
+  private static boolean matchesPath(ApiPath path, ObjectNode object) {
     JsonNode metadata = object.path("metadata");
     return (path.namespace().isEmpty()
             || path.namespace().get().equals(metadata.path("namespace").asText()))
         && (path.collection() || path.name().equals(metadata.path("name").asText()));
   }
 
-  /** Nothing ever changes while a gateway runs: a watch tells what there is, and stays. */
+  /** The objects never change while a gateway runs. A watch sends them and then stays silent. */
   private void watch(HttpServerRequest request, Shaping shaping, List<ObjectNode> found) {
     Map<String, String> query = shaping.query;
-    long seconds = seconds(query.get("timeoutSeconds"));
+    long seconds = parseTimeout(query.get("timeoutSeconds"));
     HttpServerResponse response = request.response();
     response.putHeader("Content-Type", shaping.representation.contentType());
     response.putHeader("Cache-Control", "no-cache, private");
@@ -132,7 +151,7 @@ public final class InstallationReader {
       return;
     }
     if (initialEvents || (fresh && !query.containsKey("sendInitialEvents"))) {
-      found.forEach(object -> response.write(shaping.event("ADDED", shaping.one(object))));
+      found.forEach(object -> response.write(shaping.event("ADDED", shaping.single(object))));
     }
     if (initialEvents && ListOptions.flag(query, "allowWatchBookmarks")) {
       response.write(shaping.event("BOOKMARK", shaping.bookmark()));
@@ -141,7 +160,7 @@ public final class InstallationReader {
     response.closeHandler(gone -> vertx.cancelTimer(timer));
   }
 
-  private static long seconds(String timeout) {
+  private static long parseTimeout(String timeout) {
     try {
       long seconds = timeout == null ? 0 : Long.parseLong(timeout);
       return seconds > 0 ? Math.min(seconds, WATCH_SECONDS) : WATCH_SECONDS;
@@ -150,7 +169,7 @@ public final class InstallationReader {
     }
   }
 
-  /** Objects in the version and shape a request wants. */
+  /** Brings objects into the version and shape that a request asks for. */
   private final class Shaping {
     private final Kind kind;
     private final ApiPath path;
@@ -164,7 +183,7 @@ public final class InstallationReader {
       this.representation = representation;
     }
 
-    ObjectNode one(ObjectNode object) {
+    ObjectNode single(ObjectNode object) {
       return switch (representation.shape()) {
         case OBJECT -> object;
         case METADATA -> Tables.metadataOnly(object);
@@ -182,7 +201,7 @@ public final class InstallationReader {
       list.put("apiVersion", partial ? "meta.k8s.io/v1" : path.apiVersion());
       list.set("metadata", metadata());
       ArrayNode items = list.putArray("items");
-      found.forEach(object -> items.add(one(object)));
+      found.forEach(object -> items.add(single(object)));
       return list;
     }
 
@@ -193,7 +212,7 @@ public final class InstallationReader {
       metadata.putNull("creationTimestamp");
       metadata.putObject("annotations").put("k8s.io/initial-events-end", "true");
       last.set("metadata", metadata);
-      return representation.shape() == Shape.TABLE ? table(List.of()) : one(last);
+      return representation.shape() == Shape.TABLE ? table(List.of()) : single(last);
     }
 
     Buffer event(String type, ObjectNode object) {

@@ -10,22 +10,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One of upstream's providers, for which a service stands.
+ * The upstream provider that a service stands for.
  *
  * @param label name of the Provider, and value of the label on its objects
  */
-record Providers(String label, String provider, String type, String namespace) {
-  private static final Providers CORE =
-      new Providers("cluster-api", "cluster-api", "CoreProvider", "capi-system");
+record Providers(String label, String provider, String type) {
+  private static final Providers CORE = new Providers("cluster-api", "cluster-api", "CoreProvider");
   private static final Providers BOOTSTRAP =
-      new Providers(
-          "bootstrap-kubeadm", "kubeadm", "BootstrapProvider", "capi-kubeadm-bootstrap-system");
+      new Providers("bootstrap-kubeadm", "kubeadm", "BootstrapProvider");
   private static final Providers CONTROL_PLANE =
-      new Providers(
-          "control-plane-kubeadm",
-          "kubeadm",
-          "ControlPlaneProvider",
-          "capi-kubeadm-control-plane-system");
+      new Providers("control-plane-kubeadm", "kubeadm", "ControlPlaneProvider");
 
   /** The provider a kind belongs to. */
   static Providers of(Kind kind) {
@@ -47,9 +41,6 @@ record Providers(String label, String provider, String type, String namespace) {
 
   private static Providers infrastructure(ProviderDescriptor provider) {
     return new Providers(
-        "infrastructure-" + provider.name(),
-        provider.name(),
-        "InfrastructureProvider",
-        provider.namespace());
+        "infrastructure-" + provider.name(), provider.name(), "InfrastructureProvider");
   }
 }

@@ -1,2 +1,2 @@
-/** What the installation consists of, as objects clients look for: definitions and providers. */
+/** Describes the installation in the objects that clients look for: definitions and providers. */
 package io.clusterapi.gateway.installation;

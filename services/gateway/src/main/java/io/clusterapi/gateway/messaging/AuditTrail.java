@@ -21,10 +21,10 @@ import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 import org.jboss.logging.Logger;
 
 /**
- * Publishes who changed what on {@code capi.audit.v1}: never a body.
+ * Publishes the user and the target of each change on {@code capi.audit.v1}, without the body.
  *
- * <p>The API answers whether or not Kafka does. What cannot be published is logged and counted
- * ({@code capi_audit_lost_total}).
+ * <p>The API answers whether or not Kafka does. An event that cannot be published is logged and
+ * counted ({@code capi_audit_lost_total}).
  */
 @ApplicationScoped
 public class AuditTrail implements Gateway.AccessLog {
@@ -43,7 +43,7 @@ public class AuditTrail implements Gateway.AccessLog {
   }
 
   @Override
-  public void accessed(User user, Right right, int code) {
+  public void record(User user, Right right, int code) {
     Audited event =
         Audited.newBuilder()
             .setId(UUID.randomUUID().toString())
@@ -80,13 +80,13 @@ public class AuditTrail implements Gateway.AccessLog {
                           .withHeaders(headers)
                           .build()))
           .subscribe()
-          .with(done -> {}, failure -> lose(event, failure));
+          .with(done -> {}, failure -> reportLoss(event, failure));
     } catch (RuntimeException e) {
-      lose(event, e);
+      reportLoss(event, e);
     }
   }
 
-  private void lose(Audited event, Throwable failure) {
+  private void reportLoss(Audited event, Throwable failure) {
     lost.increment();
     LOG.warnf(
         "audit event lost (%s): %s %s %s/%s answered %d to %s",

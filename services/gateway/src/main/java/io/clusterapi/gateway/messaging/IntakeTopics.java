@@ -16,13 +16,13 @@ import java.util.concurrent.TimeoutException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
-/** The topics manifests come in by and results go out by, before the channels connect. */
+/** Creates the topics for manifests and their results before the channels connect. */
 @ApplicationScoped
 class IntakeTopics {
   private static final Logger LOG = Logger.getLogger(IntakeTopics.class);
 
-  /** The API must come up without Kafka, and soon. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  /** The API must start soon even without Kafka. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final KafkaSetup setup;
 
@@ -36,9 +36,9 @@ class IntakeTopics {
 
   void create(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event) {
     try {
-      setup.run(PATIENCE);
+      setup.run(TIMEOUT);
     } catch (WrongSetting e) {
-      // Quarkus prints the message of this one, and nothing else.
+      // Quarkus prints only the message of this exception.
       throw new ConfigurationException(e.getMessage());
     } catch (TimeoutException e) {
       LOG.warnf("Kafka does not answer; until it does, only the HTTP API takes manifests");

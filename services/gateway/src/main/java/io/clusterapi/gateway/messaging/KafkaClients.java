@@ -13,9 +13,9 @@ import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * The properties all Kafka clients of the gateway are made from: what {@code capi.kafka.*} says,
- * and above it any {@code kafka.*} key. Services with a store have the same in the control loop,
- * which the gateway is built without.
+ * The properties of all Kafka clients of the gateway: those from {@code capi.kafka.*}, overridden
+ * by any {@code kafka.*} key. The other services get the same from the control loop, which the
+ * gateway does not include.
  */
 @Singleton
 class KafkaClients {

@@ -8,73 +8,73 @@ import io.clusterapi.events.ManifestResult;
 import io.clusterapi.events.Outcome;
 import io.clusterapi.gateway.access.Right;
 import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.http.Answer;
+import io.clusterapi.gateway.http.ApiCall;
+import io.clusterapi.gateway.http.Forwarding;
 import io.clusterapi.gateway.http.Gateway;
-import io.clusterapi.gateway.http.HostObjects;
 import io.clusterapi.gateway.http.Namespaces;
-import io.clusterapi.gateway.http.OwnerClient;
+import io.clusterapi.gateway.http.Writes;
+import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.ManifestTooLarge;
 import io.clusterapi.model.manifest.Manifests;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** Applies or deletes the objects of a submission over the same API everybody uses. */
+/** Applies or deletes the objects of a submission with the same admission as over HTTP. */
 final class ManifestApplier {
   static final String MANAGER = "capi-manifests";
 
-  /** On whose behalf: a topic does not tell who wrote to it. */
+  /** The user of all submissions, since a record does not name its author. */
   private static final User USER = new User("system:capi:manifests", "", List.of());
 
   private static final long FIRST_PAUSE_MILLIS = 250;
   private static final long LONGEST_PAUSE_MILLIS = 5_000;
 
   private final Vertx vertx;
-  private final OwnerClient owners;
+  private final Forwarding owners;
+  private final Writes writes;
   private final Namespaces namespaces;
-  private final HostObjects host;
+
   private final Gateway.AccessLog accessLog;
   private final int maxBytes;
   private final Duration retryFor;
 
   /**
-   * @param accessLog told of every change, as of those over HTTP
-   * @param retryFor how long an owner that is away is tried again, before the object is refused
+   * @param accessLog records each change, as for requests over HTTP
+   * @param retryFor how long to retry while an owner is down, before the object is refused
    */
   ManifestApplier(
       Vertx vertx,
-      OwnerClient owners,
+      Forwarding owners,
+      Writes writes,
       Namespaces namespaces,
-      HostObjects host,
       Gateway.AccessLog accessLog,
       int maxBytes,
       Duration retryFor) {
     this.vertx = vertx;
     this.owners = owners;
     this.namespaces = namespaces;
-    this.host = host;
+    this.writes = writes;
     this.accessLog = accessLog;
     this.maxBytes = maxBytes;
     this.retryFor = retryFor;
   }
 
-  /** One result per object, in order; a single one with document -1 when nothing can be read. */
+  /** Returns a result for each object. An unreadable manifest gives one result, for document -1. */
   Future<List<ManifestResult>> run(Submission submission) {
     List<ManifestObject> objects;
     try {
@@ -107,14 +107,14 @@ final class ManifestApplier {
                   "BadRequest",
                   "the manifest holds no object")));
     }
-    // By a clock nobody sets: one that steps an hour forward would refuse what is tried just now.
+    // A monotonic clock: a jump of the wall clock must not end the retries.
     long deadline = System.nanoTime() + retryFor.toNanos();
     Future<List<ManifestResult>> results = Future.succeededFuture(new ArrayList<>());
     for (ManifestObject object : objects) {
       results =
           results.compose(
               done ->
-                  one(submission, object, deadline)
+                  submit(submission, object, deadline)
                       .map(
                           result -> {
                             done.add(result);
@@ -137,7 +137,8 @@ final class ManifestApplier {
         .build();
   }
 
-  private Future<ManifestResult> one(Submission submission, ManifestObject object, long deadline) {
+  private Future<ManifestResult> submit(
+      Submission submission, ManifestObject object, long deadline) {
     ManifestResult.Builder result =
         ManifestResult.newBuilder()
             .setSubmission(submission.id())
@@ -147,7 +148,7 @@ final class ManifestApplier {
             .setName(object.name());
     Optional<Kind> found = Kinds.findByApiVersion(object.apiVersion(), object.kind());
     if (found.isEmpty()) {
-      return refused(
+      return refuse(
           result,
           404,
           "NotFound",
@@ -156,7 +157,7 @@ final class ManifestApplier {
     }
     Kind kind = found.get();
     if (kind.group().equals(Groups.CORE) && kind.kind().equals("Secret")) {
-      return refused(
+      return refuse(
           result,
           403,
           "Forbidden",
@@ -164,7 +165,7 @@ final class ManifestApplier {
               + "and assume that everybody who reads this topic knows its contents");
     }
     if (object.name().isEmpty()) {
-      return refused(
+      return refuse(
           result, 422, "Invalid", "metadata.name: Required value: a submission names its objects");
     }
     String namespace = "";
@@ -173,89 +174,73 @@ final class ManifestApplier {
     }
     result.setNamespace(namespace);
     if (submission.action() == ManifestAction.APPLY && namespaces.isTerminating(namespace)) {
-      return refused(
+      return refuse(
           result, 403, "Forbidden", "the namespace %s is being deleted".formatted(namespace));
     }
-    String path = path(kind, object.apiVersion(), namespace, object.name());
-    if (submission.action() == ManifestAction.DELETE) {
-      return delete(kind, path, submission, result, deadline);
-    }
-    Future<Void> certificates =
-        kind.kind().equals("Cluster")
-            ? host.beforeCluster(namespace, object.name())
-            : Future.succeededFuture();
-    return certificates.transform(
-        known ->
-            known.succeeded()
-                ? apply(kind, path, object.tree(), submission, result, deadline)
-                : refused(
-                    result,
-                    503,
-                    "ServiceUnavailable",
-                    "cannot look for the cluster's certificates in the host cluster (%s); send the manifest again"
-                        .formatted(known.cause().getMessage())));
+    String version = object.apiVersion().substring(object.apiVersion().indexOf('/') + 1);
+    ApiPath path =
+        new ApiPath(
+            kind.group(),
+            version,
+            Optional.of(namespace).filter(text -> !text.isEmpty()),
+            kind.plural(),
+            object.name(),
+            "");
+    return submission.action() == ManifestAction.DELETE
+        ? delete(newCall("DELETE", kind, path, submission), result, deadline)
+        : apply(
+            newCall("PATCH", kind, path, submission).withBody(ApiCall.APPLY, object.tree()),
+            result,
+            deadline);
   }
 
-  private Future<ManifestResult> apply(
-      Kind kind,
-      String path,
-      ObjectNode object,
-      Submission submission,
-      ManifestResult.Builder result,
-      long deadline) {
-    String query =
-        "?fieldManager="
-            + MANAGER
-            + "&force=true&fieldValidation=Strict"
-            + (submission.dryRun() ? "&dryRun=All" : "");
-    return send(kind, HttpMethod.GET, path, null, null, deadline)
+  private static ApiCall newCall(String method, Kind kind, ApiPath path, Submission submission) {
+    ApiCall call = ApiCall.of(method, kind, path, USER);
+    return submission.dryRun() ? call.withParameter("dryRun", "All") : call;
+  }
+
+  private Future<ManifestResult> apply(ApiCall call, ManifestResult.Builder result, long deadline) {
+    ApiCall apply =
+        call.withParameter("fieldManager", MANAGER)
+            .withParameter("force", "true")
+            .withParameter("fieldValidation", "Strict");
+    return retry(
+            () -> owners.send(ApiCall.of("GET", call.kind(), call.path(), USER)),
+            deadline,
+            FIRST_PAUSE_MILLIS)
         .compose(
             before ->
-                write(
-                        kind,
-                        HttpMethod.PATCH,
-                        path,
-                        query,
-                        "application/apply-patch+yaml",
-                        Mapper.toBytes(object),
-                        deadline)
+                write(apply, deadline)
                     .map(
                         reply -> {
                           if (!reply.ok()) {
-                            return refused(result, reply);
+                            return refuse(result, reply);
                           }
-                          if (kind.namespaced() && !submission.dryRun()) {
-                            namespaces.used(ApiPath.parse(path).orElseThrow().namespace().get());
+                          if (call.kind().namespaced() && !call.isDryRun()) {
+                            namespaces.recordUse(call.namespace(), call.kind().owner());
                           }
                           String version = version(reply.body());
-                          // A dry run gives no new version, only what would be stored.
+                          // A dry run gives the resulting object, but no new version.
                           boolean unchanged =
                               before.ok()
-                                  && (submission.dryRun()
+                                  && (call.isDryRun()
                                       ? before.body().equals(reply.body())
                                       : version(before.body()).equals(version));
                           return result
                               .setOutcome(unchanged ? Outcome.UNCHANGED : Outcome.ACCEPTED)
                               .setCode(reply.code())
-                              .setResourceVersion(number(version))
+                              .setResourceVersion(parseVersion(version))
                               .build();
                         }));
   }
 
   private Future<ManifestResult> delete(
-      Kind kind, String path, Submission submission, ManifestResult.Builder result, long deadline) {
-    return write(
-            kind,
-            HttpMethod.DELETE,
-            path,
-            submission.dryRun() ? "?dryRun=All" : "",
-            null,
-            null,
-            deadline)
+      ApiCall call, ManifestResult.Builder result, long deadline) {
+    return write(call, deadline)
         .map(
             reply -> {
               if (reply.code() == 404) {
-                // Submissions may be delivered twice: what is gone already is no error.
+                // Submissions may be delivered twice: an object that is already gone is no error.
                 return result
                     .setOutcome(Outcome.UNCHANGED)
                     .setCode(404)
@@ -265,40 +250,34 @@ final class ManifestApplier {
               }
               return reply.ok()
                   ? result.setOutcome(Outcome.ACCEPTED).setCode(reply.code()).build()
-                  : refused(result, reply);
+                  : refuse(result, reply);
             });
   }
 
-  /** Sends what changes something, and tells the audit trail how it ended. */
-  private Future<OwnerClient.Reply> write(
-      Kind kind,
-      HttpMethod method,
-      String path,
-      String query,
-      String contentType,
-      byte[] body,
-      long deadline) {
-    Right right = Right.of(method.name(), ApiPath.parse(path).orElseThrow(), Map.of());
-    return send(kind, method, path + query, contentType, body, deadline)
-        .onSuccess(reply -> accessLog.accessed(USER, right, reply.code()));
+  /** Sends a write, and records its result in the audit trail. */
+  private Future<Answer> write(ApiCall call, long deadline) {
+    Right right = Right.of(call.method(), call.path(), Map.of());
+    return retry(() -> checkNamespaceAndSend(call), deadline, FIRST_PAUSE_MILLIS)
+        .onSuccess(reply -> accessLog.record(USER, right, reply.code()));
   }
 
-  /** Sends, and tries again with growing pauses while the owner is away or overloaded. */
-  private Future<OwnerClient.Reply> send(
-      Kind kind, HttpMethod method, String path, String contentType, byte[] body, long deadline) {
-    return send(kind, method, path, contentType, body, deadline, FIRST_PAUSE_MILLIS);
+  private Future<Answer> checkNamespaceAndSend(ApiCall call) {
+    if (!call.mayCreate() || call.namespace().isEmpty()) {
+      return writes.send(call);
+    }
+    return namespaces
+        .checkExists(call.namespace())
+        .transform(
+            check ->
+                check.cause() instanceof ApiFailure refusal
+                    ? Future.succeededFuture(Answer.of(refusal))
+                    : writes.send(call));
   }
 
-  private Future<OwnerClient.Reply> send(
-      Kind kind,
-      HttpMethod method,
-      String path,
-      String contentType,
-      byte[] body,
-      long deadline,
-      long pause) {
-    return owners
-        .send(kind, method, path, contentType, body, USER.name())
+  /** Repeats a request with growing pauses while a server is down or overloaded. */
+  private Future<Answer> retry(Supplier<Future<Answer>> request, long deadline, long pause) {
+    return request
+        .get()
         .compose(
             reply -> {
               boolean transientFailure = reply.code() == 503 || reply.code() == 429;
@@ -306,24 +285,14 @@ final class ManifestApplier {
                   || System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause) - deadline > 0) {
                 return Future.succeededFuture(reply);
               }
-              Promise<OwnerClient.Reply> later = Promise.promise();
-              vertx.setTimer(
-                  pause,
-                  id ->
-                      send(
-                              kind,
-                              method,
-                              path,
-                              contentType,
-                              body,
-                              deadline,
-                              Math.min(pause * 2, LONGEST_PAUSE_MILLIS))
-                          .onComplete(later));
-              return later.future();
+              return vertx
+                  .timer(pause)
+                  .compose(
+                      later -> retry(request, deadline, Math.min(pause * 2, LONGEST_PAUSE_MILLIS)));
             });
   }
 
-  private static Future<ManifestResult> refused(
+  private static Future<ManifestResult> refuse(
       ManifestResult.Builder result, int code, String reason, String message) {
     return Future.succeededFuture(
         result
@@ -334,7 +303,7 @@ final class ManifestApplier {
             .build());
   }
 
-  private static ManifestResult refused(ManifestResult.Builder result, OwnerClient.Reply reply) {
+  private static ManifestResult refuse(ManifestResult.Builder result, Answer reply) {
     List<FieldProblem> problems = new ArrayList<>();
     for (JsonNode cause : reply.body().path("details").path("causes")) {
       problems.add(
@@ -352,26 +321,11 @@ final class ManifestApplier {
         .build();
   }
 
-  private static String path(Kind kind, String apiVersion, String namespace, String name) {
-    String root = kind.group().isEmpty() ? "/api/" : "/apis/";
-    return root
-        + apiVersion
-        + (namespace.isEmpty() ? "" : "/namespaces/" + encode(namespace))
-        + "/"
-        + kind.plural()
-        + "/"
-        + encode(name);
-  }
-
-  private static String encode(String segment) {
-    return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
-  }
-
   private static String version(ObjectNode object) {
     return object.path("metadata").path("resourceVersion").asText("");
   }
 
-  private static long number(String version) {
+  private static long parseVersion(String version) {
     try {
       return version.isEmpty() ? 0 : Long.parseLong(version);
     } catch (NumberFormatException e) {

@@ -2,9 +2,9 @@ package io.clusterapi.gateway.messaging;
 
 import io.clusterapi.events.ManifestAction;
 import io.clusterapi.events.ManifestResult;
-import io.clusterapi.gateway.http.HostObjects;
 import io.clusterapi.gateway.http.Namespaces;
 import io.clusterapi.gateway.http.OwnerConnections;
+import io.clusterapi.gateway.http.Writes;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
 import io.smallrye.mutiny.Uni;
@@ -26,8 +26,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Takes manifests from {@code capi.manifests.v1} and answers each object on {@code
- * capi.manifests.results.v1}, keyed like the submission. A record is done when its results are
- * published; after a crash it is applied once more, which changes nothing.
+ * capi.manifests.results.v1}, keyed like the submission. A record is acknowledged when its results
+ * are published; after a crash it is applied once more, which changes nothing.
  */
 @ApplicationScoped
 public class ManifestIntake {
@@ -39,20 +39,21 @@ public class ManifestIntake {
   private final int maxBytes;
 
   /**
-   * @param retryFor {@code capi.manifests.retry-for}: how long an owner that is away is tried again
+   * @param retryFor {@code capi.manifests.retry-for}: how long to retry while an owner is down
    * @param maxBytes {@code capi.http.max-body}: most bytes of one submission
    */
   public ManifestIntake(
       Vertx vertx,
-      OwnerConnections parts,
+      OwnerConnections connections,
       Namespaces namespaces,
-      HostObjects host,
+      Writes writes,
       AuditTrail audit,
       @Channel("manifest-results") io.smallrye.reactive.messaging.MutinyEmitter<byte[]> results,
       @ConfigProperty(name = "capi.manifests.retry-for") Duration retryFor,
       @ConfigProperty(name = "capi.http.max-body") int maxBytes) {
     this.applier =
-        new ManifestApplier(vertx, parts.client(), namespaces, host, audit, maxBytes, retryFor);
+        new ManifestApplier(
+            vertx, connections.forwarding(), writes, namespaces, audit, maxBytes, retryFor);
     this.results = results;
     this.maxBytes = maxBytes;
   }

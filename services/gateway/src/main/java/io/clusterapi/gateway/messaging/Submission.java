@@ -9,15 +9,15 @@ import java.util.Locale;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * What somebody published on {@code capi.manifests.v1}.
+ * A record of {@code capi.manifests.v1}.
  *
- * @param id comes back in the results: the record's own, its key, or topic-partition-offset
- * @param namespace for objects that name none
+ * @param id identifies the results: the id in the record, its key, or topic-partition-offset
+ * @param namespace the namespace of objects that name none
  */
 record Submission(
     String id, ManifestAction action, byte[] manifest, String namespace, boolean dryRun) {
 
-  /** A record that is no submission; the message says why. */
+  /** The record is not a submission; the message gives the reason. */
   static final class Unreadable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -63,7 +63,7 @@ record Submission(
         false);
   }
 
-  /** How results name a record whose own id cannot be read. */
+  /** The id of a record that has no readable id of its own. */
   static String id(ConsumerRecord<byte[], byte[]> record) {
     return record.key() == null || record.key().length == 0
         ? record.topic() + "-" + record.partition() + "-" + record.offset()

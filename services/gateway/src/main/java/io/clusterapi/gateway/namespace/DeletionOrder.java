@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * In which order a namespace is emptied. Each stage begins when the one before has left nothing: a
- * Cluster takes what belongs to it along, and needs its templates, identities and Secrets until its
- * last machine is gone.
+ * The order in which a namespace is emptied. Each stage begins when the previous stage has no
+ * objects left. A Cluster deletes its own dependants, and needs its templates, identities and
+ * Secrets until its last machine is gone.
  */
 final class DeletionOrder {
   private DeletionOrder() {}
 
-  /** Stages of kinds that may go together. */
+  /** The stages, each with the kinds that are deleted together. */
   static List<List<Kind>> stages(Collection<Kind> kinds) {
     Predicate<Kind> cluster =
         kind -> kind.group().equals(Groups.CLUSTER) && kind.kind().equals("Cluster");

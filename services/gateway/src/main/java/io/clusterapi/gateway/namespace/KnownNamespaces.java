@@ -1,14 +1,17 @@
 package io.clusterapi.gateway.namespace;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.User;
-import io.clusterapi.gateway.follow.CollectionApi;
+import io.clusterapi.gateway.http.ApiCall;
+import io.clusterapi.gateway.http.ApiPaths;
+import io.clusterapi.gateway.http.CollectionListener;
 import io.clusterapi.gateway.http.Forwarding;
 import io.clusterapi.gateway.http.Namespaces;
 import io.clusterapi.gateway.http.OwnerClient;
 import io.clusterapi.gateway.http.OwnerConnections;
+import io.clusterapi.gateway.http.OwnerWatch;
 import io.clusterapi.gateway.http.Owners;
+import io.clusterapi.gateway.http.Writes;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -17,10 +20,6 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.parsetools.RecordParser;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -29,273 +28,198 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * All namespaces, followed at the service that stores them. A namespace nobody has made gets its
- * object when something is stored in it; one that is being deleted is emptied.
+ * Watches the Namespace objects in controlplane-svc. It creates the object of a namespace at its
+ * first use, and empties a namespace that is being deleted.
  */
 @Singleton
 public class KnownNamespaces implements Namespaces {
-  static final Kind KIND = Kinds.of(Namespace.class);
+  public static final Kind KIND = Kinds.of(Namespace.class);
 
-  /** On whose behalf namespaces are made and emptied. */
-  static final User SELF = new User("system:capi:namespaces", "", List.of());
+  /** The user as whom the gateway creates and empties namespaces. */
+  public static final User SELF = new User("system:capi:namespaces", "", List.of());
 
   /** As long as Kubernetes waits. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final Logger LOG = Logger.getLogger(KnownNamespaces.class);
-  private static final String COLLECTION = "/api/v1/namespaces";
-  private static final long AGAIN_MILLIS = 1_000;
-  private static final String NAME_LABEL = "kubernetes.io/metadata.name";
-  private static final String DEFAULT = "default";
+  private static final long RETRY_MILLIS = 1_000;
 
   private final Vertx vertx;
   private final OwnerClient client;
   private final Forwarding forwarding;
   private final Owners owners;
+  private final NamespaceSource source;
   private final NamespaceDeletion deletion;
+  private final OwnerWatch watch;
 
-  /** Whether each namespace is being deleted. */
+  /** For each stored namespace, whether it is being deleted. */
   private final Map<String, Boolean> terminating = new ConcurrentHashMap<>();
 
-  /** The metadata of each stored namespace. */
-  private final Map<String, JsonNode> stored = new ConcurrentHashMap<>();
-
-  private final Map<String, Future<Void>> making = new ConcurrentHashMap<>();
-  private Optional<HostNamespaces> host = Optional.empty();
+  private final Map<String, Future<Void>> creations = new ConcurrentHashMap<>();
   private volatile boolean stopped;
 
   @Inject
-  KnownNamespaces(Vertx vertx, OwnerConnections parts) {
-    this(vertx, parts.client(), parts.forwarding(), parts.owners(), GRACE);
+  KnownNamespaces(
+      Vertx vertx, OwnerConnections connections, Writes writes, NamespaceSource source) {
+    this(
+        vertx,
+        connections.client(),
+        connections.forwarding(),
+        connections.owners(),
+        writes,
+        source,
+        GRACE);
   }
 
   /**
-   * @param grace how long a namespace that is to be deleted keeps its contents
+   * @param grace how long a deleted namespace keeps its contents
    */
   public KnownNamespaces(
-      Vertx vertx, OwnerClient client, Forwarding forwarding, Owners owners, Duration grace) {
+      Vertx vertx,
+      OwnerClient client,
+      Forwarding forwarding,
+      Owners owners,
+      Writes writes,
+      NamespaceSource source,
+      Duration grace) {
     this.vertx = vertx;
     this.client = client;
     this.forwarding = forwarding;
     this.owners = owners;
+    this.source = source;
     List<Kind> served = Kinds.all().stream().filter(owners::present).toList();
     this.deletion =
-        new NamespaceDeletion(vertx, client, forwarding, served, grace, Clock.systemUTC());
+        new NamespaceDeletion(vertx, forwarding, writes, source, served, grace, Clock.systemUTC());
+    this.watch =
+        new OwnerWatch(
+            vertx, forwarding, KIND, CollectionListener.Content.METADATA, SELF, new Listener());
   }
 
-  /**
-   * Goes by the namespaces of a host cluster: objects are made in those only, and leave with them.
-   */
-  public void followHost(CollectionApi api) {
-    HostNamespaces namespaces = new HostNamespaces(vertx, api, this::leave, this::copyLabels);
-    host = Optional.of(namespaces);
-    namespaces.start();
-  }
-
-  /** Gives a namespace the labels it has in the host cluster, since identities select by them. */
-  private void copyLabels(String namespace) {
-    JsonNode metadata = stored.get(namespace);
-    Optional<ObjectNode> wanted = hostLabels(namespace);
-    if (metadata == null || wanted.isEmpty() || wanted.get().equals(metadata.path("labels"))) {
-      return;
-    }
-    ObjectNode patch = Mapper.json().createObjectNode();
-    ObjectNode labels =
-        patch
-            .putObject("metadata")
-            .put("resourceVersion", metadata.path("resourceVersion").asText())
-            .putObject("labels");
-    metadata.path("labels").fieldNames().forEachRemaining(labels::putNull);
-    labels.setAll(wanted.get());
-    client
-        .send(
-            KIND,
-            HttpMethod.PATCH,
-            COLLECTION + "/" + namespace,
-            "application/merge-patch+json",
-            Mapper.toBytes(patch),
-            SELF.name())
-        .onComplete(
-            reply -> {
-              if (reply.failed() || !reply.result().ok()) {
-                later(() -> copyLabels(namespace));
-              }
-            });
-  }
-
-  private Optional<ObjectNode> hostLabels(String namespace) {
-    return host.flatMap(cluster -> cluster.labels(namespace))
-        .map(
-            labels ->
-                labels instanceof ObjectNode some
-                    ? some.deepCopy()
-                    : Mapper.json().createObjectNode())
-        .map(labels -> labels.put(NAME_LABEL, namespace));
-  }
-
-  /** Begins to empty a namespace that the host cluster deletes. */
-  private void leave(String namespace) {
-    client
-        .send(KIND, HttpMethod.DELETE, COLLECTION + "/" + namespace, null, null, SELF.name())
-        .onComplete(
-            reply -> {
-              // Without the object there is nothing in it.
-              if (reply.failed() || (!reply.result().ok() && reply.result().code() != 404)) {
-                later(() -> leave(namespace));
-              }
-            });
-  }
-
-  /** Follows the namespaces from now on, and makes those that are in use without an object. */
+  /** Starts the watch, and creates the objects of namespaces that are in use without one. */
   public void start() {
-    follow();
-    used(DEFAULT);
-    owners.present().forEach(this::adopt);
+    if (owners.present(KIND)) {
+      watch.start(vertx.getOrCreateContext());
+    }
+    ensureExists("default");
+    owners.present().forEach(this::recordUsesOf);
   }
 
-  /** Lets go of everything; what is under way is taken up by the next gateway that starts. */
+  /** Stops all work. The next gateway that starts continues it. */
   @PreDestroy
   public void stop() {
     stopped = true;
-    host.ifPresent(HostNamespaces::stop);
+    watch.stop();
   }
 
   @Override
   public boolean isTerminating(String namespace) {
-    return terminating.getOrDefault(namespace, false)
-        || host.map(cluster -> cluster.isLeaving(namespace)).orElse(false);
+    return terminating.getOrDefault(namespace, false) || source.isDeleting(namespace);
   }
 
   @Override
-  public boolean isMissing(String namespace) {
-    return host.map(cluster -> cluster.isMissing(namespace)).orElse(false);
+  public Future<Void> checkExists(String namespace) {
+    return source.checkExists(namespace);
   }
 
   @Override
   public boolean mayEmpty(String namespace, Kind kind) {
-    boolean leaves = host.map(cluster -> cluster.isLeaving(namespace)).orElse(false);
-    return !leaves || !terminating.containsKey(namespace) || deletion.hasReached(namespace, kind);
+    return !source.isDeleting(namespace)
+        || !terminating.containsKey(namespace)
+        || deletion.hasReached(namespace, kind);
   }
 
   @Override
-  public void used(String namespace) {
-    if (terminating.containsKey(namespace)) {
+  public void recordUse(String namespace, Owner owner) {
+    source.recordUse(namespace, owner);
+    ensureExists(namespace);
+  }
+
+  private void ensureExists(String namespace) {
+    if (terminating.containsKey(namespace) || !owners.present(KIND)) {
       return;
     }
-    if (host.isPresent() && !host.get().isListed()) {
-      // Without the host's labels it could pass a selector that is meant to keep it out.
-      later(() -> used(namespace));
+    if (!source.isListed()) {
+      // Without the host's labels the namespace could pass a selector that is meant to exclude it.
+      retry(() -> ensureExists(namespace));
       return;
     }
-    Promise<Void> made = Promise.promise();
-    if (making.putIfAbsent(namespace, made.future()) != null) {
+    Promise<Void> created = Promise.promise();
+    if (creations.putIfAbsent(namespace, created.future()) != null) {
       return;
     }
     ObjectNode object = Mapper.json().createObjectNode();
     object.put("apiVersion", "v1").put("kind", "Namespace");
     ObjectNode metadata = object.putObject("metadata").put("name", namespace);
-    hostLabels(namespace).ifPresent(labels -> metadata.set("labels", labels));
-    client
+    source.labels(namespace).ifPresent(labels -> metadata.set("labels", labels));
+    forwarding
         .send(
-            KIND,
-            HttpMethod.POST,
-            COLLECTION,
-            "application/json",
-            Mapper.toBytes(object),
-            SELF.name())
-        .onComplete(
-            reply -> {
-              making.remove(namespace);
-              made.complete();
-              int code = reply.succeeded() ? reply.result().code() : 500;
-              if (code < 300 || code == 409) {
+            ApiCall.of("POST", KIND, ApiPaths.of(KIND, "", ""), SELF)
+                .withBody(ApiCall.JSON, object))
+        .onSuccess(
+            answer -> {
+              creations.remove(namespace);
+              created.complete();
+              if (answer.ok() || answer.code() == 409) {
                 terminating.putIfAbsent(namespace, false);
-              } else if (code < 500 && code != 429) {
-                LOG.warnf(
-                    "cannot create the Namespace object of %s: controlplane-svc answered %d",
-                    namespace, code);
-              } else {
+              } else if (answer.code() >= 500 || answer.code() == 423 || answer.code() == 429) {
                 LOG.debugf("cannot create the Namespace object of %s yet; trying again", namespace);
-                later(() -> used(namespace));
+                retry(() -> ensureExists(namespace));
+              } else {
+                LOG.warnf(
+                    "cannot create the Namespace object of %s: %s", namespace, answer.message());
               }
             });
   }
 
   @Override
-  public Future<Void> settled() {
-    List<Future<Void>> open = List.copyOf(making.values());
+  public Future<Void> awaitCreations() {
+    List<Future<Void>> open = List.copyOf(creations.values());
     return open.isEmpty() ? Future.succeededFuture() : Future.join(open).mapEmpty();
   }
 
-  /** Makes the namespaces one service holds objects in; tried until the service answers. */
-  private void adopt(Owner owner) {
+  /** Records the namespaces in which a service holds objects. Retries until the service answers. */
+  private void recordUsesOf(Owner owner) {
     client
         .namespacesInUse(owner)
-        .onSuccess(names -> names.forEach(this::used))
-        .onFailure(away -> later(() -> adopt(owner)));
+        .onSuccess(names -> names.forEach(name -> recordUse(name, owner)))
+        .onFailure(unreachable -> retry(() -> recordUsesOf(owner)));
   }
 
-  private void follow() {
-    forwarding
-        .openWatch(
-            KIND.owner(),
-            COLLECTION
-                + "?watch=true&allowWatchBookmarks=true&sendInitialEvents=true"
-                + "&resourceVersionMatch=NotOlderThan",
-            SELF)
-        .onSuccess(this::listen)
-        .onFailure(away -> later(this::follow));
-  }
-
-  private void listen(HttpClientResponse answer) {
-    Set<String> current = new HashSet<>();
-    answer.handler(RecordParser.newDelimited("\n", line -> told(line, current)));
-    answer.exceptionHandler(cut -> later(this::follow));
-    answer.endHandler(over -> later(this::follow));
-    answer.resume();
-  }
-
-  private void told(Buffer line, Set<String> current) {
-    JsonNode event = NamespaceDeletion.read(line);
-    JsonNode metadata = event.path("object").path("metadata");
-    String name = metadata.path("name").asText();
-    switch (event.path("type").asText()) {
-      case "ADDED", "MODIFIED" -> {
-        boolean leaving = metadata.has("deletionTimestamp");
-        current.add(name);
-        terminating.put(name, leaving);
-        stored.put(name, metadata);
-        // Not at once: two gateways that see different labels would overwrite each other in a loop.
-        host.ifPresent(cluster -> later(() -> copyLabels(name)));
-        if (leaving) {
-          deletion.begin(name, metadata.path("uid").asText());
-        }
-      }
-      case "DELETED" -> {
-        current.remove(name);
-        terminating.remove(name);
-        stored.remove(name);
-      }
-      case "BOOKMARK" -> {
-        if (metadata.path("annotations").has("k8s.io/initial-events-end")) {
-          // Others went while nobody listened.
-          terminating.keySet().retainAll(current);
-          stored.keySet().retainAll(current);
-        }
-      }
-      default -> LOG.debugf("the watch of namespaces ends: %s", event);
+  private void retry(Runnable work) {
+    if (!stopped) {
+      vertx.setTimer(RETRY_MILLIS, id -> work.run());
     }
   }
 
-  private void later(Runnable work) {
-    if (!stopped) {
-      vertx.setTimer(AGAIN_MILLIS, id -> work.run());
+  private final class Listener implements CollectionListener {
+    private final Set<String> watched = new HashSet<>();
+
+    @Override
+    public void onChanged(ObjectNode namespace) {
+      String name = CollectionListener.key(namespace);
+      boolean deleted = namespace.path("metadata").has("deletionTimestamp");
+      watched.add(name);
+      terminating.put(name, deleted);
+      if (deleted) {
+        deletion.begin(name, namespace.at("/metadata/uid").asText());
+      }
+    }
+
+    @Override
+    public void onDeleted(ObjectNode namespace) {
+      watched.remove(CollectionListener.key(namespace));
+      terminating.remove(CollectionListener.key(namespace));
+    }
+
+    /** Forgets namespaces that were created and deleted while the watch was down. */
+    @Override
+    public void onListed() {
+      terminating.keySet().retainAll(watched);
     }
   }
 }

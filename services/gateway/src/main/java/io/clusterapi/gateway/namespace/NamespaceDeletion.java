@@ -2,62 +2,88 @@ package io.clusterapi.gateway.namespace;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.gateway.http.Answer;
+import io.clusterapi.gateway.http.ApiCall;
+import io.clusterapi.gateway.http.ApiPaths;
 import io.clusterapi.gateway.http.Forwarding;
-import io.clusterapi.gateway.http.OwnerClient;
+import io.clusterapi.gateway.http.Writes;
+import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.parsetools.RecordParser;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * Empties namespaces whose deletion was asked for, and lets them go. Nothing of it is stored: every
- * step looks at what is there, so a gateway that starts goes on where another one died, and two at
- * once do no harm.
+ * Empties namespaces that are being deleted, and then releases them. It stores nothing: each step
+ * reads the current state. So a new gateway continues the work of a dead gateway, and two gateways
+ * may work at the same time.
  */
 final class NamespaceDeletion {
   private static final Logger LOG = Logger.getLogger(NamespaceDeletion.class);
-  private static final long AGAIN_MILLIS = 1_000;
+  private static final long RETRY_MILLIS = 1_000;
+
+  /** The pause while only a service that is down keeps an otherwise empty namespace. */
+  private static final long UNCONFIRMED_RETRY_MILLIS = 5_000;
+
+  /** The result of a pass over some kinds. A later constant outweighs an earlier constant. */
+  private enum Pass {
+    /** There were no objects. */
+    EMPTY,
+    /** There were no objects, but a service that never used the namespace is down. */
+    UNCONFIRMED,
+    /** There were objects, or there may be some. */
+    NOT_EMPTY;
+
+    Pass and(Pass other) {
+      return compareTo(other) >= 0 ? this : other;
+    }
+  }
 
   private final Vertx vertx;
-  private final OwnerClient client;
   private final Forwarding forwarding;
+  private final Writes writes;
+  private final NamespaceSource source;
   private final List<List<Kind>> stages;
   private final Duration grace;
   private final Clock clock;
+
+  /** UIDs of the namespaces that are being emptied. */
   private final Set<String> running = ConcurrentHashMap.newKeySet();
 
-  /** Which stage each namespace that is being emptied has reached. */
+  /** The stage that each of these namespaces has reached. */
   private final Map<String, Integer> reached = new ConcurrentHashMap<>();
 
   /**
-   * @param kinds that are served
-   * @param grace how long a namespace keeps its contents, so that every gateway hears of its
-   *     deletion before, and {@code kubectl delete -k} finds what it names after the Namespace
+   * @param kinds the served kinds
+   * @param grace how long a namespace keeps its contents. In that time every gateway hears of the
+   *     deletion, and {@code kubectl delete -k} still finds the objects listed after the Namespace.
    */
   NamespaceDeletion(
       Vertx vertx,
-      OwnerClient client,
       Forwarding forwarding,
+      Writes writes,
+      NamespaceSource source,
       List<Kind> kinds,
       Duration grace,
       Clock clock) {
     this.vertx = vertx;
-    this.client = client;
     this.forwarding = forwarding;
+    this.writes = writes;
+    this.source = source;
     this.stages = DeletionOrder.stages(kinds);
     this.grace = grace;
     this.clock = clock;
@@ -66,167 +92,178 @@ final class NamespaceDeletion {
   /** Begins to empty a namespace, unless that is under way. */
   void begin(String namespace, String uid) {
     if (running.add(uid)) {
-      after(grace.toMillis())
-          .compose(waited -> empty(namespace, uid))
-          .onComplete(
-              done -> {
-                running.remove(uid);
-                reached.remove(namespace);
-                if (done.failed()) {
-                  LOG.errorf(done.cause(), "cannot delete the contents of namespace %s", namespace);
-                }
-              });
+      pause(grace.toMillis()).onComplete(waited -> empty(namespace, uid));
     }
   }
 
-  /** Whether the objects of a kind are among those that go now, or before. */
+  /** Whether the deletion has reached the stage of a kind. */
   boolean hasReached(String namespace, Kind kind) {
     int stage = reached.getOrDefault(namespace, 0);
     return stages.subList(0, stage + 1).stream().anyMatch(kinds -> kinds.contains(kind));
   }
 
-  /** Goes through all stages until nothing is found in any. */
-  private Future<Void> empty(String namespace, String uid) {
-    Future<Boolean> clean = Future.succeededFuture(true);
+  /** Passes through all stages, and repeats that until every service reports no objects. */
+  private void empty(String namespace, String uid) {
+    Future<Pass> result = Future.succeededFuture(Pass.EMPTY);
     for (int i = 0; i < stages.size(); i++) {
       int stage = i;
-      clean =
-          clean.compose(
+      result =
+          result.compose(
               before -> {
                 reached.merge(namespace, stage, Math::max);
-                return clear(namespace, uid, stages.get(stage)).map(nothing -> before && nothing);
+                Promise<Pass> cleared = Promise.promise();
+                clearStage(namespace, uid, stages.get(stage), Pass.EMPTY, cleared);
+                return cleared.future().map(before::and);
               });
     }
-    return clean.compose(
-        nothing ->
-            isTerminating(namespace, uid)
-                .compose(
-                    still -> {
-                      if (!still) {
-                        return Future.succeededFuture();
-                      }
-                      return nothing ? release(namespace, uid) : empty(namespace, uid);
-                    }));
+    result
+        .compose(
+            pass ->
+                isTerminating(namespace, uid)
+                    .compose(
+                        still ->
+                            still ? conclude(namespace, uid, pass) : Future.succeededFuture(true)))
+        .onFailure(failure -> logFailure(namespace, failure))
+        .otherwise(true)
+        .onSuccess(
+            finished -> {
+              if (finished) {
+                running.remove(uid);
+                reached.remove(namespace);
+              } else {
+                empty(namespace, uid);
+              }
+            });
+  }
+
+  /** The pauses of a gateway that stops are cancelled, which is no fault. */
+  private static void logFailure(String namespace, Throwable failure) {
+    if (!(failure instanceof CancellationException)) {
+      LOG.errorf(failure, "cannot delete the contents of namespace %s", namespace);
+    }
+  }
+
+  /** Acts on the result of a pass through all stages, and returns whether the deletion is over. */
+  private Future<Boolean> conclude(String namespace, String uid, Pass pass) {
+    return switch (pass) {
+      case EMPTY -> release(namespace, uid).map(true);
+      case UNCONFIRMED -> pause(UNCONFIRMED_RETRY_MILLIS).map(false);
+      case NOT_EMPTY -> Future.succeededFuture(false);
+    };
   }
 
   /**
-   * Whether it is still this namespace that is to go. Asked before each deletion: one that was
-   * released by hand may have been made again, with contents somebody needs.
+   * Whether the namespace with this UID is still being deleted. This is asked before each deletion:
+   * a user may have released the namespace by hand and created it again.
    */
   private Future<Boolean> isTerminating(String namespace, String uid) {
-    return client
-        .send(KnownNamespaces.KIND, HttpMethod.GET, path(namespace), null, null, user())
+    return forwarding
+        .send(newCall("GET", namespace, ""))
         .compose(
-            reply -> {
-              if (!reply.ok() && reply.code() != 404) {
-                return after(AGAIN_MILLIS).compose(later -> isTerminating(namespace, uid));
+            answer -> {
+              if (!answer.ok() && answer.code() != 404) {
+                return pause(RETRY_MILLIS).compose(later -> isTerminating(namespace, uid));
               }
-              JsonNode metadata = reply.body().path("metadata");
+              JsonNode metadata = answer.body().path("metadata");
               return Future.succeededFuture(
                   metadata.path("uid").asText().equals(uid) && metadata.has("deletionTimestamp"));
             });
   }
 
-  /** Deletes objects of some kinds and waits until they are gone; true when there were none. */
-  private Future<Boolean> clear(String namespace, String uid, List<Kind> stage) {
-    return isTerminating(namespace, uid)
-        .compose(
+  /** Deletes the objects of a stage until none is left. */
+  private void clearStage(
+      String namespace, String uid, List<Kind> stage, Pass before, Promise<Pass> done) {
+    isTerminating(namespace, uid)
+        .onSuccess(
             still -> {
               if (!still) {
-                return Future.succeededFuture(false);
+                done.complete(Pass.NOT_EMPTY);
+                return;
               }
-              List<Future<Boolean>> kinds =
-                  stage.stream().map(kind -> clear(namespace, kind)).toList();
-              return Future.join(kinds)
-                  .compose(
-                      done -> {
-                        boolean nothing = kinds.stream().allMatch(Future::result);
-                        return nothing
-                            ? Future.succeededFuture(true)
-                            : clear(namespace, uid, stage).map(false);
+              List<Future<Pass>> kinds =
+                  stage.stream().map(kind -> clearKind(namespace, kind)).toList();
+              Future.join(kinds)
+                  .onFailure(done::fail)
+                  .onSuccess(
+                      all -> {
+                        Pass pass =
+                            kinds.stream().map(Future::result).reduce(Pass.EMPTY, Pass::and);
+                        if (pass == Pass.NOT_EMPTY) {
+                          clearStage(namespace, uid, stage, pass, done);
+                        } else {
+                          done.complete(before.and(pass));
+                        }
                       });
             });
   }
 
-  private Future<Boolean> clear(String namespace, Kind kind) {
-    String collection =
-        (kind.group().isEmpty() ? "/api/" : "/apis/")
-            + kind.apiVersion()
-            + "/namespaces/"
-            + namespace
-            + "/"
-            + kind.plural();
-    return client
-        .send(kind, HttpMethod.DELETE, collection, null, null, user())
+  /** Deletes the objects of a kind and waits until they are gone. The host's admission applies. */
+  private Future<Pass> clearKind(String namespace, Kind kind) {
+    ApiPath collection = ApiPaths.of(kind, namespace, "");
+    return writes
+        .send(ApiCall.of("DELETE", kind, collection, KnownNamespaces.SELF))
         .compose(
-            reply -> {
-              if (!reply.ok()) {
-                // Its service is away: the namespace waits for it.
-                return after(AGAIN_MILLIS).map(false);
+            answer -> {
+              if (answer.code() == 503 && !source.mayHoldObjectsOf(namespace, kind.owner())) {
+                return Future.succeededFuture(Pass.UNCONFIRMED);
+              }
+              if (!answer.ok()) {
+                return pause(RETRY_MILLIS).map(Pass.NOT_EMPTY);
               }
               Set<String> held = new HashSet<>();
-              for (JsonNode item : reply.body().path("items")) {
-                if (!item.path("metadata").path("finalizers").isEmpty()) {
-                  held.add(item.path("metadata").path("name").asText());
+              for (JsonNode item : answer.body().path("items")) {
+                if (!item.at("/metadata/finalizers").isEmpty()) {
+                  held.add(item.at("/metadata/name").asText());
                 }
               }
               if (held.isEmpty()) {
-                return Future.succeededFuture(reply.body().path("items").isEmpty());
+                return Future.succeededFuture(
+                    answer.body().path("items").isEmpty() ? Pass.EMPTY : Pass.NOT_EMPTY);
               }
-              report(namespace, kind, held);
-              String revision = reply.body().at("/metadata/resourceVersion").asText();
-              return untilGone(kind, collection, revision, held).map(false);
+              reportRemaining(namespace, kind, held);
+              String revision = answer.body().at("/metadata/resourceVersion").asText();
+              return awaitRemoval(kind, collection, revision, held).map(Pass.NOT_EMPTY);
             });
   }
 
-  /** Completes when the last of some objects is gone, or when it is time to look again. */
-  private Future<Void> untilGone(Kind kind, String collection, String revision, Set<String> held) {
+  /** Completes when all named objects are gone, or when the watch ends. */
+  private Future<Void> awaitRemoval(
+      Kind kind, ApiPath collection, String revision, Set<String> held) {
     Promise<Void> gone = Promise.promise();
+    Runnable giveUp = () -> pause(RETRY_MILLIS).onComplete(later -> gone.tryComplete());
     forwarding
         .openWatch(
             kind.owner(),
-            collection + "?watch=true&resourceVersion=" + revision,
+            ApiPaths.format(collection) + "?watch=true&resourceVersion=" + revision,
             KnownNamespaces.SELF)
         .onSuccess(
-            answer -> {
-              answer.handler(
+            response -> {
+              response.handler(
                   RecordParser.newDelimited(
                       "\n",
                       line -> {
-                        if (isLast(line, held) && gone.tryComplete()) {
-                          answer.request().reset();
+                        removeIfDeleted(line, held);
+                        if (held.isEmpty() && gone.tryComplete()) {
+                          response.request().reset();
                         }
                       }));
-              answer.exceptionHandler(cut -> lookAgain(gone));
-              answer.endHandler(over -> lookAgain(gone));
-              answer.resume();
+              response.exceptionHandler(cut -> giveUp.run());
+              response.endHandler(over -> giveUp.run());
+              response.resume();
             })
-        .onFailure(away -> lookAgain(gone));
+        .onFailure(unreachable -> giveUp.run());
     return gone.future();
   }
 
-  private void lookAgain(Promise<Void> gone) {
-    after(AGAIN_MILLIS).onComplete(later -> gone.tryComplete());
-  }
-
-  private static boolean isLast(Buffer line, Set<String> held) {
-    JsonNode event = read(line);
+  private static void removeIfDeleted(Buffer line, Set<String> held) {
+    JsonNode event = Answer.parse(200, line.getBytes(), List.of()).body();
     if (event.path("type").asText().equals("DELETED")) {
       held.remove(event.at("/object/metadata/name").asText());
     }
-    return held.isEmpty();
   }
 
-  static JsonNode read(Buffer line) {
-    try {
-      return Mapper.json().readTree(line.getBytes());
-    } catch (IOException e) {
-      throw new IllegalStateException("a service sent a change that is not JSON", e);
-    }
-  }
-
-  /** Says on the namespace what it waits for, as Kubernetes does. */
-  private void report(String namespace, Kind kind, Set<String> held) {
+  /** Names the remaining objects in a condition of the namespace, as Kubernetes does. */
+  private void reportRemaining(String namespace, Kind kind, Set<String> held) {
     ObjectNode patch = Mapper.json().createObjectNode();
     patch
         .putObject("status")
@@ -240,50 +277,30 @@ final class NamespaceDeletion {
             "waiting for %d %s to be deleted, such as %s"
                 .formatted(held.size(), kind.resourceName(), held.iterator().next()))
         .put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-    client.send(
-        KnownNamespaces.KIND,
-        HttpMethod.PATCH,
-        path(namespace) + "/status",
-        "application/merge-patch+json",
-        Mapper.toBytes(patch),
-        user());
+    forwarding.send(newCall("PATCH", namespace, "status").withBody(ApiCall.MERGE_PATCH, patch));
   }
 
-  /** Takes the finalizer off; the namespace is gone with it. */
+  /** Removes the finalizer, which removes the namespace. */
   private Future<Void> release(String namespace, String uid) {
     ObjectNode empty = Mapper.json().createObjectNode();
     empty.put("apiVersion", "v1").put("kind", "Namespace");
     empty.putObject("metadata").put("name", namespace).put("uid", uid);
     empty.putObject("spec").putArray("finalizers");
-    return client
-        .send(
-            KnownNamespaces.KIND,
-            HttpMethod.PUT,
-            path(namespace) + "/finalize",
-            "application/json",
-            Mapper.toBytes(empty),
-            user())
+    return forwarding
+        .send(newCall("PUT", namespace, "finalize").withBody(ApiCall.JSON, empty))
         .compose(
-            reply ->
-                reply.ok() || reply.code() == 404 || reply.code() == 409
+            answer ->
+                answer.ok() || answer.code() == 404 || answer.code() == 409
                     ? Future.succeededFuture()
-                    : after(AGAIN_MILLIS).compose(later -> release(namespace, uid)));
+                    : pause(RETRY_MILLIS).compose(later -> release(namespace, uid)));
   }
 
-  private Future<Void> after(long millis) {
-    if (millis <= 0) {
-      return Future.succeededFuture();
-    }
-    Promise<Void> later = Promise.promise();
-    vertx.setTimer(millis, id -> later.complete());
-    return later.future();
+  private Future<Void> pause(long millis) {
+    return millis <= 0 ? Future.succeededFuture() : vertx.timer(millis);
   }
 
-  private static String path(String namespace) {
-    return "/api/v1/namespaces/" + namespace;
-  }
-
-  private static String user() {
-    return KnownNamespaces.SELF.name();
+  private static ApiCall newCall(String method, String namespace, String subresource) {
+    ApiPath path = new ApiPath("", "v1", Optional.empty(), "namespaces", namespace, subresource);
+    return ApiCall.of(method, KnownNamespaces.KIND, path, KnownNamespaces.SELF);
   }
 }

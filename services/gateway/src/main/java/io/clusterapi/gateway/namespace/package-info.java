@@ -1,2 +1,2 @@
-/** The life of namespaces: made by their first use, emptied service by service when deleted. */
+/** Creates namespaces at their first use, and empties them when they are deleted. */
 package io.clusterapi.gateway.namespace;

@@ -18,25 +18,25 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509KeyManager;
 
-/** The certificate the gateway shows: each handshake gets the one that is in the files then. */
+/** The gateway's server certificate. Each handshake gets the certificate that is in the files. */
 public final class ServingCertificate extends X509ExtendedKeyManager {
   private static final String SEPARATOR = "/";
 
-  /** What was read from the files, numbered. */
+  /** A numbered version of the files. */
   private record KeyPair(int number, X509KeyManager keys) {}
 
   private final Supplier<KeyPair> current;
 
   /**
-   * The last two. A handshake asks for its key and its certificate by the alias it began with, and
-   * gets a pair even when the files change in between.
+   * The last two versions. A handshake asks for key and certificate by the same alias, so it gets a
+   * matching pair even if the files change in between.
    */
   private final Map<String, KeyPair> byAlias = new ConcurrentHashMap<>();
 
   public ServingCertificate(Vertx vertx, Path certificate, Path key) {
     AtomicInteger number = new AtomicInteger();
     this.current =
-        new FromFiles<>(
+        new ReloadedFiles<>(
             "capi.gateway.tls.certificate",
             List.of(certificate, key),
             texts -> {
@@ -80,16 +80,16 @@ public final class ServingCertificate extends X509ExtendedKeyManager {
   @Override
   public X509Certificate[] getCertificateChain(String alias) {
     KeyPair pair = byAlias.get(alias);
-    return pair == null ? null : pair.keys().getCertificateChain(own(alias));
+    return pair == null ? null : pair.keys().getCertificateChain(withoutNumber(alias));
   }
 
   @Override
   public PrivateKey getPrivateKey(String alias) {
     KeyPair pair = byAlias.get(alias);
-    return pair == null ? null : pair.keys().getPrivateKey(own(alias));
+    return pair == null ? null : pair.keys().getPrivateKey(withoutNumber(alias));
   }
 
-  private static String own(String alias) {
+  private static String withoutNumber(String alias) {
     return alias.substring(alias.indexOf(SEPARATOR) + 1);
   }
 

@@ -1,2 +1,2 @@
-/** The gateway's side of TLS: its certificate, and what clients may show. */
+/** The gateway's side of TLS: its certificate, and the certificates of clients. */
 package io.clusterapi.gateway.tls;

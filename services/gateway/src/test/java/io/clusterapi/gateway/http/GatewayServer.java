@@ -1,26 +1,34 @@
 package io.clusterapi.gateway.http;
 
+import static org.awaitility.Awaitility.await;
+
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorities;
 import io.clusterapi.gateway.access.Authorization;
-import io.clusterapi.gateway.access.HostAccess;
 import io.clusterapi.gateway.access.OidcSettings;
 import io.clusterapi.gateway.access.Roles;
-import io.clusterapi.gateway.host.HostClient;
-import io.clusterapi.gateway.host.HostSettings;
-import io.clusterapi.gateway.host.source.HostSources;
+import io.clusterapi.gateway.host.HostCluster;
+import io.clusterapi.gateway.host.client.HostClientConfig;
+import io.clusterapi.gateway.host.client.HostSettings;
+import io.clusterapi.gateway.host.source.NamedSources;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
+import io.clusterapi.gateway.namespace.NamespaceSource;
+import io.clusterapi.gateway.tls.AnyClientCertificate;
 import io.clusterapi.gateway.tls.ServingCertificate;
-import io.clusterapi.gateway.tls.ShownCertificates;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.serving.ApiServer;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
@@ -53,11 +61,14 @@ final class GatewayServer implements AutoCloseable {
   final List<String> audited = new CopyOnWriteArrayList<>();
   final OwnerClient client;
 
-  final Optional<HostAccess> hostAccess;
+  private final Optional<KubernetesClient> hostClient;
+  private final Optional<HostCluster> hostCluster;
+  final Writes writes;
 
-  private final Optional<HostSources> sources;
+  /** Added to the clock by which outages are measured. */
+  volatile Duration elapsed = Duration.ZERO;
 
-  /** Follows nothing until it is started. */
+  /** Watches nothing until it is started. */
   final KnownNamespaces namespaces;
 
   GatewayServer(Path folder, List<Owner> owners) {
@@ -74,7 +85,15 @@ final class GatewayServer implements AutoCloseable {
   GatewayServer(
       Path folder, List<Owner> owners, Optional<OidcSettings> issuer, Optional<HostSettings> host) {
     this.folder = folder;
-    vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2).setWorkerPoolSize(2));
+    vertx =
+        Vertx.vertx(
+            new VertxOptions()
+                .setEventLoopPoolSize(2)
+                .setWorkerPoolSize(2)
+                .setAddressResolverOptions(
+                    new AddressResolverOptions()
+                        .setHostsValue(
+                            Buffer.buffer("127.0.0.1 localhost gateway.capi-system.svc"))));
     TestCertificates certificates = new TestCertificates(folder);
     certificates.issue("server", "CN=gateway");
     certificates.issue("admin", "CN=admin,O=capi:admins");
@@ -119,30 +138,38 @@ final class GatewayServer implements AutoCloseable {
         Authentication.read(Optional.of(folder.resolve("tokens.csv").toString()))
             .withClients(() -> authorities);
     issuer.ifPresent(settings -> authentication.withIssuer(vertx, settings));
-    Optional<HostClient> hostClient = host.map(settings -> new HostClient(vertx, settings));
-    hostAccess = hostClient.map(cluster -> new HostAccess(vertx, cluster, HostGroups.NAMES));
-    hostAccess.ifPresent(access -> authentication.withHost(access.identities()));
-    hostAccess.ifPresent(HostAccess::start);
-    Forwarding forwarding = new Forwarding(vertx, NO_TLS, known, token, Duration.ofMillis(500));
-    List<Kind> served = Kinds.all().stream().filter(known::present).toList();
-    namespaces = new KnownNamespaces(vertx, client, forwarding, known, Duration.ofMillis(200));
-    sources =
+    Forwarding forwarding =
+        new Forwarding(
+            vertx,
+            NO_TLS,
+            known,
+            token,
+            Duration.ofMillis(500),
+            () -> System.nanoTime() + elapsed.toNanos());
+    hostClient =
+        host.map(
+            settings ->
+                new KubernetesClientBuilder()
+                    .withConfig(HostClientConfig.of(settings))
+                    .withHttpClientFactory(new VertxHttpClientFactory(vertx))
+                    .build());
+    hostCluster =
         hostClient.map(
-            cluster ->
-                new HostSources(
-                    vertx,
-                    cluster,
-                    client,
-                    forwarding,
-                    known,
-                    Map.of(
-                        Owner.provider("aws"),
-                        "capa-system",
-                        Owner.provider("vsphere"),
-                        "capv-system"),
-                    namespaces::isTerminating));
-    sources.ifPresent(HostSources::start);
-    hostClient.ifPresent(namespaces::followHost);
+            api -> new HostCluster(vertx, api, forwarding, known, new NamedSources(Map.of())));
+    hostCluster.ifPresent(cluster -> authentication.withHost(cluster.users()));
+    hostCluster.ifPresent(HostCluster::start);
+    Host hostPart = hostCluster.map(Host.class::cast).orElse(Host.NONE);
+    writes = new Writes(forwarding, hostPart);
+    List<Kind> served = Kinds.all().stream().filter(known::present).toList();
+    namespaces =
+        new KnownNamespaces(
+            vertx,
+            client,
+            forwarding,
+            known,
+            writes,
+            hostCluster.map(HostCluster::namespaces).orElse(NamespaceSource.NONE),
+            Duration.ofMillis(200));
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(
@@ -151,17 +178,17 @@ final class GatewayServer implements AutoCloseable {
                 authentication,
                 new Authorization(
                     Roles.read(Optional.of(folder.resolve("roles.yaml").toString())),
-                    hostAccess.map(HostAccess::rights)),
+                    hostCluster.map(HostCluster::authorizer)),
                 known,
                 forwarding,
                 namespaces,
-                client,
+                writes,
                 new InstallationReader(vertx, served, "0.1.0", Clock.systemUTC()),
                 new EventLists(client, forwarding, known, Clock.systemUTC()),
                 (user, right, code) ->
                     audited.add(
                         user.name() + " " + right.verb() + " " + right.resource() + " " + code),
-                sources.map(HostObjects.class::cast),
+                hostPart,
                 2 * 1024 * 1024));
     Router router = Router.router(vertx);
     Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
@@ -178,7 +205,7 @@ final class GatewayServer implements AutoCloseable {
                     .setClientAuth(ClientAuth.REQUEST)
                     .setTrustOptions(
                         TrustOptions.wrap(
-                            new ShownCertificates(
+                            new AnyClientCertificate(
                                 () -> host.isPresent() ? List.of() : authorities.certificates()))))
             .requestHandler(router)
             .listen(0, "127.0.0.1")
@@ -187,12 +214,17 @@ final class GatewayServer implements AutoCloseable {
             .join();
   }
 
+  /** Waits until the gateway has read the settings of its host. */
+  void awaitHost() {
+    await().atMost(Duration.ofSeconds(60)).until(() -> hostCluster.orElseThrow().isReady());
+  }
+
   ApiServer service(Owner owner) {
     return services.get(owner);
   }
 
   /** Writes to controlplane-svc as that does itself. */
-  OwnerClient.Reply store(String method, String path, String body) {
+  Answer store(String method, String path, String body) {
     return client
         .send(
             Owner.CONTROLPLANE,
@@ -257,8 +289,8 @@ final class GatewayServer implements AutoCloseable {
 
   @Override
   public void close() {
-    hostAccess.ifPresent(HostAccess::stop);
-    sources.ifPresent(HostSources::stop);
+    hostCluster.ifPresent(HostCluster::stop);
+    hostClient.ifPresent(KubernetesClient::close);
     namespaces.stop();
     services.values().forEach(ApiServer::close);
     vertx.close().toCompletionStage().toCompletableFuture().join();

@@ -1,7 +1,11 @@
 package io.clusterapi.gateway.http;
 
+import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItem;
 
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.http.serving.ApiServer;
@@ -11,11 +15,14 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.http.ContentType;
+import io.restassured.specification.RequestSpecification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -64,6 +71,85 @@ class GatewayServiceTest {
     }
   }
 
+  @Test
+  void theApiServesAnObjectFromItsCreationToItsDeletion() {
+    String cluster =
+        """
+        {"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": {"name": "demo"},
+         "spec": {"infrastructureRef": {"apiGroup": "infrastructure.cluster.x-k8s.io", "kind": "AWSCluster", "name": "demo"}}}
+        """;
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(() -> as("").get("/q/health/ready").then().statusCode(200));
+
+    as("admin-token")
+        .get("/apis")
+        .then()
+        .statusCode(200)
+        .body("groups.name", hasItem("cluster.x-k8s.io"));
+    as("admin-token")
+        .body(cluster)
+        .post(CLUSTERS)
+        .then()
+        .statusCode(201)
+        .body("metadata.namespace", equalTo("default"));
+    as("admin-token")
+        .body(cluster)
+        .post(CLUSTERS)
+        .then()
+        .statusCode(409)
+        .body("reason", equalTo("AlreadyExists"));
+    as("admin-token")
+        .body(cluster.replace("\"spec\"", "\"spek\""))
+        .post(CLUSTERS)
+        .then()
+        .statusCode(400)
+        .body("message", containsString("spek"));
+    as("admin-token")
+        .contentType(ApiCall.MERGE_PATCH)
+        .body("{\"spec\": {\"paused\": true}}")
+        .patch(CLUSTERS + "/demo")
+        .then()
+        .statusCode(200)
+        .body("spec.paused", equalTo(true));
+    as("admin-token")
+        .get(CLUSTERS)
+        .then()
+        .statusCode(200)
+        .body("items.metadata.name", hasItem("demo"));
+    as("nobody-token")
+        .delete(CLUSTERS + "/demo")
+        .then()
+        .statusCode(403)
+        .body("message", containsString("cannot delete"));
+    as("unknown-token").get(CLUSTERS).then().statusCode(401).body("kind", equalTo("Status"));
+    as("admin-token").delete(CLUSTERS + "/demo").then().statusCode(200);
+    as("admin-token")
+        .get(CLUSTERS + "/demo")
+        .then()
+        .statusCode(404)
+        .body("reason", equalTo("NotFound"));
+  }
+
+  @Test
+  void aRequestMayHaveAsManyHeadersAsInKubernetes() {
+    as("admin-token")
+        .header("X-Remote-Group", "g".repeat(100_000))
+        .get(CLUSTERS)
+        .then()
+        .statusCode(200);
+  }
+
+  private RequestSpecification as(String token) {
+    return given()
+        .relaxedHTTPSValidation()
+        .baseUri("https://127.0.0.1")
+        .port(url.getPort())
+        .header("Authorization", "Bearer " + token)
+        .contentType(ContentType.JSON);
+  }
+
   /** Certificates, a host cluster and the services behind the gateway. */
   public static final class Surroundings implements QuarkusTestResourceLifecycleManager {
     private HostServer host;
@@ -82,6 +168,10 @@ class GatewayServiceTest {
         host = new HostServer(folder);
         Path hostCa = folder.resolve("host/ca.crt");
         host.trusts(HostServer.trust(hostCa, hostCa));
+        host.send(
+            "POST",
+            "/api/v1/namespaces",
+            "apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
         clusters = new ApiServer(Kinds.ownedBy(Owner.CLUSTER));
         secrets = new ApiServer(Kinds.ownedBy(Owner.CONTROLPLANE));
         Map<String, String> settings = new TreeMap<>();
@@ -93,6 +183,12 @@ class GatewayServiceTest {
         settings.put("capi.gateway.tls.certificate", folder.resolve("own/server.crt").toString());
         settings.put("capi.gateway.tls.key", folder.resolve("own/server.key").toString());
         settings.put("capi.gateway.client-ca", folder.resolve("own/ca.crt").toString());
+        settings.put(
+            "capi.gateway.tokens-file",
+            Files.writeString(
+                    folder.resolve("tokens.csv"),
+                    "admin-token,root,1,capi:admins\nnobody-token,nobody,2,")
+                .toString());
         settings.put("capi.host.enabled", "true");
         settings.put("capi.host.url", host.settings().url().toString());
         settings.put("capi.host.token-file", host.settings().tokenFile().toString());

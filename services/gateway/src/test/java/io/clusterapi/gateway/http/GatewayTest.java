@@ -103,7 +103,7 @@ class GatewayTest {
   }
 
   @Test
-  void anOwnerThatIsAwayIsA503WithRetryAfter() {
+  void anOwnerThatIsDownIsA503WithRetryAfterOnlyAtFirst() {
     gateway.service(Owner.CONTROLPLANE).close();
 
     Reply away = send("GET", CONFIG_MAPS, VIEWER, null);
@@ -111,6 +111,14 @@ class GatewayTest {
     assertThat(away.code()).isEqualTo(503);
     assertThat(away.response().getHeader("Retry-After")).isEqualTo("2");
     assertThat(away.body().path("message").asText()).contains("controlplane");
+
+    gateway.elapsed = Outages.BRIEF;
+
+    Reply later = send("GET", CONFIG_MAPS, VIEWER, null);
+    assertThat(later.code()).isEqualTo(503);
+    assertThat(later.response().getHeader("Retry-After"))
+        .as("client-go would try ten times")
+        .isNull();
   }
 
   @Test

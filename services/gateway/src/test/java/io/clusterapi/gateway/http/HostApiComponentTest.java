@@ -6,12 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.clusterapi.gateway.host.HostGroups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** What is applied to a host cluster fits what the gateway serves. */
@@ -37,18 +42,51 @@ class HostApiComponentTest {
   }
 
   @Test
-  void whoMayViewANamespaceMayViewAllItsClusters() throws IOException {
-    for (JsonNode role : documents("user-roles.yaml")) {
-      List<String> groups = new ArrayList<>();
-      role.at("/rules/0/apiGroups").forEach(group -> groups.add(group.asText()));
-      boolean reads = role.at("/metadata/name").asText().equals("capi-view");
+  void aViewerMayReadAllGroups() throws IOException {
+    assertThat(texts(role("capi-view").at("/rules/0/apiGroups")))
+        .containsExactlyInAnyOrderElementsOf(HostGroups.NAMES);
+  }
 
-      assertThat(groups)
-          .containsExactlyInAnyOrderElementsOf(
-              HostGroups.NAMES.stream()
-                  .filter(group -> reads || !group.equals("clusterctl.cluster.x-k8s.io"))
-                  .toList());
+  @Test
+  void anEditorMayWriteEveryNamespacedKindExceptIdentitiesAndNoStatus() throws IOException {
+    Map<Boolean, List<String>> byIdentity =
+        Kinds.all().stream()
+            .filter(kind -> kind.namespaced() && !kind.group().isEmpty())
+            .collect(
+                Collectors.partitioningBy(
+                    kind -> kind.kind().endsWith("Identity"),
+                    Collectors.mapping(Kind::resourceName, Collectors.toList())));
+
+    assertThat(writable("capi-edit"))
+        .as("role capi-edit in deploy/kubernetes/components/host-api/user-roles.yaml")
+        .containsAll(byIdentity.get(false))
+        .noneMatch(
+            resource ->
+                resource.contains("identities")
+                    || resource.contains("status")
+                    || resource.startsWith("*."));
+    assertThat(writable("capi-admin")).containsExactlyInAnyOrderElementsOf(byIdentity.get(true));
+  }
+
+  private static List<String> writable(String role) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (JsonNode rule : role(role).path("rules")) {
+      for (String group : texts(rule.path("apiGroups"))) {
+        texts(rule.path("resources")).forEach(resource -> names.add(resource + "." + group));
+      }
     }
+    return names;
+  }
+
+  private static JsonNode role(String name) throws IOException {
+    return documents("user-roles.yaml").stream()
+        .filter(role -> role.at("/metadata/name").asText().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<String> texts(JsonNode list) {
+    return list.valueStream().map(JsonNode::asText).toList();
   }
 
   private static List<JsonNode> documents(String file) throws IOException {

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.gateway.access.HostAccess;
+import io.clusterapi.gateway.host.HostGroups;
 import io.clusterapi.model.Owner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class HostApiTest {
             List.of(Owner.CLUSTER, Owner.CONTROLPLANE),
             Optional.empty(),
             Optional.of(host.settings()));
-    await().until(() -> gateway.hostAccess.map(HostAccess::ready).orElseThrow());
+    gateway.awaitHost();
     aggregator = client("front-proxy", "aggregator");
     nobody = new GatewayClient(gateway);
   }
@@ -250,38 +250,65 @@ class HostApiTest {
   }
 
   @Test
-  void upstreamsObjectsAreNotHidden() {
-    try (HostServer used = new HostServer(folder)) {
-      used.define("gcpclusters.infrastructure.cluster.x-k8s.io");
-      used.define("certificates.cert-manager.io");
-      used.trusts(trust("front-proxy"));
-      try (GatewayServer second =
-              new GatewayServer(
-                  Files.createDirectories(folder.resolve("second")),
-                  List.of(Owner.CLUSTER),
-                  Optional.empty(),
-                  Optional.of(used.settings()));
-          GatewayClient api =
-              GatewayClient.showing(second.url(), folder.resolve("front-proxy"), "aggregator")) {
-        await().until(() -> second.hostAccess.map(HostAccess::ready).orElseThrow());
+  void aForeignDefinitionConflictsOnlyInItsOwnGroupAndVersion() {
+    String[] masters = {"X-Remote-Group", "system:masters"};
+    String sets = "/apis/addons.cluster.x-k8s.io/%s/namespaces/default/clusterresourcesets";
+    host.define("helmchartproxies.addons.cluster.x-k8s.io", "v1alpha1");
+    host.define("certificates.cert-manager.io", "v1beta1");
+    host.define("fleets.addons.cluster.x-k8s.io", "v1beta1");
 
-        GatewayClient.Reply refused =
-            api.send(
-                "GET",
-                CLUSTERS + "/upstreams",
-                null,
-                null,
-                "X-Remote-User",
-                "system:serviceaccount:kube-system:generic-garbage-collector",
-                "X-Remote-Group",
-                "system:masters");
+    await().until(() -> as("a", "GET", sets.formatted("v1beta1"), masters).code() == 503);
 
-        assertThat(refused.code()).as("404 would delete what belongs to it").isEqualTo(503);
-        assertThat(refused.message())
-            .contains("CustomResourceDefinition gcpclusters.infrastructure.cluster.x-k8s.io)");
-      }
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
+    GatewayClient.Reply hidden =
+        as("a", "GET", "/apis/addons.cluster.x-k8s.io/v1beta1/namespaces/a/fleets/x", masters);
+    assertThat(hidden.code()).as("a 404 would delete its dependants").isEqualTo(503);
+    assertThat(hidden.message())
+        .contains(
+            "CustomResourceDefinition fleets.addons.cluster.x-k8s.io serves addons.cluster.x-k8s.io/v1beta1");
+    assertThat(hidden.response().getHeader("Retry-After")).isNull();
+    assertThat(as("a", "GET", "/apis/addons.cluster.x-k8s.io/v1beta1", masters).code())
+        .as("discovery")
+        .isEqualTo(200);
+    GatewayClient.Reply otherVersion = as("a", "GET", sets.formatted("v1beta2"), masters);
+    assertThat(otherVersion.code()).isEqualTo(200);
+    assertThat(otherVersion.response().getHeader("Warning")).contains("fleets");
+    assertThat(as("a", "GET", CLUSTERS, masters).code()).isEqualTo(200);
+
+    host.define("fleets.addons.cluster.x-k8s.io", "v1alpha3");
+
+    await().until(() -> as("a", "GET", sets.formatted("v1beta1"), masters).code() == 200);
+  }
+
+  @Test
+  void anApplyNeedsTheRightToCreateOnlyIfItCreates() {
+    host.allowed.add("patcher patch clusters default");
+    host.send(
+        "POST", "/api/v1/namespaces", "apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
+    String cluster =
+        "---\n{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: applied}, spec: {paused: %s, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: x}}}";
+    String path = CLUSTERS + "/applied?fieldManager=m";
+    String[] headers = {"X-Remote-User", "patcher", "Content-Type", ApiCall.APPLY};
+
+    GatewayClient.Reply refused =
+        aggregator.send("PATCH", path, null, cluster.formatted(false), headers);
+
+    assertThat(refused.code()).isEqualTo(403);
+    assertThat(refused.message()).contains("User \"patcher\" cannot create resource \"clusters\"");
+    assertThat(
+            nobody
+                .send(
+                    "PATCH",
+                    path,
+                    GatewayClient.ADMIN,
+                    cluster.formatted(false),
+                    "Content-Type",
+                    ApiCall.APPLY)
+                .code())
+        .isEqualTo(201);
+    JsonNode changed =
+        aggregator.send("PATCH", path, null, cluster.formatted(true), headers).body();
+    assertThat(changed.at("/spec/paused").asBoolean()).isTrue();
+    assertThat(changed.at("/metadata/managedFields").findValuesAsText("operation"))
+        .containsExactly("Apply");
   }
 }

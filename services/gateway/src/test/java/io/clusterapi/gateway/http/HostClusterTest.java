@@ -6,8 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.clusterapi.gateway.access.HostAccess;
-import io.clusterapi.gateway.host.HostSettings;
+import io.clusterapi.gateway.host.client.HostSettings;
 import io.clusterapi.model.Owner;
 import io.clusterapi.simulator.workload.HostCluster;
 import io.clusterapi.simulator.workload.WorkloadSettings;
@@ -67,9 +66,7 @@ class HostClusterTest {
             Optional.empty(),
             Optional.of(settings()));
     gateway.namespaces.start();
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> gateway.hostAccess.map(HostAccess::ready).orElseThrow());
+    gateway.awaitHost();
     kubectl.apply(
         """
         apiVersion: discovery.k8s.io/v1

@@ -1,9 +1,8 @@
 package io.clusterapi.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.gateway.host.HostSettings;
+import io.clusterapi.gateway.host.client.HostSettings;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.serving.ApiServer;
 import io.clusterapi.model.Kinds;
@@ -23,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,20 +30,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The API server of a host cluster, as far as the gateway asks it: Secrets, ConfigMaps and
- * Namespaces, reviews, and the names of CustomResourceDefinitions.
+ * The API server of a host cluster, as far as the gateway asks it. Secrets, ConfigMaps and
+ * Namespaces are in a store; other objects are served as the test gives them.
  */
 final class HostServer implements AutoCloseable {
-  private static final String DEFINITIONS =
-      "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-
   private final Vertx vertx = Vertx.vertx();
   private final ApiServer objects = new ApiServer(Kinds.ownedBy(Owner.CONTROLPLANE));
   private final HttpClient client = vertx.createHttpClient();
   private final HttpProxy proxy;
   private final HttpServer server;
   private final Path folder;
-  private final List<HttpServerResponse> watchers = new CopyOnWriteArrayList<>();
+  private final Map<String, List<HttpServerResponse>> watchers = new ConcurrentHashMap<>();
+
+  /** Objects that the test has given, by their path. */
+  private final Map<String, ObjectNode> given = new ConcurrentHashMap<>();
+
+  private int version = 1;
 
   /** What is allowed: {@code USER VERB RESOURCE NAMESPACE} or {@code USER VERB PATH}. */
   final Set<String> allowed = ConcurrentHashMap.newKeySet();
@@ -54,7 +56,11 @@ final class HostServer implements AutoCloseable {
   /** Specs of the SubjectAccessReviews there were. */
   final List<JsonNode> reviewed = new CopyOnWriteArrayList<>();
 
-  final List<String> definitions = new CopyOnWriteArrayList<>();
+  /** The Accept header of the last request, by {@code list PATH} or {@code watch PATH}. */
+  final Map<String, String> accepted = new ConcurrentHashMap<>();
+
+  /** If not empty, the gateway's writes of stored objects get a 403 with this message. */
+  volatile String refusal = "";
 
   /** Reviews are answered with 500. */
   volatile boolean confused;
@@ -111,10 +117,24 @@ final class HostServer implements AutoCloseable {
   }
 
   private void handle(HttpServerRequest request) {
-    if (request.path().endsWith("reviews")) {
+    accepted.put(
+        (request.getParam("watch") == null ? "list " : "watch ") + request.path(),
+        String.valueOf(request.getHeader("Accept")));
+    if (request.getHeader("Upgrade") != null
+        && request.getHeader("Upgrade").equalsIgnoreCase("websocket")) {
+      // The client then watches by plain HTTP.
+      request.response().putHeader("Connection", "close").end();
+    } else if (request.path().endsWith("reviews")) {
       request.body().onSuccess(body -> review(request, json(body)));
-    } else if (request.path().equals(DEFINITIONS)) {
-      definitions(request);
+    } else if (request.path().equals("/api/v1")) {
+      request
+          .response()
+          .end(
+              "{\"resources\": [{\"name\": \"configmaps\", \"kind\": \"ConfigMap\", \"namespaced\": true}]}");
+    } else if (request.path().startsWith("/apis/") || request.path().contains("/resourcequotas")) {
+      request.body().onSuccess(body -> serveGiven(request, body));
+    } else if (!refusal.isEmpty() && !request.method().equals(HttpMethod.GET)) {
+      request.response().setStatusCode(403).end("{\"message\": \"%s\"}".formatted(refusal));
     } else {
       request.headers().set("X-Remote-User", "gateway");
       proxy.handle(request);
@@ -154,25 +174,77 @@ final class HostServer implements AutoCloseable {
     request.response().setStatusCode(201).end(Buffer.buffer(Mapper.toBytes(review)));
   }
 
-  private void definitions(HttpServerRequest request) {
-    if (request.getParam("watch") != null) {
-      request.response().setChunked(true).writeHead();
-      watchers.add(request.response());
-      return;
+  private synchronized void serveGiven(HttpServerRequest request, Buffer body) {
+    String path = request.path().replaceFirst("/status$", "");
+    HttpServerResponse response = request.response();
+    if (request.method().equals(HttpMethod.PUT)) {
+      boolean current =
+          json(body)
+              .at("/metadata/resourceVersion")
+              .equals(given.get(path).at("/metadata/resourceVersion"));
+      if (current) {
+        put(path, json(body));
+      }
+      response.setStatusCode(current ? 200 : 409).end("{}");
+    } else if (given.containsKey(path)) {
+      response.end(given.get(path).toString());
+    } else if (request.getParam("watch") != null) {
+      response.setChunked(true).writeHead();
+      watchers.computeIfAbsent(path, any -> new ArrayList<>()).add(response);
+      list(path).forEach(object -> response.write(event("ADDED", object)));
+    } else if (request.getParam("limit") != null) {
+      ObjectNode list = Mapper.json().createObjectNode();
+      list.putObject("metadata").put("resourceVersion", Integer.toString(version));
+      list.putArray("items").addAll(list(path));
+      response.end(list.toString());
+    } else {
+      response.setStatusCode(404).end("{}");
     }
-    ObjectNode list = Mapper.json().createObjectNode();
-    list.putObject("metadata").put("resourceVersion", "1");
-    ArrayNode items = list.putArray("items");
-    definitions.forEach(name -> items.addObject().putObject("metadata").put("name", name));
-    request.response().end(Buffer.buffer(Mapper.toBytes(list)));
   }
 
-  /** Tells watchers of one more CustomResourceDefinition. */
-  void define(String name) {
-    definitions.add(name);
-    ObjectNode event = Mapper.json().createObjectNode().put("type", "ADDED");
-    event.putObject("object").putObject("metadata").put("name", name).put("resourceVersion", "2");
-    watchers.forEach(it -> it.write(Buffer.buffer(Mapper.toBytes(event)).appendString("\n")));
+  private List<ObjectNode> list(String collection) {
+    return given.entrySet().stream()
+        .filter(entry -> collectionOf(entry.getKey()).equals(collection))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** The path of all objects of the same kind, in all namespaces. */
+  private static String collectionOf(String path) {
+    return path.substring(0, path.lastIndexOf('/')).replaceFirst("/namespaces/[^/]+/", "/");
+  }
+
+  private static String event(String type, JsonNode object) {
+    return "{\"type\": \"%s\", \"object\": %s}\n".formatted(type, object);
+  }
+
+  /** Creates or replaces the object at a path. */
+  synchronized void put(String path, ObjectNode object) {
+    object.put("apiVersion", "test/v1").put("kind", "Given");
+    object
+        .withObject("/metadata")
+        .put("name", path.substring(path.lastIndexOf('/') + 1))
+        .put("resourceVersion", Integer.toString(++version));
+    given.put(path, object);
+    watchers
+        .getOrDefault(collectionOf(path), List.of())
+        .forEach(watcher -> watcher.write(event("MODIFIED", object)));
+  }
+
+  JsonNode get(String path) {
+    return given.get(path);
+  }
+
+  /** Creates or replaces a CustomResourceDefinition. */
+  void define(String name, String servedVersion) {
+    ObjectNode definition = Mapper.json().createObjectNode();
+    definition
+        .putObject("spec")
+        .putArray("versions")
+        .addObject()
+        .put("name", servedVersion)
+        .put("served", true);
+    put("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name, definition);
   }
 
   /** Sends a request of somebody who may do everything. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.gateway.access.HostAccess;
 import io.clusterapi.model.Owner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +22,15 @@ class HostSourcesTest {
   private static final String CLUSTERS = "/apis/cluster.x-k8s.io/v1beta2/namespaces/team/clusters";
   private static final String SETS =
       "/apis/addons.cluster.x-k8s.io/v1beta2/namespaces/team/clusterresourcesets";
+
+  private static final String KUBECONFIG =
+      """
+      {"apiVersion": "v1", "kind": "Secret", "type": "cluster.x-k8s.io/secret",
+       "metadata": {"name": "demo-kubeconfig", "labels": {"cluster.x-k8s.io/cluster-name": "demo"},
+         "ownerReferences": [{"apiVersion": "controlplane.cluster.x-k8s.io/v1beta2",
+           "kind": "KubeadmControlPlane", "name": "demo-cp", "uid": "17", "controller": true}]},
+       "data": {"value": "YQ=="}}
+      """;
 
   @TempDir Path folder;
   private HostServer host;
@@ -42,11 +51,11 @@ class HostSourcesTest {
     GatewayServer server =
         new GatewayServer(
             Files.createDirectories(folder.resolve(name)),
-            List.of(Owner.CLUSTER, Owner.CONTROLPLANE),
+            List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE),
             Optional.empty(),
             Optional.of(host.settings()));
     server.namespaces.start();
-    await().until(() -> server.hostAccess.map(HostAccess::ready).orElseThrow());
+    server.awaitHost();
     return server;
   }
 
@@ -121,17 +130,10 @@ class HostSourcesTest {
   @Test
   void theKubeconfigOfAClusterIsWrittenToTheHost() {
     client.post(CLUSTERS, cluster("demo"));
-    String kubeconfig =
-        """
-        {"apiVersion": "v1", "kind": "Secret", "type": "cluster.x-k8s.io/secret",
-         "metadata": {"name": "demo-kubeconfig", "labels": {"cluster.x-k8s.io/cluster-name": "demo"},
-           "ownerReferences": [{"apiVersion": "controlplane.cluster.x-k8s.io/v1beta2",
-             "kind": "KubeadmControlPlane", "name": "demo-cp", "uid": "17", "controller": true}]},
-         "data": {"value": "YQ=="}}
-        """;
-    OwnerClient.Reply made = gateway.store("POST", SECRETS, kubeconfig);
+
+    Answer made = gateway.store("POST", SECRETS, KUBECONFIG);
     assertThat(made.code()).as(made.body().toString()).isEqualTo(201);
-    gateway.store("POST", SECRETS, kubeconfig.replace("demo-kubeconfig", "demo-ca"));
+    gateway.store("POST", SECRETS, KUBECONFIG.replace("demo-kubeconfig", "demo-ca"));
 
     await().until(() -> host.send("GET", SECRETS + "/demo-kubeconfig", null).code() == 200);
     JsonNode published = host.send("GET", SECRETS + "/demo-kubeconfig", null).body();
@@ -150,6 +152,93 @@ class HostSourcesTest {
     assertThat(host.send("GET", SECRETS + "/demo-ca", null).code())
         .as("keys of authorities stay")
         .isEqualTo(404);
+  }
+
+  @Test
+  void aRefusedKubeconfigShowsOnItsClusterAndIsWrittenLater() {
+    client.post(CLUSTERS, cluster("demo"));
+    host.refusal = "exceeded quota: secrets";
+    gateway.store("POST", SECRETS, KUBECONFIG);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        client.get(CLUSTERS + "/demo").body().at("/status/conditions").toString())
+                    .contains(
+                        "KubeconfigPublished",
+                        "refuses Secret team/demo-kubeconfig: exceeded quota"));
+
+    host.refusal = "";
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> host.send("GET", SECRETS + "/demo-kubeconfig", null).code() == 200);
+    await().until(() -> client.get(CLUSTERS + "/demo").body().at("/status/conditions").isEmpty());
+  }
+
+  @Test
+  void theHostSendsTheContentsOfNamedSecretsOnly() {
+    await().until(() -> host.accepted.containsKey("watch /api/v1/secrets"));
+
+    assertThat(host.accepted.get("list /api/v1/secrets")).contains("as=PartialObjectMetadataList;");
+    assertThat(host.accepted.get("watch /api/v1/secrets")).contains("as=PartialObjectMetadata;");
+  }
+
+  @Test
+  void aStoppedServiceHoldsUpOnlyTheNamespacesThatHadItsObjects() {
+    String machines = "/apis/cluster.x-k8s.io/v1beta2/namespaces/%s/machinedrainrules";
+    host.send("POST", "/api/v1/namespaces", named("Namespace", "unused", ""));
+    host.send("POST", "/api/v1/namespaces", named("Namespace", "used", ""));
+    client.post(SETS, set("csi"));
+    assertThat(
+            client
+                .post(
+                    machines.formatted("used"),
+                    "---\n{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDrainRule, metadata: {name: r}, spec: {drain: {behavior: Skip}}}")
+                .code())
+        .isEqualTo(201);
+    await()
+        .until(
+            () ->
+                client
+                    .get("/api/v1/namespaces/used")
+                    .body()
+                    .at("/metadata/annotations")
+                    .has("used-by.capi.clusterapi.io/machine"));
+    gateway.service(Owner.MACHINE).close();
+    assertThat(client.get(machines.formatted("unused")).code())
+        .as("no false empty list while the namespace lives")
+        .isEqualTo(503);
+
+    List.of("used", "team", "unused")
+        .forEach(name -> host.send("DELETE", "/api/v1/namespaces/" + name, null));
+
+    await().until(() -> client.get(machines.formatted("unused")).code() == 200);
+    assertThat(
+            client
+                .get(
+                    machines.formatted("unused"),
+                    "Accept",
+                    "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1")
+                .body()
+                .path("kind")
+                .asText())
+        .isEqualTo("PartialObjectMetadataList");
+    await("the stages pass the stopped service")
+        .until(
+            () ->
+                client
+                        .send(
+                            "DELETE",
+                            "/apis/bootstrap.cluster.x-k8s.io/v1beta2/namespaces/team/kubeadmconfigtemplates",
+                            GatewayClient.ADMIN,
+                            null)
+                        .code()
+                    == 200);
+    assertThat(client.send("DELETE", machines.formatted("team"), GatewayClient.ADMIN, null).code())
+        .isEqualTo(200);
+    assertThat(client.get(SETS + "/addons").code()).isEqualTo(404);
+    assertThat(client.get(machines.formatted("used")).code()).isEqualTo(503);
   }
 
   @Test

@@ -185,7 +185,8 @@ class KubectlTest {
         .isEqualTo("v1beta2");
     assertThat(ok("wait", "--for=condition=Established", "crd/clusters.cluster.x-k8s.io"))
         .contains("condition met");
-    assertThat(ok("get", "providers", "-A")).contains("infrastructure-aws", "CoreProvider");
+    assertThat(ok("get", "providers", "-n", "capi-system"))
+        .contains("infrastructure-aws", "CoreProvider");
     assertThat(ok("get", "machinepools", "-A")).contains("No resources found");
     assertThat(kubectl("delete", "crd", "clusters.cluster.x-k8s.io").output())
         .contains("they show which services are installed");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.events.ManifestAction;
 import io.clusterapi.events.ManifestResult;
 import io.clusterapi.events.Outcome;
+import io.clusterapi.gateway.http.Forwarding;
+import io.clusterapi.gateway.http.Host;
 import io.clusterapi.gateway.http.Namespaces;
-import io.clusterapi.gateway.http.OwnerClient;
 import io.clusterapi.gateway.http.Owners;
+import io.clusterapi.gateway.http.Writes;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.serving.ApiServer;
 import io.clusterapi.http.tls.InternalTls;
@@ -42,14 +44,17 @@ class ManifestApplierTest {
   private final List<String> audited = new CopyOnWriteArrayList<>();
   private final List<String> used = new CopyOnWriteArrayList<>();
   private final ApiServer server = new ApiServer(Kinds.ownedBy(Owner.CONTROLPLANE));
+  private final Forwarding forwarding =
+      new Forwarding(
+          vertx,
+          new InternalTls(key -> Optional.empty()),
+          new Owners(Map.of(Owner.CONTROLPLANE, server.url())),
+          InternalToken.of(ApiServer.TOKEN));
   private final ManifestApplier applier =
       new ManifestApplier(
           vertx,
-          new OwnerClient(
-              vertx,
-              new InternalTls(key -> Optional.empty()),
-              new Owners(Map.of(Owner.CONTROLPLANE, server.url())),
-              InternalToken.of(ApiServer.TOKEN)),
+          forwarding,
+          new Writes(forwarding, Host.NONE),
           new Namespaces() {
             @Override
             public boolean isTerminating(String namespace) {
@@ -57,16 +62,15 @@ class ManifestApplierTest {
             }
 
             @Override
-            public void used(String namespace) {
+            public void recordUse(String namespace, Owner owner) {
               used.add(namespace);
             }
 
             @Override
-            public Future<Void> settled() {
+            public Future<Void> awaitCreations() {
               return Future.succeededFuture();
             }
           },
-          (namespace, cluster) -> Future.succeededFuture(),
           (user, right, code) ->
               audited.add(
                   "%s %s %s %s/%s %d"

@@ -4,36 +4,35 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import java.util.Optional;
 
-/** Decides what is to be done with a Secret or ConfigMap, from what both sides have of it. */
+/** Decides the next step for a Secret or ConfigMap, from its state on both sides. */
 final class CopyPlan {
-  /** On a copy: {@code uid/resourceVersion} of the original on the other side. */
+  /** The annotation of a copy. Its value is {@code uid/resourceVersion} of the original. */
   static final String COPY_OF = "capi.clusterapi.io/copy-of";
 
-  /** What is to be done. */
   enum Step {
     NOTHING,
-    /** The host's becomes known to the services. */
-    TAKE,
-    /** The host's has changed. */
-    TAKE_AGAIN,
-    /** The host's was deleted and made again, so that even what cannot change is another. */
+    /** Copy the host's object to controlplane-svc. */
+    IMPORT,
+    /**
+     * Delete the stored object first: the host has another object, and some fields are immutable.
+     */
     REPLACE,
-    /** Nobody names the host's any more, or it is gone. */
+    /** Delete the stored copy: no object names it any more, or its original is gone. */
     FORGET,
-    /** The kubeconfig of a cluster is written to the host. */
+    /** Copy the kubeconfig of a cluster to the host. */
     PUBLISH,
-    /** It was renewed. */
-    PUBLISH_AGAIN
+    /** Remove the Cluster's condition about a refused kubeconfig. */
+    CLEAR_REFUSAL
   }
 
   /**
-   * What one side has.
+   * The metadata of a Secret or ConfigMap on one side.
    *
-   * @param copyOf the original on the other side, empty when this is the original
-   * @param cluster it belongs to, empty for none
-   * @param made whether a service made it for one of its objects
+   * @param copyOf the original on the other side; empty if this object is the original
+   * @param cluster the cluster that the object belongs to; empty for none
+   * @param generated whether a service created the object
    */
-  record State(String uid, String version, String copyOf, String cluster, boolean made) {
+  record State(String uid, String version, String copyOf, String cluster, boolean generated) {
     static State of(JsonNode object) {
       JsonNode metadata = object.path("metadata");
       return new State(
@@ -48,58 +47,85 @@ final class CopyPlan {
       return uid + "/" + version;
     }
 
-    boolean original() {
+    boolean isOriginal() {
       return copyOf.isEmpty();
+    }
+  }
+
+  /** The state of a namespace in the host. */
+  enum NamespaceState {
+    ACTIVE,
+    /**
+     * Its clusters need their credentials to the end, although Kubernetes deletes those at once.
+     */
+    TERMINATING,
+    MISSING
+  }
+
+  /**
+   * All facts that the step for a source depends on.
+   *
+   * @param host the object in the host cluster
+   * @param stored the object in controlplane-svc
+   * @param named whether an object names the source
+   * @param refusalShown whether a Cluster's condition says that the host refuses this kubeconfig
+   */
+  record Facts(
+      Source source,
+      Optional<State> host,
+      Optional<State> stored,
+      boolean named,
+      NamespaceState namespace,
+      boolean refusalShown) {
+    boolean terminating() {
+      return namespace == NamespaceState.TERMINATING;
+    }
+
+    boolean hostHasOriginal() {
+      return host.filter(State::isOriginal).isPresent();
     }
   }
 
   private CopyPlan() {}
 
-  /**
-   * The next step.
-   *
-   * @param host what the host cluster has
-   * @param stored what controlplane-svc has
-   * @param named whether an object names it
-   * @param leaving whether its namespace is being deleted. What is in there needs its credentials
-   *     until the last machine is gone, while Kubernetes deletes everything at once.
-   */
-  static Step step(
-      Source source, Optional<State> host, Optional<State> stored, boolean named, boolean leaving) {
-    if (stored.isPresent() && stored.get().original()) {
-      return ofOurs(source, host, stored.get(), named && !leaving, leaving);
-    }
-    boolean there = host.isPresent() && host.get().original();
-    if (there && named) {
-      if (stored.isEmpty()) {
-        return Step.TAKE;
-      }
-      if (stored.get().copyOf().equals(host.get().id())) {
-        return Step.NOTHING;
-      }
-      return stored.get().copyOf().startsWith(host.get().uid() + "/")
-          ? Step.TAKE_AGAIN
-          : Step.REPLACE;
-    }
-    return stored.isEmpty() || (leaving && named) ? Step.NOTHING : Step.FORGET;
+  static Step step(Facts facts) {
+    Step step =
+        facts.stored().filter(State::isOriginal).isPresent()
+            ? stepForStoredOriginal(facts)
+            : stepForImport(facts);
+    return step == Step.NOTHING && facts.refusalShown() ? Step.CLEAR_REFUSAL : step;
   }
 
-  /** Of one that was made here, or by a user before there was a host cluster. */
-  private static Step ofOurs(
-      Source source, Optional<State> host, State stored, boolean named, boolean leaving) {
-    if (host.isPresent() && host.get().original()) {
-      boolean replaced = named && !stored.made() && !NamedSources.mayBeOfCluster(source);
-      return replaced ? Step.REPLACE : Step.NOTHING;
+  private static Step stepForImport(Facts facts) {
+    if (!facts.hostHasOriginal() || !facts.named()) {
+      return facts.stored().isEmpty() || (facts.terminating() && facts.named())
+          ? Step.NOTHING
+          : Step.FORGET;
     }
-    boolean kubeconfig =
-        stored.made()
-            && source.equals(Source.secret(source.namespace(), stored.cluster() + "-kubeconfig"));
-    if (!kubeconfig || leaving) {
+    State original = facts.host().orElseThrow();
+    String copyOf = facts.stored().map(State::copyOf).orElse("");
+    if (copyOf.equals(original.id())) {
       return Step.NOTHING;
     }
-    if (host.isEmpty()) {
-      return Step.PUBLISH;
+    return copyOf.isEmpty() || copyOf.startsWith(original.uid() + "/") ? Step.IMPORT : Step.REPLACE;
+  }
+
+  /** A service generated the stored object, or a user stored it before there was a host. */
+  private static Step stepForStoredOriginal(Facts facts) {
+    State stored = facts.stored().orElseThrow();
+    Source source = facts.source();
+    if (facts.terminating()) {
+      return Step.NOTHING;
     }
-    return host.get().copyOf().equals(stored.id()) ? Step.NOTHING : Step.PUBLISH_AGAIN;
+    if (facts.hostHasOriginal()) {
+      boolean hostWins =
+          facts.named() && !stored.generated() && !NamedSources.mayBeOfCluster(source);
+      return hostWins ? Step.REPLACE : Step.NOTHING;
+    }
+    boolean kubeconfig =
+        stored.generated()
+            && source.equals(Source.kubeconfig(source.namespace(), stored.cluster()));
+    boolean published = facts.host().map(State::copyOf).orElse("").equals(stored.id());
+    return kubeconfig && !published ? Step.PUBLISH : Step.NOTHING;
   }
 }

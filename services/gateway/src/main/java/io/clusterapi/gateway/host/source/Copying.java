@@ -2,191 +2,200 @@ package io.clusterapi.gateway.host.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.gateway.follow.CollectionApi.Reply;
-import io.clusterapi.gateway.host.HostClient;
+import io.clusterapi.gateway.host.client.HostApi;
+import io.clusterapi.gateway.host.source.CopyPlan.Facts;
 import io.clusterapi.gateway.host.source.CopyPlan.State;
-import io.clusterapi.gateway.host.source.CopyPlan.Step;
-import io.clusterapi.gateway.http.OwnerClient;
+import io.clusterapi.gateway.http.Answer;
+import io.clusterapi.gateway.http.ApiCall;
+import io.clusterapi.gateway.http.ApiPaths;
+import io.clusterapi.gateway.http.Forwarding;
+import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/** Copies one Secret or ConfigMap from one side to the other. Contents are not kept. */
+/**
+ * Runs the steps of {@link CopyPlan}. Each step reads the current objects first, so it may run
+ * twice. The gateway keeps no contents.
+ */
 final class Copying {
   private static final Logger LOG = Logger.getLogger(Copying.class);
 
-  /** Of an annotation that repeats the whole object. */
+  /** This annotation repeats the whole object. */
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private static final List<String> CONTENTS = List.of("type", "data", "binaryData", "immutable");
 
-  private final HostClient host;
-  private final OwnerClient client;
-
-  Copying(HostClient host, OwnerClient client) {
-    this.host = host;
-    this.client = client;
-  }
-
-  /** One of the two sides. */
+  /** The host or controlplane-svc. */
   private interface Side {
-    Future<Reply> send(HttpMethod method, String path, ObjectNode body);
+    Future<Answer> send(String method, ApiPath path, ObjectNode body);
   }
 
-  /**
-   * Does a step.
-   *
-   * @return what the side that was written to has then; fails when it should be tried again
-   */
-  Future<Optional<State>> run(Source source, Step step) {
-    return switch (step) {
-      case NOTHING -> Future.failedFuture("nothing is to be done with " + source);
-      case TAKE, TAKE_AGAIN, REPLACE ->
-          read(source, host::send)
-              .map(original -> copyOf(source, original, false))
-              .compose(copy -> write(source, copy, this::toService, step == Step.REPLACE));
-      case PUBLISH, PUBLISH_AGAIN ->
-          read(source, this::toService)
-              .map(original -> copyOf(source, original, true))
-              .compose(copy -> write(source, copy, host::send, false));
-      case FORGET -> forget(source);
+  /** A refusal that lasts until somebody removes its cause, such as a quota or a webhook. */
+  static final class Refused extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Refused(String message) {
+      super(message, null, false, false);
+    }
+  }
+
+  private final Side host;
+  private final Side service;
+  private final KubeconfigCondition condition;
+
+  Copying(HostApi api, Forwarding forwarding) {
+    this.host = (method, path, body) -> api.send(method, ApiPaths.format(path), body);
+    this.service =
+        (method, path, body) -> {
+          ApiCall call = ApiCall.of(method, Source.SECRET, path, HostSources.SELF);
+          return forwarding.send(body == null ? call : call.withBody(ApiCall.JSON, body));
+        };
+    this.condition = new KubeconfigCondition(forwarding);
+  }
+
+  /** Runs the step that the facts call for; fails if the step has to run again. */
+  Future<Void> runStep(Facts facts) {
+    Source source = facts.source();
+    return switch (CopyPlan.step(facts)) {
+      case NOTHING -> Future.succeededFuture();
+      case IMPORT -> importFromHost(source, false);
+      case REPLACE -> importFromHost(source, true);
+      case FORGET -> facts.named() ? forgetIfGone(source) : forget(source);
+      case PUBLISH -> publish(source);
+      case CLEAR_REFUSAL -> condition.clear(source);
     };
   }
 
-  /** Removes a kubeconfig from the host whose cluster is gone. */
-  void withdraw(Source source, State published) {
-    host.send(HttpMethod.DELETE, source.path(), exactly(published))
-        .onSuccess(
-            reply -> {
-              if (!reply.ok() && reply.code() != 404 && reply.code() != 409) {
-                LOG.warnf("cannot delete %s in the host cluster: %s", source, reply.message());
-              }
-            })
-        .onFailure(
-            away ->
-                LOG.debugf("%s stays until the garbage collector of the host takes it", source));
+  /**
+   * @param replace whether to delete the stored object first
+   */
+  Future<Void> importFromHost(Source source, boolean replace) {
+    return read(source, host)
+        .compose(original -> write(source, copyOf(source, original, false), service, replace));
   }
 
-  private Future<Reply> toService(HttpMethod method, String path, ObjectNode body) {
-    return client
-        .send(
-            Source.SECRET,
-            method,
-            path,
-            body == null ? null : "application/json",
-            body == null ? null : Mapper.toBytes(body),
-            HostSources.SELF.name())
-        .map(reply -> new Reply(reply.code(), reply.body()));
-  }
-
-  private static Future<ObjectNode> read(Source source, Side from) {
-    return from.send(HttpMethod.GET, source.path(), null)
-        .compose(reply -> reply.ok() ? Future.succeededFuture(reply.body()) : again(reply));
-  }
-
-  private static Future<Optional<State>> write(
-      Source source, ObjectNode copy, Side to, boolean anew) {
-    return to.send(HttpMethod.GET, source.path(), null)
-        .compose(there -> write(source, copy, there, to, anew));
-  }
-
-  private static Future<Optional<State>> write(
-      Source source, ObjectNode copy, Reply there, Side to, boolean anew) {
-    if (there.code() == 404) {
-      return to.send(HttpMethod.POST, source.collection(), copy)
-          .compose(reply -> written(source, reply, copy));
-    }
-    if (!there.ok()) {
-      return again(there);
-    }
-    State known = State.of(there.body());
-    if (anew) {
-      return to.send(HttpMethod.DELETE, source.path(), exactly(known))
-          .compose(
-              reply ->
-                  reply.ok() || reply.code() == 404
-                      ? to.send(HttpMethod.POST, source.collection(), copy)
-                      : again(reply))
-          .compose(reply -> written(source, reply, copy));
-    }
-    if (known.original()) {
-      // Made since this side was looked at; it is nobody's copy.
-      return Future.succeededFuture(Optional.of(known));
-    }
-    ((ObjectNode) copy.get("metadata")).put("resourceVersion", known.version());
-    return to.send(HttpMethod.PUT, source.path(), copy)
-        .compose(reply -> written(source, reply, copy));
-  }
-
-  private static Future<Optional<State>> written(Source source, Reply reply, ObjectNode copy) {
-    if (reply.ok()) {
-      return Future.succeededFuture(Optional.of(State.of(reply.body())));
-    }
-    if (reply.code() >= 500 || reply.code() == 409 || reply.code() == 423 || reply.code() == 429) {
-      return again(reply);
-    }
-    LOG.warnf("cannot copy %s: %s", source, reply.message());
-    // The same would be refused again, until one side changes.
-    return Future.succeededFuture(Optional.of(State.of(copy)));
-  }
-
-  private Future<Optional<State>> forget(Source source) {
-    return toService(HttpMethod.GET, source.path(), null)
+  private Future<Void> publish(Source source) {
+    return read(source, service)
         .compose(
-            there -> {
-              if (there.code() == 404) {
-                return Future.succeededFuture(Optional.<State>empty());
+            original ->
+                write(source, copyOf(source, original, true), host, false)
+                    .recover(
+                        failure ->
+                            failure instanceof Refused
+                                ? condition
+                                    .show(source, failure.getMessage())
+                                    .transform(shown -> Future.failedFuture(failure))
+                                : Future.failedFuture(failure)));
+  }
+
+  /** Deletes a published kubeconfig. If that fails, the host's garbage collector deletes it. */
+  void withdraw(Source source, State published) {
+    delete(source, published, host)
+        .onFailure(
+            failure ->
+                LOG.infof(
+                    "cannot delete %s in the host cluster: %s", source, failure.getMessage()));
+  }
+
+  private static Future<ObjectNode> read(Source source, Side side) {
+    return side.send("GET", source.path(), null)
+        .compose(answer -> check(answer).map(answer.body()));
+  }
+
+  private static Future<Void> write(Source source, ObjectNode copy, Side side, boolean replace) {
+    Supplier<Future<Void>> create =
+        () -> side.send("POST", source.collection(), copy).compose(Copying::check);
+    return side.send("GET", source.path(), null)
+        .compose(
+            found -> {
+              if (!found.ok()) {
+                return found.code() == 404 ? create.get() : check(found);
               }
-              if (!there.ok()) {
-                return again(there);
+              State existing = State.of(found.body());
+              if (existing.copyOf().equals(State.of(copy).copyOf())) {
+                // Another gateway was faster.
+                return Future.succeededFuture();
               }
-              State known = State.of(there.body());
-              return known.original()
-                  ? Future.succeededFuture(Optional.of(known))
-                  : toService(HttpMethod.DELETE, source.path(), exactly(known))
-                      .compose(
-                          reply ->
-                              reply.ok() || reply.code() == 404
-                                  ? Future.succeededFuture(Optional.<State>empty())
-                                  : again(reply));
+              if (replace) {
+                return delete(source, existing, side).compose(deleted -> create.get());
+              }
+              if (existing.isOriginal()) {
+                // Somebody has just created this object, and it is not the gateway's to change.
+                return Future.succeededFuture();
+              }
+              copy.withObject("/metadata").put("resourceVersion", existing.version());
+              return side.send("PUT", source.path(), copy).compose(Copying::check);
             });
   }
 
-  private static <T> Future<T> again(Reply reply) {
-    return Future.failedFuture(reply.message());
+  /** Asks the host first: its watch may not have delivered an original that was just imported. */
+  private Future<Void> forgetIfGone(Source source) {
+    return host.send("GET", source.path(), null)
+        .compose(
+            found ->
+                found.code() == 404 || (found.ok() && !State.of(found.body()).isOriginal())
+                    ? forget(source)
+                    : check(found));
   }
 
-  /** Options of a deletion that must not hit what has taken the object's place. */
-  private static ObjectNode exactly(State state) {
+  private Future<Void> forget(Source source) {
+    return service
+        .send("GET", source.path(), null)
+        .compose(
+            found -> {
+              if (!found.ok()) {
+                return found.code() == 404 ? Future.succeededFuture() : check(found);
+              }
+              State existing = State.of(found.body());
+              return existing.isOriginal()
+                  ? Future.succeededFuture()
+                  : delete(source, existing, service);
+            });
+  }
+
+  /** Deletes an object by its UID, so that a new object of the same name stays. */
+  private static Future<Void> delete(Source source, State existing, Side side) {
     ObjectNode options = Mapper.json().createObjectNode();
     options.put("apiVersion", "v1").put("kind", "DeleteOptions");
-    options.putObject("preconditions").put("uid", state.uid());
-    return options;
+    options.putObject("preconditions").put("uid", existing.uid());
+    return side.send("DELETE", source.path(), options)
+        .compose(answer -> answer.code() == 404 ? Future.succeededFuture() : check(answer));
+  }
+
+  private static Future<Void> check(Answer answer) {
+    if (answer.ok()) {
+      return Future.succeededFuture();
+    }
+    // A webhook that is down gives 500, and its outage may last.
+    boolean passes = answer.code() > 500 || Set.of(409, 423, 429).contains(answer.code());
+    return passes
+        ? Future.failedFuture(answer.message())
+        : Future.failedFuture(new Refused(answer.message()));
   }
 
   /**
-   * The copy of an object, which names its original.
+   * Builds the copy of an object, which names its original.
    *
-   * @param withOwners whether those who own the original own the copy
+   * @param withOwners whether the owners of the original own the copy too
    */
-  static ObjectNode copyOf(Source source, JsonNode original, boolean withOwners) {
+  private static ObjectNode copyOf(Source source, JsonNode original, boolean withOwners) {
     ObjectNode copy = Mapper.json().createObjectNode();
     copy.put("apiVersion", "v1").put("kind", source.kind().kind());
     ObjectNode metadata = copy.putObject("metadata");
     metadata.put("namespace", source.namespace()).put("name", source.name());
-    JsonNode known = original.path("metadata");
-    if (!known.path("labels").isEmpty()) {
-      metadata.set("labels", known.path("labels"));
+    JsonNode from = original.path("metadata");
+    if (!from.path("labels").isEmpty()) {
+      metadata.set("labels", from.path("labels"));
     }
-    if (withOwners && !known.path("ownerReferences").isEmpty()) {
-      metadata.set("ownerReferences", known.path("ownerReferences"));
+    if (withOwners && !from.path("ownerReferences").isEmpty()) {
+      metadata.set("ownerReferences", from.path("ownerReferences"));
     }
     ObjectNode annotations = metadata.putObject("annotations");
-    known
-        .path("annotations")
+    from.path("annotations")
         .properties()
         .forEach(entry -> annotations.set(entry.getKey(), entry.getValue()));
     annotations.remove(LAST_APPLIED);

@@ -3,19 +3,20 @@ package io.clusterapi.gateway.host.source;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.User;
-import io.clusterapi.gateway.follow.CollectionApi;
-import io.clusterapi.gateway.follow.CollectionApi.Content;
-import io.clusterapi.gateway.follow.FollowedCollection;
-import io.clusterapi.gateway.host.HostClient;
+import io.clusterapi.gateway.host.client.HostApi;
+import io.clusterapi.gateway.host.client.HostApi.Resource;
+import io.clusterapi.gateway.host.namespace.HostNamespaces;
+import io.clusterapi.gateway.host.source.CopyPlan.Facts;
+import io.clusterapi.gateway.host.source.CopyPlan.NamespaceState;
 import io.clusterapi.gateway.host.source.CopyPlan.State;
-import io.clusterapi.gateway.host.source.CopyPlan.Step;
+import io.clusterapi.gateway.host.source.CopyProgress.Event;
+import io.clusterapi.gateway.http.ApiPaths;
+import io.clusterapi.gateway.http.CollectionListener;
+import io.clusterapi.gateway.http.CollectionListener.Content;
 import io.clusterapi.gateway.http.Forwarding;
-import io.clusterapi.gateway.http.HostObjects;
-import io.clusterapi.gateway.http.OwnerClient;
-import io.clusterapi.gateway.http.OwnerCollections;
+import io.clusterapi.gateway.http.OwnerWatch;
 import io.clusterapi.gateway.http.Owners;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.Owner;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -27,306 +28,294 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps controlplane-svc and the host cluster in step (ADR 0031): Secrets and ConfigMaps of the
- * host that objects name are copied to the service, and kubeconfigs of clusters to the host. It
- * follows both sides by metadata alone and reads contents only to copy them.
+ * Copies the host's Secrets and ConfigMaps that objects name to controlplane-svc, and kubeconfigs
+ * to the host (ADR 0031). This class collects the facts from watches, and drives a {@link
+ * CopyProgress} for each source.
  *
- * <p>Nothing of it is stored but the copies. Several gateways do the same and do no harm. All state
- * belongs to one event loop.
+ * <p>Only the copies are stored. Several gateways may do the same work. All fields belong to the
+ * event loop of {@link HostApi}.
  */
-public final class HostSources implements HostObjects {
-  /** On whose behalf copies are written. */
+public final class HostSources {
+  /** The user as whom the gateway writes copies. */
   static final User SELF = new User("system:capi:host", "", List.of());
 
   private static final Logger LOG = Logger.getLogger(HostSources.class);
-  private static final long AGAIN_MILLIS = 1_000;
 
-  /** Longer than a request takes and its event to arrive. */
-  private static final long EXPECTED_MILLIS = 60_000;
+  /** Longer than it takes to create a Cluster and to see it in a watch. */
+  private static final long RESERVATION_MILLIS = 60_000;
 
   private final Vertx vertx;
-  private final Context context;
-  private final HostClient host;
+  private final HostApi api;
+  private final Forwarding forwarding;
+  private final Owners owners;
   private final NamedSources naming;
+  private final HostNamespaces namespaces;
   private final Copying copying;
-  private final Predicate<String> leaving;
-  private final List<FollowedCollection> followed = new ArrayList<>();
+  private final List<OwnerWatch> ownerWatches = new ArrayList<>();
 
-  private final Map<Source, State> onHost = new HashMap<>();
-  private final Map<Source, State> stored = new HashMap<>();
+  private final Side host = new Side();
+  private final Side stored = new Side();
+  private final SourceReferences references = new SourceReferences();
+  private final Set<Kind> unlistedReferrers = new HashSet<>();
 
-  /** What each object names, by its kind and key. */
-  private final Map<String, Set<Source>> namedBy = new HashMap<>();
+  /** Kubeconfigs whose Cluster has the {@link KubeconfigCondition}. */
+  private final Set<Source> refusalsShown = new HashSet<>();
 
-  private final Map<Source, Integer> names = new HashMap<>();
+  /** The progress of each source that is not stable. */
+  private final Map<Source, CopyProgress> progress = new HashMap<>();
 
-  /** Collections of Secrets and ConfigMaps that were not listed yet. */
-  private final Set<Sources> unknownSources = new HashSet<>();
+  private volatile boolean stopped;
 
-  /** Kinds whose objects were not listed yet. */
-  private final Set<Kind> unknownNames = new HashSet<>();
-
-  private final Set<Source> running = new HashSet<>();
-
-  /**
-   * @param leaving whether a namespace is being deleted
-   */
   public HostSources(
       Vertx vertx,
-      HostClient host,
-      OwnerClient client,
+      HostApi api,
       Forwarding forwarding,
       Owners owners,
-      Map<Owner, String> identityNamespaces,
-      Predicate<String> leaving) {
+      NamedSources naming,
+      HostNamespaces namespaces) {
     this.vertx = vertx;
-    this.context = vertx.getOrCreateContext();
-    this.host = host;
-    this.naming = new NamedSources(identityNamespaces);
-    this.copying = new Copying(host, client);
-    this.leaving = leaving;
+    this.api = api;
+    this.forwarding = forwarding;
+    this.owners = owners;
+    this.naming = naming;
+    this.namespaces = namespaces;
+    this.copying = new Copying(api, forwarding);
+    NamedSources.KINDS.stream().filter(owners::present).forEach(unlistedReferrers::add);
+    namespaces.observe(this::advanceAll);
+  }
+
+  /** Starts the watches. Without controlplane-svc there is no place for copies. */
+  public void start() {
     if (!owners.present(Source.SECRET)) {
-      // Without the service that stores them nobody can read copies.
       return;
     }
     for (Kind kind : List.of(Source.SECRET, Source.CONFIG_MAP)) {
-      follow(host, kind, Content.METADATA, new Sources(kind, onHost));
-      follow(
-          new OwnerCollections(client, forwarding, kind.owner(), SELF),
-          kind,
-          Content.METADATA,
-          new Sources(kind, stored));
+      api.watch(Resource.all("", kind.plural()), Content.METADATA, new SourceListener(kind, host));
+      watchAtOwner(kind, Content.METADATA, new SourceListener(kind, stored));
     }
-    for (Kind kind : NamedSources.KINDS) {
-      if (owners.present(kind)) {
-        follow(
-            new OwnerCollections(client, forwarding, kind.owner(), SELF),
-            kind,
-            Content.WHOLE,
-            new Names(kind));
-      }
-    }
+    NamedSources.KINDS.stream()
+        .filter(owners::present)
+        .forEach(kind -> watchAtOwner(kind, Content.WHOLE, new ReferrerListener(kind)));
   }
 
-  private void follow(
-      CollectionApi api, Kind kind, Content content, FollowedCollection.Listener listener) {
-    String path = (kind.group().isEmpty() ? "/api/" : "/apis/") + kind.apiVersion();
-    followed.add(new FollowedCollection(vertx, api, path + "/" + kind.plural(), content, listener));
-  }
-
-  public void start() {
-    context.runOnContext(now -> followed.forEach(FollowedCollection::follow));
+  private void watchAtOwner(Kind kind, Content content, CollectionListener listener) {
+    OwnerWatch watch = new OwnerWatch(vertx, forwarding, kind, content, SELF, listener);
+    ownerWatches.add(watch);
+    watch.start(api.context());
   }
 
   public void stop() {
-    followed.forEach(FollowedCollection::stop);
+    stopped = true;
+    ownerWatches.forEach(OwnerWatch::stop);
   }
 
-  /** Once there is a cluster, certificates that are missing are generated and never replaced. */
-  @Override
-  public Future<Void> beforeCluster(String namespace, String cluster) {
+  /**
+   * Imports the certificates that a user has created in the host for a new cluster. This must come
+   * first: controlplane-svc generates missing certificates and never replaces them.
+   */
+  public Future<Void> copyCertificates(String namespace, String cluster) {
     Context caller = vertx.getOrCreateContext();
     Promise<Void> done = Promise.promise();
-    context.runOnContext(
-        now ->
-            copied(namespace, cluster)
-                .onComplete(result -> caller.runOnContext(back -> done.handle(result))));
+    api.context()
+        .runOnContext(
+            now ->
+                importCertificates(namespace, cluster)
+                    .onComplete(result -> caller.runOnContext(back -> done.handle(result))));
     return done.future();
   }
 
-  private Future<Void> copied(String namespace, String cluster) {
-    if (followed.isEmpty()
-        || namedBy.containsKey(key(NamedSources.KINDS.get(0), namespace + "/" + cluster))) {
+  private Future<Void> importCertificates(String namespace, String cluster) {
+    String key = referrerKey(KubeconfigCondition.CLUSTER, namespace + "/" + cluster);
+    if (!owners.present(Source.SECRET) || references.hasObject(key)) {
       return Future.succeededFuture();
     }
-    Set<Source> sources = NamedSources.ofCluster(namespace, cluster);
-    return host.list("/api/v1/namespaces/" + namespace + "/secrets", Content.METADATA)
+    Set<Source> wanted = NamedSources.ofCluster(namespace, cluster);
+    // The reservation keeps the copies until the Cluster exists and names them itself.
+    String reservation = "reservation " + UUID.randomUUID();
+    references.replace(reservation, wanted);
+    vertx.setTimer(RESERVATION_MILLIS, over -> replaceReferences(reservation, Set.of()));
+    return api.listMetadata(ApiPaths.format(ApiPaths.of(Source.SECRET, namespace, "")))
         .compose(
-            reply -> {
-              if (!reply.ok()) {
-                return Future.failedFuture(reply.message());
+            list -> {
+              if (!list.ok()) {
+                return Future.failedFuture(list.message());
               }
-              List<Source> supplied = new ArrayList<>();
-              for (JsonNode item : reply.body().path("items")) {
-                Source source = Source.secret(namespace, item.at("/metadata/name").asText());
-                State state = State.of(item);
-                if (sources.contains(source) && state.original() && !stored.containsKey(source)) {
-                  onHost.put(source, state);
-                  supplied.add(source);
+              List<Future<Void>> imports = new ArrayList<>();
+              for (JsonNode item : list.body().path("items")) {
+                Source source = Source.of(Source.SECRET, item);
+                if (wanted.contains(source) && State.of(item).isOriginal()) {
+                  // The first try may lose against a watch or another gateway.
+                  imports.add(
+                      copying
+                          .importFromHost(source, false)
+                          .recover(lost -> copying.importFromHost(source, false)));
                 }
               }
-              running.addAll(supplied);
-              expect(namespace + "/" + cluster, sources);
-              List<Future<Void>> copies = new ArrayList<>();
-              for (Source source : supplied) {
-                copies.add(
-                    copying
-                        .run(source, Step.TAKE)
-                        .onComplete(done -> running.remove(source))
-                        .map(now -> learn(source, now)));
-              }
-              return Future.all(copies).mapEmpty();
+              return Future.all(imports).mapEmpty();
             });
   }
 
-  /** Names the Secrets of a cluster until it is there and does so itself. */
-  private void expect(String cluster, Set<Source> sources) {
-    String expected = "expected " + cluster;
-    name(expected, sources);
-    vertx.setTimer(EXPECTED_MILLIS, over -> name(expected, Set.of()));
+  private void replaceReferences(String referrer, Set<Source> sources) {
+    references.replace(referrer, sources).forEach(source -> advance(source, Event.FACTS_CHANGED));
   }
 
-  /** Takes down what an object names, instead of what it named before. */
-  private void name(String object, Set<Source> sources) {
-    Set<Source> before = sources.isEmpty() ? namedBy.remove(object) : namedBy.put(object, sources);
-    if (sources.equals(before)) {
-      return;
-    }
-    sources.forEach(source -> names.merge(source, 1, Integer::sum));
-    Set<Source> changed = new HashSet<>(sources);
-    if (before != null) {
-      before.forEach(source -> names.computeIfPresent(source, (any, n) -> n == 1 ? null : n - 1));
-      changed.addAll(before);
-    }
-    changed.forEach(this::look);
+  private void advanceAll() {
+    Set<Source> all = new HashSet<>(references.namedSources());
+    all.addAll(stored.objects.keySet());
+    all.forEach(source -> advance(source, Event.FACTS_CHANGED));
   }
 
-  private Void learn(Source source, Optional<State> now) {
-    now.ifPresentOrElse(state -> stored.put(source, state), () -> stored.remove(source));
-    return null;
-  }
-
-  /** Does what is to be done with a source, one step after the other. */
-  private void look(Source source) {
-    if (!unknownSources.isEmpty() || running.contains(source)) {
-      return;
-    }
-    // While it is not known who names what, nothing is forgotten.
-    boolean named = names.containsKey(source) || !unknownNames.isEmpty();
-    if (!names.containsKey(source) && !stored.containsKey(source)) {
-      return;
-    }
-    Step step =
-        CopyPlan.step(
-            source,
-            Optional.ofNullable(onHost.get(source)),
-            Optional.ofNullable(stored.get(source)),
-            named,
-            leaving.test(source.namespace()));
-    if (step == Step.NOTHING) {
-      return;
-    }
-    running.add(source);
-    copying
-        .run(source, step)
-        .onComplete(
-            done -> {
-              running.remove(source);
-              if (done.failed()) {
-                LOG.debugf("%s: %s", source, done.cause().getMessage());
-                vertx.setTimer(AGAIN_MILLIS, id -> look(source));
-                return;
-              }
-              // What was written is known before the watch tells of it.
-              if (step == Step.PUBLISH || step == Step.PUBLISH_AGAIN) {
-                done.result().ifPresent(state -> onHost.put(source, state));
-              } else {
-                learn(source, done.result());
-              }
-              look(source);
-            });
-  }
-
-  private void lookAtAll() {
-    if (unknownSources.isEmpty()) {
-      Set<Source> all = new HashSet<>(names.keySet());
-      all.addAll(stored.keySet());
-      all.forEach(this::look);
+  /** Passes an event to the state machine of a source, and enters the next state. */
+  private void advance(Source source, Event event) {
+    if (!stopped && host.isListed() && stored.isListed() && namespaces.areCopiesListed()) {
+      progress
+          .getOrDefault(source, CopyProgress.STABLE)
+          .next(event, collectFacts(source))
+          .ifPresent(next -> enter(source, next));
     }
   }
 
-  private static String key(Kind kind, String object) {
-    return kind + " " + object;
+  private void enter(Source source, CopyProgress state) {
+    progress.put(source, state);
+    switch (state.phase()) {
+      case STABLE -> progress.remove(source);
+      case COPYING ->
+          copying
+              .runStep(state.basis())
+              .onFailure(failure -> logFailure(source, state, failure))
+              .onComplete(
+                  step ->
+                      advance(source, step.succeeded() ? Event.STEP_SUCCEEDED : Event.STEP_FAILED));
+      case AWAITING_WATCH, BACKING_OFF ->
+          vertx.setTimer(
+              state.pause().toMillis(),
+              over -> {
+                if (state.equals(progress.get(source))) {
+                  advance(source, Event.PAUSE_ENDED);
+                }
+              });
+    }
   }
 
-  /** Secrets or ConfigMaps of one side. */
-  private final class Sources implements FollowedCollection.Listener {
+  private static void logFailure(Source source, CopyProgress state, Throwable failure) {
+    boolean firstRefusal = failure instanceof Copying.Refused && state.failures() == 0;
+    LOG.logf(
+        firstRefusal ? Logger.Level.WARN : Logger.Level.DEBUG,
+        "cannot copy %s, trying again: %s",
+        source,
+        failure.getMessage());
+  }
+
+  private Facts collectFacts(Source source) {
+    Optional<State> copy = Optional.ofNullable(stored.objects.get(source));
+    // A stored copy stays until the references of all kinds are known.
+    boolean named =
+        references.namedSources().contains(source)
+            || (copy.isPresent() && !unlistedReferrers.isEmpty());
+    return new Facts(
+        source,
+        Optional.ofNullable(host.objects.get(source)),
+        copy,
+        named,
+        namespaceState(source.namespace()),
+        refusalsShown.contains(source));
+  }
+
+  private NamespaceState namespaceState(String namespace) {
+    if (namespaces.isTerminating(namespace)) {
+      return NamespaceState.TERMINATING;
+    }
+    return namespaces.exists(namespace) ? NamespaceState.ACTIVE : NamespaceState.MISSING;
+  }
+
+  private static String referrerKey(Kind kind, String key) {
+    return kind + " " + key;
+  }
+
+  /** The Secrets and ConfigMaps of the host, or those of controlplane-svc. */
+  private static final class Side {
+    final Map<Source, State> objects = new HashMap<>();
+    final Set<Kind> unlisted = new HashSet<>(Set.of(Source.SECRET, Source.CONFIG_MAP));
+
+    boolean isListed() {
+      return unlisted.isEmpty();
+    }
+  }
+
+  private final class SourceListener implements CollectionListener {
     private final Kind kind;
-    private final Map<Source, State> known;
+    private final Side side;
 
-    Sources(Kind kind, Map<Source, State> known) {
+    SourceListener(Kind kind, Side side) {
       this.kind = kind;
-      this.known = known;
-      unknownSources.add(this);
-    }
-
-    private Source source(JsonNode object) {
-      JsonNode metadata = object.path("metadata");
-      return new Source(kind, metadata.path("namespace").asText(), metadata.path("name").asText());
+      this.side = side;
     }
 
     @Override
-    public void changed(ObjectNode object) {
-      known.put(source(object), State.of(object));
-      look(source(object));
+    public void onChanged(ObjectNode object) {
+      Source source = Source.of(kind, object);
+      side.objects.put(source, State.of(object));
+      advance(source, Event.FACTS_CHANGED);
     }
 
     @Override
-    public void deleted(ObjectNode object) {
-      Source source = source(object);
-      known.remove(source);
-      State published = onHost.get(source);
-      if (known == stored && published != null && !published.original()) {
+    public void onDeleted(ObjectNode object) {
+      Source source = Source.of(kind, object);
+      side.objects.remove(source);
+      State published = host.objects.get(source);
+      if (side == stored && published != null && !published.isOriginal()) {
         copying.withdraw(source, published);
       }
-      look(source);
+      advance(source, Event.FACTS_CHANGED);
     }
 
     @Override
-    public void listed(Set<String> all) {
-      known
-          .keySet()
-          .removeIf(
-              source ->
-                  source.kind().equals(kind)
-                      && !all.contains(source.namespace() + "/" + source.name()));
-      unknownSources.remove(this);
-      lookAtAll();
+    public void onListed() {
+      side.unlisted.remove(kind);
+      advanceAll();
     }
   }
 
-  /** What the objects of one kind name. */
-  private final class Names implements FollowedCollection.Listener {
+  /** Reads the references in the objects of a kind. */
+  private final class ReferrerListener implements CollectionListener {
     private final Kind kind;
 
-    Names(Kind kind) {
+    ReferrerListener(Kind kind) {
       this.kind = kind;
-      unknownNames.add(kind);
     }
 
     @Override
-    public void changed(ObjectNode object) {
-      name(key(kind, FollowedCollection.key(object)), naming.of(kind, object));
+    public void onChanged(ObjectNode object) {
+      replaceReferences(referrerKey(kind, CollectionListener.key(object)), naming.of(kind, object));
+      recordRefusal(object, KubeconfigCondition.isShown(object));
     }
 
     @Override
-    public void deleted(ObjectNode object) {
-      name(key(kind, FollowedCollection.key(object)), Set.of());
+    public void onDeleted(ObjectNode object) {
+      replaceReferences(referrerKey(kind, CollectionListener.key(object)), Set.of());
+      recordRefusal(object, false);
+    }
+
+    private void recordRefusal(ObjectNode object, boolean shown) {
+      if (!kind.equals(KubeconfigCondition.CLUSTER)) {
+        return;
+      }
+      Source kubeconfig =
+          Source.kubeconfig(
+              object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText());
+      if (shown ? refusalsShown.add(kubeconfig) : refusalsShown.remove(kubeconfig)) {
+        advance(kubeconfig, Event.FACTS_CHANGED);
+      }
     }
 
     @Override
-    public void listed(Set<String> all) {
-      String start = key(kind, "");
-      List.copyOf(namedBy.keySet()).stream()
-          .filter(key -> key.startsWith(start) && !all.contains(key.substring(start.length())))
-          .forEach(key -> name(key, Set.of()));
-      unknownNames.remove(kind);
-      if (unknownNames.isEmpty()) {
-        lookAtAll();
+    public void onListed() {
+      if (unlistedReferrers.remove(kind) && unlistedReferrers.isEmpty()) {
+        advanceAll();
       }
     }
   }

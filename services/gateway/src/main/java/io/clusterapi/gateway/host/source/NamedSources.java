@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param identityNamespaces where the Secrets of each provider's cluster-scoped identities are
  */
-record NamedSources(Map<Owner, String> identityNamespaces) {
+public record NamedSources(Map<Owner, String> identityNamespaces) {
 
   /** Kinds whose objects name any. */
   static final List<Kind> KINDS =

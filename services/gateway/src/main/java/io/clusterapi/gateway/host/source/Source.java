@@ -1,25 +1,44 @@
 package io.clusterapi.gateway.host.source;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.gateway.http.ApiPaths;
+import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 
-/** A Secret or ConfigMap. The host cluster and controlplane-svc may each have one of the name. */
+/**
+ * The name of a Secret or ConfigMap. The host and controlplane-svc may each have such an object.
+ */
 record Source(Kind kind, String namespace, String name) {
   static final Kind SECRET = Kinds.of(Secret.class);
   static final Kind CONFIG_MAP = Kinds.of(ConfigMap.class);
+  private static final String KUBECONFIG = "-kubeconfig";
+
+  static Source of(Kind kind, JsonNode object) {
+    return new Source(
+        kind, object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText());
+  }
 
   static Source secret(String namespace, String name) {
     return new Source(SECRET, namespace, name);
   }
 
-  String collection() {
-    return "/api/v1/namespaces/" + namespace + "/" + kind.plural();
+  static Source kubeconfig(String namespace, String cluster) {
+    return secret(namespace, cluster + KUBECONFIG);
   }
 
-  String path() {
-    return collection() + "/" + name;
+  String clusterOfKubeconfig() {
+    return name.substring(0, name.length() - KUBECONFIG.length());
+  }
+
+  ApiPath collection() {
+    return ApiPaths.of(kind, namespace, "");
+  }
+
+  ApiPath path() {
+    return ApiPaths.of(kind, namespace, name);
   }
 
   @Override

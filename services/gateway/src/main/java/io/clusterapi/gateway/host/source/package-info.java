@@ -1,2 +1,2 @@
-/** Secrets and ConfigMaps of the host cluster that objects name, and what is written there. */
+/** Copies Secrets and ConfigMaps from the host to the services, and kubeconfigs to the host. */
 package io.clusterapi.gateway.host.source;

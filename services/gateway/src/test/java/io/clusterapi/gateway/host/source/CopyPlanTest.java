@@ -14,10 +14,10 @@ class CopyPlanTest {
    */
   @ParameterizedTest(name = "{0}: {1} in the host, {2} stored, named {3}, leaving {4}: {5}")
   @CsvSource({
-    "aws, h/1, , true, false, TAKE",
+    "aws, h/1, , true, false, IMPORT",
     "aws, h/1, , false, false, NOTHING",
     "aws, h/1, s/5<h/1, true, false, NOTHING",
-    "aws, h/2, s/5<h/1, true, false, TAKE_AGAIN",
+    "aws, h/2, s/5<h/1, true, false, IMPORT",
     "aws, i/9, s/5<h/1, true, false, REPLACE",
     "aws, h/1, s/5<h/1, false, false, FORGET",
     "aws, , s/5<h/1, true, false, FORGET",
@@ -31,16 +31,22 @@ class CopyPlanTest {
     "demo-kubeconfig, , s/5!, true, false, PUBLISH",
     "demo-kubeconfig, , s/5!, true, true, NOTHING",
     "demo-kubeconfig, h/1<s/5, s/5!, true, false, NOTHING",
-    "demo-kubeconfig, h/1<s/5, s/6!, true, false, PUBLISH_AGAIN",
+    "demo-kubeconfig, h/1<s/5, s/6!, true, false, PUBLISH",
     "demo-kubeconfig, h/1, s/5!, true, false, NOTHING",
-    "demo-kubeconfig, h/1, , true, false, TAKE",
+    "demo-kubeconfig, h/1, , true, false, IMPORT",
     "demo-kubeconfig, h/1<s/5, , true, false, NOTHING",
   })
   void whatIsDoneFollowsFromBothSides(
       String name, String host, String stored, boolean named, boolean leaving, Step step) {
     assertThat(
             CopyPlan.step(
-                Source.secret("default", name), state(host), state(stored), named, leaving))
+                new CopyPlan.Facts(
+                    Source.secret("default", name),
+                    state(host),
+                    state(stored),
+                    named,
+                    leaving ? CopyPlan.NamespaceState.TERMINATING : CopyPlan.NamespaceState.ACTIVE,
+                    false)))
         .isEqualTo(step);
   }
 

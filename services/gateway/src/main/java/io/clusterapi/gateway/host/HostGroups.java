@@ -1,0 +1,42 @@
+package io.clusterapi.gateway.host;
+
+import io.clusterapi.gateway.installation.InstallationKinds;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The API groups that the host cluster's API server passes on to the gateway: each version has an
+ * APIService in {@code deploy/kubernetes/components/host-api}. The host serves all other groups
+ * itself.
+ */
+public final class HostGroups {
+  private static final Map<String, Set<String>> VERSIONS = new LinkedHashMap<>();
+
+  static {
+    Stream.concat(
+            Kinds.all().stream(),
+            Stream.of(InstallationKinds.MACHINE_POOL, InstallationKinds.PROVIDER))
+        .filter(kind -> !kind.group().isEmpty())
+        .forEach(HostGroups::add);
+  }
+
+  public static final Set<String> NAMES = VERSIONS.keySet();
+
+  private HostGroups() {}
+
+  private static void add(Kind kind) {
+    VERSIONS
+        .computeIfAbsent(kind.group(), any -> new LinkedHashSet<>())
+        .addAll(kind.servedVersions());
+  }
+
+  /** The versions of each group, the preferred version first. */
+  public static Map<String, Set<String>> versions() {
+    return VERSIONS;
+  }
+}

@@ -1,0 +1,222 @@
+package io.clusterapi.gateway.host.client;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.gateway.http.Answer;
+import io.clusterapi.gateway.http.ApiCall;
+import io.clusterapi.gateway.http.CollectionListener;
+import io.clusterapi.gateway.http.CollectionListener.Content;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+
+/**
+ * Calls and watches the host's API server through the Kubernetes client, as the gateway's service
+ * account. No method blocks.
+ */
+public final class HostApi {
+  private static final Logger LOG = Logger.getLogger(HostApi.class);
+  private static final String METADATA_LIST =
+      "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
+  private static final String METADATA =
+      "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
+  private static final long PAGE_SIZE = 500;
+
+  /**
+   * A collection in version v1 of its group.
+   *
+   * @param namespace empty for all namespaces
+   * @param name empty for all objects
+   */
+  public record Resource(String group, String plural, String namespace, String name) {
+    public static Resource all(String group, String plural) {
+      return new Resource(group, plural, "", "");
+    }
+  }
+
+  private final Vertx vertx;
+  private final Context context;
+  private final KubernetesClient client;
+  private final KubernetesClient metadataClient;
+  private final List<SharedIndexInformer<?>> informers = new CopyOnWriteArrayList<>();
+
+  public HostApi(Vertx vertx, KubernetesClient client) {
+    this.vertx = vertx;
+    this.context = vertx.getOrCreateContext();
+    this.client = client;
+    this.metadataClient = deriveMetadataClient(client);
+  }
+
+  /** A client on the same connections, whose lists and watches ask for metadata only. */
+  private static KubernetesClient deriveMetadataClient(KubernetesClient client) {
+    Interceptor metadataOnly =
+        new Interceptor() {
+          @Override
+          public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            boolean watch = String.valueOf(request.uri().getQuery()).contains("watch=true");
+            builder.setHeader("Accept", watch ? METADATA : METADATA_LIST);
+          }
+        };
+    return new KubernetesClientImpl(
+        client
+            .getHttpClient()
+            .newBuilder()
+            .addOrReplaceInterceptor("metadata", metadataOnly)
+            .build(),
+        client.getConfiguration(),
+        () -> Runnable::run,
+        client.getKubernetesSerialization());
+  }
+
+  /** The event loop on which all listeners run. */
+  public Context context() {
+    return context;
+  }
+
+  /** Reads an object or a list; fails if the host does not answer. */
+  public Future<Answer> get(String path) {
+    return send("GET", path, null);
+  }
+
+  /** Lists the metadata of a collection; fails if the host does not answer. */
+  public Future<Answer> listMetadata(String path) {
+    return send("GET", path, METADATA_LIST, null);
+  }
+
+  /**
+   * Sends a request. The client repeats it twice if the API server is briefly down.
+   *
+   * @param path path and query
+   * @param body null for none
+   * @return completes on the caller's context; fails if the host does not answer
+   */
+  public Future<Answer> send(String method, String path, ObjectNode body) {
+    return send(method, path, ApiCall.JSON, body);
+  }
+
+  private Future<Answer> send(String method, String path, String accept, ObjectNode body) {
+    HttpRequest.Builder request =
+        client
+            .getHttpClient()
+            .newHttpRequestBuilder()
+            .uri(client.getMasterUrl().toString().replaceAll("/+$", "") + path)
+            .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS)
+            .header("Accept", accept);
+    if (body != null) {
+      request.method(method, ApiCall.JSON, body.toString());
+    }
+    return Future.fromCompletionStage(
+            client.getHttpClient().sendAsync(request.build(), byte[].class),
+            vertx.getOrCreateContext())
+        .map(response -> Answer.parse(response.code(), response.body(), List.of()));
+  }
+
+  /** Creates a TokenReview or SubjectAccessReview, and returns it with its status. */
+  public Future<ObjectNode> review(String path, ObjectNode review) {
+    return send("POST", path, review)
+        .compose(
+            answer ->
+                answer.ok()
+                    ? Future.succeededFuture(answer.body())
+                    : Future.failedFuture(answer.message()));
+  }
+
+  /** Starts an informer. It tries again after every failure, until {@link #stop}. */
+  public void watch(Resource resource, Content content, CollectionListener listener) {
+    var all =
+        (content == Content.METADATA ? metadataClient : client)
+            .genericKubernetesResources(
+                new ResourceDefinitionContext.Builder()
+                    .withGroup(resource.group())
+                    .withVersion("v1")
+                    .withPlural(resource.plural())
+                    .withKind(resource.plural())
+                    .withNamespaced(!resource.namespace().isEmpty())
+                    .build());
+    var selected =
+        resource.name().isEmpty()
+            ? all.withLimit(PAGE_SIZE)
+            : all.inNamespace(resource.namespace()).withField("metadata.name", resource.name());
+    SharedIndexInformer<GenericKubernetesResource> informer =
+        selected
+            .runnableInformer(0)
+            .itemStore(new NotifyingStore(listener))
+            .exceptionHandler(
+                (started, failure) -> {
+                  reportFailure(resource, failure, listener);
+                  return true;
+                });
+    informers.add(informer);
+    informer.start().thenRun(() -> context.runOnContext(now -> listener.onListed()));
+  }
+
+  private void reportFailure(Resource resource, Throwable failure, CollectionListener listener) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    int code = cause instanceof KubernetesClientException refusal ? refusal.getCode() : 0;
+    if (code == 401 || code == 403 || code == 404) {
+      String message =
+          "the host cluster answers %d when the gateway lists %s%s"
+              .formatted(
+                  code,
+                  resource.plural(),
+                  code == 403 ? "; apply the roles of the component host-api" : "");
+      LOG.log(code == 404 ? Logger.Level.DEBUG : Logger.Level.WARN, message);
+      context.runOnContext(now -> listener.onRefused(code, message));
+    } else {
+      // Without the exception's message, which may quote an object.
+      LOG.debugf("cannot watch the host's %s: %s", resource.plural(), cause.getClass().getName());
+    }
+  }
+
+  public void stop() {
+    informers.forEach(SharedIndexInformer::stop);
+  }
+
+  /**
+   * Keeps only the name and version of each object, and passes the object to a listener. Unlike an
+   * event handler, it has seen the whole first list when the informer reports its start.
+   */
+  private final class NotifyingStore extends ReducedStateItemStore<GenericKubernetesResource> {
+    private final CollectionListener listener;
+
+    NotifyingStore(CollectionListener listener) {
+      super(NAME_KEY_STATE, GenericKubernetesResource.class, client.getKubernetesSerialization());
+      this.listener = listener;
+    }
+
+    @Override
+    public GenericKubernetesResource put(String key, GenericKubernetesResource object) {
+      deliver(object, listener::onChanged);
+      return super.put(key, object);
+    }
+
+    @Override
+    public GenericKubernetesResource remove(String key) {
+      GenericKubernetesResource removed = super.remove(key);
+      if (removed != null) {
+        deliver(removed, listener::onDeleted);
+      }
+      return removed;
+    }
+
+    private void deliver(GenericKubernetesResource object, Consumer<ObjectNode> receiver) {
+      ObjectNode tree = client.getKubernetesSerialization().convertValue(object, ObjectNode.class);
+      context.runOnContext(now -> receiver.accept(tree));
+    }
+  }
+}

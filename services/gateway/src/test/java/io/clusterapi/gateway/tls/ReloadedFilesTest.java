@@ -1,0 +1,47 @@
+package io.clusterapi.gateway.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReloadedFilesTest {
+  @TempDir Path folder;
+  private final AtomicLong nanos = new AtomicLong();
+
+  @Test
+  void aRenewedFileIsReadAgainAndABrokenOneIsNot() throws IOException {
+    Path file = Files.writeString(folder.resolve("number"), "1");
+    ReloadedFiles<Integer> number = number(file);
+    Files.writeString(file, "12");
+    assertThat(number.get()).as("looked at just now").isEqualTo(1);
+
+    nanos.addAndGet(Duration.ofSeconds(6).toNanos());
+    assertThat(number.get()).isEqualTo(12);
+
+    Files.writeString(file, "half a fi");
+    nanos.addAndGet(Duration.ofSeconds(6).toNanos());
+    assertThat(number.get()).isEqualTo(12);
+    Files.writeString(file, "123");
+    nanos.addAndGet(Duration.ofSeconds(6).toNanos());
+    assertThat(number.get()).isEqualTo(123);
+  }
+
+  @Test
+  void aMissingFileIsNamedWithItsSetting() {
+    assertThatThrownBy(() -> number(folder.resolve("none")))
+        .hasMessageContaining("capi.some.file: cannot use [" + folder.resolve("none"));
+  }
+
+  private ReloadedFiles<Integer> number(Path file) {
+    return new ReloadedFiles<>(
+        "capi.some.file", List.of(file), texts -> Integer.valueOf(texts.get(0)), nanos::get);
+  }
+}
