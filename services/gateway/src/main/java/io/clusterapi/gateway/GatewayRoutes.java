@@ -1,5 +1,9 @@
 package io.clusterapi.gateway;
 
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.quarkus.runtime.ShutdownEvent;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.access.OidcSettings;
@@ -27,7 +31,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Assembles the gateway and mounts it on the router. */
 @ApplicationScoped
-public class GatewayRoutes {
+public class GatewayRoutes { private volatile boolean stopping;
 
   /**
    * @param tokensFile {@code capi.gateway.tokens-file}: lines {@code
@@ -74,8 +78,7 @@ public class GatewayRoutes {
                 new InstallationReader(
                     vertx,
                     Kinds.all().stream().filter(connections.owners()::present).toList(),
-                    version,
-                    Clock.systemUTC()),
+                    version, connections.forwarding().openWatches(), Clock.systemUTC()),
                 new EventLists(
                     connections.client(),
                     connections.forwarding(),
@@ -84,8 +87,24 @@ public class GatewayRoutes {
                 audit,
                 host.host(),
                 maxBody));
-    Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
+    Gateway.PATHS.forEach(path -> router.route(path).handler(this::closeConnectionIfStopping).handler(gateway::handle));
     host.cluster().ifPresent(HostCluster::start);
     namespaces.start();
+  }
+
+  void beginStop(@Observes ShutdownDelayInitiatedEvent event) {
+    stopping = true;
+  }
+
+  /** Makes clients reconnect during {@code capi.http.shutdown-delay}, which moves them elsewhere. */
+  private void closeConnectionIfStopping(RoutingContext context) {
+    if (stopping && context.request().version() != HttpVersion.HTTP_2) {
+      context.addHeadersEndHandler(ready -> context.response().putHeader("Connection", "close"));
+    }
+    context.next();
+  }
+
+  void endWatches(@Observes ShutdownEvent event, OwnerConnections connections) {
+    connections.forwarding().openWatches().endAll();
   }
 }

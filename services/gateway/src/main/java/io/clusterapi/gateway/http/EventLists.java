@@ -135,7 +135,7 @@ public final class EventLists {
                   warnings.add(describeOutage(asked.get(i)));
                 }
               }
-              watch.start(parts, warnings);
+              watch.start(parts, warnings, forwarding.openWatches());
             });
   }
 

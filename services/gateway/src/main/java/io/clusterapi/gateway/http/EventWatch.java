@@ -1,5 +1,7 @@
 package io.clusterapi.gateway.http;
 
+import io.vertx.core.Future;
+import io.clusterapi.http.OpenWatches;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiPath;
@@ -39,7 +41,7 @@ final class EventWatch {
   private final Clock clock;
   private final WatcherPace pace;
   private final List<HttpClientResponse> parts = new ArrayList<>();
-  private boolean columnsSent;
+  private Runnable forget = () -> {}; private boolean columnsSent;
   private boolean ended;
 
   EventWatch(
@@ -64,7 +66,7 @@ final class EventWatch {
    *
    * @param warnings a warning for each service that is down
    */
-  void start(Map<Owner, HttpClientResponse> answers, List<String> warnings) {
+  void start(Map<Owner, HttpClientResponse> answers, List<String> warnings, OpenWatches open) {
     parts.addAll(answers.values());
     if (response.closed()) {
       closeSources();
@@ -78,7 +80,7 @@ final class EventWatch {
     response.setChunked(true);
     // Headers go out now: a client must know that its watch is open before any event.
     response.writeHead();
-    answers.forEach(this::relay);
+    forget = open.register(this::finish); answers.forEach(this::relay);
   }
 
   private void relay(Owner owner, HttpClientResponse part) {
@@ -153,14 +155,7 @@ final class EventWatch {
     }
   }
 
-  private void finish() {
-    if (!ended) {
-      closeSources();
-      response.end();
-    }
-  }
-
-  private void closeSources() {
+  private Future<Void> finish() { if (ended) { return Future.succeededFuture(); } closeSources(); return response.end(); } private void closeSources() { forget.run();
     ended = true;
     parts.forEach(part -> part.request().reset());
   }

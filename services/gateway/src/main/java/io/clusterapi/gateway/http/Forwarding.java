@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.http;
 
+import io.clusterapi.http.OpenWatches;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.http.InternalToken;
@@ -68,7 +69,7 @@ public final class Forwarding {
   private final HttpClient watches;
   private final Vertx vertx;
   private final Duration watcherTimeout;
-  private final Outages outages;
+  private final Outages outages; private final OpenWatches openWatches = new OpenWatches();
 
   public Forwarding(Vertx vertx, InternalTls tls, Owners owners, InternalToken token) {
     this(vertx, tls, owners, token, WatcherPace.TIMEOUT, System::nanoTime);
@@ -105,7 +106,7 @@ public final class Forwarding {
     return new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS);
   }
 
-  WatcherPace newPace(HttpServerRequest request) {
+  /** The watches of all clients, which end cleanly when the gateway stops. */ public OpenWatches openWatches() { return openWatches; } WatcherPace newPace(HttpServerRequest request) {
     return new WatcherPace(vertx, request, watcherTimeout);
   }
 
@@ -201,7 +202,7 @@ public final class Forwarding {
               if (!recordAnswer(kind.owner(), answer.statusCode(), user)) {
                 answer.headers().remove("Retry-After");
               }
-              new RelayedWatch(answer, response, newPace(request)).start();
+              new RelayedWatch(answer, response, newPace(request)).start(openWatches);
             })
         .onFailure(
             failure -> {

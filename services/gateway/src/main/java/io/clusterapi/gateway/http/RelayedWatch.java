@@ -1,5 +1,8 @@
 package io.clusterapi.gateway.http;
 
+import io.vertx.core.Future;
+import io.clusterapi.http.OpenWatches;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerResponse;
@@ -16,7 +19,7 @@ final class RelayedWatch {
   /** Whether the client has only whole events. Each event ends with a line feed. */
   private boolean betweenEvents = true;
 
-  private boolean stopping;
+  private final Promise<Void> ended = Promise.promise(); private boolean stopping;
 
   RelayedWatch(HttpClientResponse source, HttpServerResponse response, WatcherPace pace) {
     this.source = source;
@@ -24,7 +27,7 @@ final class RelayedWatch {
     this.pace = pace;
   }
 
-  void start() {
+  void start(OpenWatches open) {
     if (response.closed()) {
       source.request().reset();
       return;
@@ -39,12 +42,12 @@ final class RelayedWatch {
       betweenEvents = false;
     }
     response.writeHead();
-    source.exceptionHandler(cut -> end(betweenEvents));
+    response.closeHandler(gone -> abandon()); response.exceptionHandler(gone -> abandon()); Runnable forget = open.register(this::stop); ended.future().onComplete(done -> forget.run()); source.exceptionHandler(cut -> end(betweenEvents));
     source.endHandler(over -> end(true));
     source.handler(this::relay);
   }
 
-  private void relay(Buffer chunk) {
+  private void abandon() { ended.tryComplete(); source.request().reset(); } private void relay(Buffer chunk) {
     if (response.ended() || chunk.length() == 0) {
       return;
     }
@@ -58,23 +61,14 @@ final class RelayedWatch {
   }
 
   /** Ends the watch after the event that is on its way. */
-  private void stop() {
+  private Future<Void> stop() {
     stopping = true;
     if (betweenEvents) {
-      end(true);
-      source.request().reset();
-    }
+      end(true); source.request().reset(); } return ended.future();
   }
 
   /** A stream that breaks within an event must not look complete. */
   private void end(boolean cleanly) {
-    if (response.ended() || response.closed()) {
-      return;
-    }
-    if (cleanly) {
-      response.end();
-    } else {
-      response.reset();
-    }
+    if (response.ended() || response.closed()) { ended.tryComplete(); } else if (cleanly) { response.end().onComplete(sent -> ended.tryComplete()); } else { response.reset(); ended.tryComplete(); }
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterapi.gateway.installation;
 
+import io.clusterapi.http.OpenWatches;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -34,13 +36,13 @@ public final class InstallationReader {
 
   private final Vertx vertx;
   private final Installation installation;
-  private final Clock clock;
+  private final OpenWatches openWatches; private final Clock clock;
 
   /**
    * @param kinds the served kinds
    * @param version the project's version
    */
-  public InstallationReader(Vertx vertx, Collection<Kind> kinds, String version, Clock clock) {
+  public InstallationReader(Vertx vertx, Collection<Kind> kinds, String version, OpenWatches openWatches, Clock clock) { this.openWatches = openWatches;
     this.vertx = vertx;
     this.installation = new Installation(kinds, version, clock.instant());
     this.clock = clock;
@@ -156,8 +158,7 @@ public final class InstallationReader {
     if (initialEvents && ListOptions.flag(query, "allowWatchBookmarks")) {
       response.write(shaping.event("BOOKMARK", shaping.bookmark()));
     }
-    long timer = vertx.setTimer(seconds * 1_000, over -> response.end());
-    response.closeHandler(gone -> vertx.cancelTimer(timer));
+    Supplier<Future<?>> end = () -> response.ended() ? Future.succeededFuture() : response.end(); Runnable forget = openWatches.register(end); long timer = vertx.setTimer(seconds * 1_000, over -> end.get().onComplete(sent -> forget.run())); response.closeHandler(gone -> { vertx.cancelTimer(timer); forget.run(); });
   }
 
   private static long parseTimeout(String timeout) {

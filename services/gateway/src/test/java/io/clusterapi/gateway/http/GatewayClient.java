@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.http;
 
+import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.model.Mapper;
@@ -105,6 +106,19 @@ final class GatewayClient implements AutoCloseable {
         .orTimeout(30, TimeUnit.SECONDS)
         .join();
     return lines;
+  }
+
+  /** Opens a watch, and returns its end. That fails if the stream is cut. */
+  CompletableFuture<Buffer> openWatch(String path) {
+    CompletableFuture<Buffer> end = new CompletableFuture<>();
+    client
+        .request(options("GET", path, ADMIN))
+        .compose(request -> request.send().onSuccess(response -> response.body().onSuccess(end::complete).onFailure(end::completeExceptionally)))
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(30, TimeUnit.SECONDS)
+        .join();
+    return end;
   }
 
   private RequestOptions options(

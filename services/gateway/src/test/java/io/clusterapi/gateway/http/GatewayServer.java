@@ -63,7 +63,7 @@ final class GatewayServer implements AutoCloseable {
 
   private final Optional<KubernetesClient> hostClient;
   private final Optional<HostCluster> hostCluster;
-  final Writes writes;
+  final Writes writes; final Forwarding forwarding;
 
   /** Added to the clock by which outages are measured. */
   volatile Duration elapsed = Duration.ZERO;
@@ -138,8 +138,7 @@ final class GatewayServer implements AutoCloseable {
         Authentication.read(Optional.of(folder.resolve("tokens.csv").toString()))
             .withClients(() -> authorities);
     issuer.ifPresent(settings -> authentication.withIssuer(vertx, settings));
-    Forwarding forwarding =
-        new Forwarding(
+    forwarding = new Forwarding(
             vertx,
             NO_TLS,
             known,
@@ -183,7 +182,7 @@ final class GatewayServer implements AutoCloseable {
                 forwarding,
                 namespaces,
                 writes,
-                new InstallationReader(vertx, served, "0.1.0", Clock.systemUTC()),
+                new InstallationReader(vertx, served, "0.1.0", forwarding.openWatches(), Clock.systemUTC()),
                 new EventLists(client, forwarding, known, Clock.systemUTC()),
                 (user, right, code) ->
                     audited.add(
