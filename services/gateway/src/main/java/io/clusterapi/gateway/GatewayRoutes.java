@@ -1,9 +1,5 @@
 package io.clusterapi.gateway;
 
-import io.vertx.core.http.HttpVersion;
-import io.vertx.ext.web.RoutingContext;
-import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
-import io.quarkus.runtime.ShutdownEvent;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.access.OidcSettings;
@@ -18,20 +14,28 @@ import io.clusterapi.gateway.http.Writes;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
+import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.http.ServiceInfo;
 import io.clusterapi.model.Kinds;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Assembles the gateway and mounts it on the router. */
 @ApplicationScoped
-public class GatewayRoutes { private volatile boolean stopping;
+public class GatewayRoutes {
+  private volatile boolean stopping;
 
   /**
    * @param tokensFile {@code capi.gateway.tokens-file}: lines {@code
@@ -39,6 +43,8 @@ public class GatewayRoutes { private volatile boolean stopping;
    * @param rolesFile {@code capi.gateway.roles-file}: the rights of users outside {@code
    *     capi:admins}
    * @param config {@code capi.oidc.*}: the issuer whose tokens are accepted
+   * @param checkReferences {@code capi.gateway.check-references}: whether a writer must be allowed
+   *     to read the Secrets and ConfigMaps that the object names
    * @param maxBody {@code capi.http.max-body}: most bytes of a request body
    * @param version the project's version
    */
@@ -54,23 +60,25 @@ public class GatewayRoutes { private volatile boolean stopping;
       Config config,
       @ConfigProperty(name = "capi.gateway.tokens-file") Optional<String> tokensFile,
       @ConfigProperty(name = "capi.gateway.roles-file") Optional<String> rolesFile,
+      @ConfigProperty(name = "capi.gateway.check-references") boolean checkReferences,
       @ConfigProperty(name = "capi.http.max-body") long maxBody,
       @ConfigProperty(name = "quarkus.application.version") String version) {
     ServiceInfo.mount(router, "gateway", version);
     Authentication authentication = Authentication.read(tokensFile).withClients(clients::current);
     OidcSettings.read(config).ifPresent(settings -> authentication.withIssuer(vertx, settings));
     host.cluster().ifPresent(cluster -> authentication.withHost(cluster.users()));
+    Authorization authorization =
+        new Authorization(Roles.read(rolesFile), host.cluster().map(HostCluster::authorizer));
+    NamedSources naming = NamedSources.read(config);
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(
                 new MoveSteps(
-                    connections.owners(),
-                    connections.client(),
-                    HostLink.identityNamespaces(config)),
+                    connections.owners(), connections.client(), naming.identityNamespaces()),
                 vertx,
                 authentication,
-                new Authorization(
-                    Roles.read(rolesFile), host.cluster().map(HostCluster::authorizer)),
+                authorization,
+                checkReferences ? List.of(new ReferenceRights(authorization, naming)) : List.of(),
                 connections.owners(),
                 connections.forwarding(),
                 namespaces,
@@ -78,7 +86,9 @@ public class GatewayRoutes { private volatile boolean stopping;
                 new InstallationReader(
                     vertx,
                     Kinds.all().stream().filter(connections.owners()::present).toList(),
-                    version, connections.forwarding().openWatches(), Clock.systemUTC()),
+                    version,
+                    connections.forwarding().openWatches(),
+                    Clock.systemUTC()),
                 new EventLists(
                     connections.client(),
                     connections.forwarding(),
@@ -87,7 +97,9 @@ public class GatewayRoutes { private volatile boolean stopping;
                 audit,
                 host.host(),
                 maxBody));
-    Gateway.PATHS.forEach(path -> router.route(path).handler(this::closeConnectionIfStopping).handler(gateway::handle));
+    Gateway.PATHS.forEach(
+        path ->
+            router.route(path).handler(this::closeConnectionIfStopping).handler(gateway::handle));
     host.cluster().ifPresent(HostCluster::start);
     namespaces.start();
   }
@@ -96,7 +108,9 @@ public class GatewayRoutes { private volatile boolean stopping;
     stopping = true;
   }
 
-  /** Makes clients reconnect during {@code capi.http.shutdown-delay}, which moves them elsewhere. */
+  /**
+   * Makes clients reconnect during {@code capi.http.shutdown-delay}, which moves them elsewhere.
+   */
   private void closeConnectionIfStopping(RoutingContext context) {
     if (stopping && context.request().version() != HttpVersion.HTTP_2) {
       context.addHeadersEndHandler(ready -> context.response().putHeader("Connection", "close"));

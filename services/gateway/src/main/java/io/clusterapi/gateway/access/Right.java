@@ -86,10 +86,6 @@ public record Right(
   static final List<String> WRITING =
       List.of("create", "update", "patch", "delete", "deletecollection");
 
-  public Right withVerb(String other) {
-    return new Right(other, group, version, resource, subresource, namespace, name);
-  }
-
   public boolean readOnly() {
     return READING.contains(verb);
   }

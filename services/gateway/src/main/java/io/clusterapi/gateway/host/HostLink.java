@@ -1,21 +1,16 @@
 package io.clusterapi.gateway.host;
 
 import io.clusterapi.gateway.host.client.HostSettings;
-import io.clusterapi.gateway.host.source.NamedSources;
 import io.clusterapi.gateway.http.Host;
 import io.clusterapi.gateway.http.OwnerConnections;
 import io.clusterapi.gateway.namespace.NamespaceSource;
-import io.clusterapi.model.Owner;
-import io.clusterapi.model.ProviderCatalog;
-import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.gateway.reference.NamedSources;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.eclipse.microprofile.config.Config;
 
 /** Connects the gateway to its host cluster, if {@code capi.host.enabled} is set. */
@@ -36,22 +31,7 @@ public class HostLink {
                         client,
                         connections.forwarding(),
                         connections.owners(),
-                        new NamedSources(identityNamespaces(config))));
-  }
-
-  /** The namespace of the Secrets of each provider's identities, as the provider reads it. */
-  public static Map<Owner, String> identityNamespaces(Config config) {
-    Map<Owner, String> namespaces = new TreeMap<>();
-    for (ProviderDescriptor provider : ProviderCatalog.all()) {
-      if (provider.kinds().stream().anyMatch(provider::usesIdentityNamespace)) {
-        namespaces.put(
-            provider.owner(),
-            config
-                .getOptionalValue("capi." + provider.name() + ".identity-namespace", String.class)
-                .orElse(provider.namespace()));
-      }
-    }
-    return namespaces;
+                        NamedSources.read(config)));
   }
 
   /** Empty without a host. */

@@ -1,9 +1,8 @@
 package io.clusterapi.gateway.http;
 
-import io.vertx.core.Future;
-import io.clusterapi.http.OpenWatches;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Events;
 import io.clusterapi.http.protocol.ListOptions;
@@ -12,6 +11,7 @@ import io.clusterapi.http.protocol.Tables;
 import io.clusterapi.http.protocol.Tables.IncludeObject;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerResponse;
@@ -41,7 +41,8 @@ final class EventWatch {
   private final Clock clock;
   private final WatcherPace pace;
   private final List<HttpClientResponse> parts = new ArrayList<>();
-  private Runnable forget = () -> {}; private boolean columnsSent;
+  private Runnable forget = () -> {};
+  private boolean columnsSent;
   private boolean ended;
 
   EventWatch(
@@ -80,7 +81,8 @@ final class EventWatch {
     response.setChunked(true);
     // Headers go out now: a client must know that its watch is open before any event.
     response.writeHead();
-    forget = open.register(this::finish); answers.forEach(this::relay);
+    forget = open.register(this::finish);
+    answers.forEach(this::relay);
   }
 
   private void relay(Owner owner, HttpClientResponse part) {
@@ -155,7 +157,16 @@ final class EventWatch {
     }
   }
 
-  private Future<Void> finish() { if (ended) { return Future.succeededFuture(); } closeSources(); return response.end(); } private void closeSources() { forget.run();
+  private Future<Void> finish() {
+    if (ended) {
+      return Future.succeededFuture();
+    }
+    closeSources();
+    return response.end();
+  }
+
+  private void closeSources() {
+    forget.run();
     ended = true;
     parts.forEach(part -> part.request().reset());
   }

@@ -1,9 +1,9 @@
 package io.clusterapi.gateway.http;
 
-import io.clusterapi.http.OpenWatches;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Representation;
@@ -69,7 +69,8 @@ public final class Forwarding {
   private final HttpClient watches;
   private final Vertx vertx;
   private final Duration watcherTimeout;
-  private final Outages outages; private final OpenWatches openWatches = new OpenWatches();
+  private final Outages outages;
+  private final OpenWatches openWatches = new OpenWatches();
 
   public Forwarding(Vertx vertx, InternalTls tls, Owners owners, InternalToken token) {
     this(vertx, tls, owners, token, WatcherPace.TIMEOUT, System::nanoTime);
@@ -106,7 +107,12 @@ public final class Forwarding {
     return new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS);
   }
 
-  /** The watches of all clients, which end cleanly when the gateway stops. */ public OpenWatches openWatches() { return openWatches; } WatcherPace newPace(HttpServerRequest request) {
+  /** The watches of all clients, which end cleanly when the gateway stops. */
+  public OpenWatches openWatches() {
+    return openWatches;
+  }
+
+  WatcherPace newPace(HttpServerRequest request) {
     return new WatcherPace(vertx, request, watcherTimeout);
   }
 

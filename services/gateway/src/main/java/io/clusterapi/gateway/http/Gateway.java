@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -61,6 +62,7 @@ public final class Gateway {
   private final Vertx vertx;
   private final Authentication authentication;
   private final Authorization authorization;
+  private final List<UserReview> userReviews;
   private final SelfReviews selfReviews;
   private final Documents documents;
   private final Documents aggregatedDocuments;
@@ -91,6 +93,7 @@ public final class Gateway {
       Vertx vertx,
       Authentication authentication,
       Authorization authorization,
+      List<UserReview> userReviews,
       Owners owners,
       Forwarding forwarding,
       Namespaces namespaces,
@@ -105,6 +108,9 @@ public final class Gateway {
     this.vertx = parts.vertx();
     this.authentication = parts.authentication();
     this.authorization = parts.authorization();
+    this.userReviews =
+        Stream.concat(Stream.of(new CreationRight(authorization)), parts.userReviews().stream())
+            .toList();
     this.documents = Documents.all(parts.vertx(), parts.owners());
     this.aggregatedDocuments =
         Documents.aggregated(parts.vertx(), parts.owners(), parts.host().groups());
@@ -280,7 +286,7 @@ public final class Gateway {
     }
     continueAfter(
         context,
-        namespaces.admit(context, call).compose(admitted -> findAccessReviews(call, right)),
+        namespaces.admit(context, call).compose(admitted -> findUserReviews(call)),
         reviews -> {
           if (watch) {
             forwarding.forwardWatch(request, kind, call.user());
@@ -294,30 +300,11 @@ public final class Gateway {
         });
   }
 
-  /** The checks of a user's rights that depend on the object that a write would store. */
-  private Future<List<WriteReview>> findAccessReviews(ApiCall call, Right right) {
-    if (!call.isApply() || !call.mayCreate()) {
-      return Future.succeededFuture(List.of());
-    }
-    Right create = right.withVerb("create");
-    return authorization
-        .allows(call.user(), create)
-        .map(allowed -> allowed ? List.of() : List.of(new NoCreation(create.refusal(call.user()))));
-  }
-
-  /** Refuses an apply that would create its object, for a user who may only patch. */
-  private record NoCreation(String reason) implements WriteReview {
-    @Override
-    public boolean appliesTo(ApiCall write) {
-      return true;
-    }
-
-    @Override
-    public Future<Change> mutate(Change change) {
-      return change.operation() == Operation.CREATE
-          ? Future.failedFuture(change.forbid(reason))
-          : Future.succeededFuture(change);
-    }
+  private Future<List<WriteReview>> findUserReviews(ApiCall call) {
+    List<Future<Optional<WriteReview>>> found =
+        userReviews.stream().map(review -> review.find(call)).toList();
+    return Future.all(found)
+        .map(all -> found.stream().flatMap(review -> review.result().stream()).toList());
   }
 
   /** Reads the body, sends the request, and writes the answer. */

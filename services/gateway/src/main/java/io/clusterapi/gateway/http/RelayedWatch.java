@@ -1,7 +1,7 @@
 package io.clusterapi.gateway.http;
 
-import io.vertx.core.Future;
 import io.clusterapi.http.OpenWatches;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
@@ -19,7 +19,8 @@ final class RelayedWatch {
   /** Whether the client has only whole events. Each event ends with a line feed. */
   private boolean betweenEvents = true;
 
-  private final Promise<Void> ended = Promise.promise(); private boolean stopping;
+  private final Promise<Void> ended = Promise.promise();
+  private boolean stopping;
 
   RelayedWatch(HttpClientResponse source, HttpServerResponse response, WatcherPace pace) {
     this.source = source;
@@ -42,12 +43,21 @@ final class RelayedWatch {
       betweenEvents = false;
     }
     response.writeHead();
-    response.closeHandler(gone -> abandon()); response.exceptionHandler(gone -> abandon()); Runnable forget = open.register(this::stop); ended.future().onComplete(done -> forget.run()); source.exceptionHandler(cut -> end(betweenEvents));
+    response.closeHandler(gone -> abandon());
+    response.exceptionHandler(gone -> abandon());
+    Runnable forget = open.register(this::stop);
+    ended.future().onComplete(done -> forget.run());
+    source.exceptionHandler(cut -> end(betweenEvents));
     source.endHandler(over -> end(true));
     source.handler(this::relay);
   }
 
-  private void abandon() { ended.tryComplete(); source.request().reset(); } private void relay(Buffer chunk) {
+  private void abandon() {
+    ended.tryComplete();
+    source.request().reset();
+  }
+
+  private void relay(Buffer chunk) {
     if (response.ended() || chunk.length() == 0) {
       return;
     }
@@ -64,11 +74,21 @@ final class RelayedWatch {
   private Future<Void> stop() {
     stopping = true;
     if (betweenEvents) {
-      end(true); source.request().reset(); } return ended.future();
+      end(true);
+      source.request().reset();
+    }
+    return ended.future();
   }
 
   /** A stream that breaks within an event must not look complete. */
   private void end(boolean cleanly) {
-    if (response.ended() || response.closed()) { ended.tryComplete(); } else if (cleanly) { response.end().onComplete(sent -> ended.tryComplete()); } else { response.reset(); ended.tryComplete(); }
+    if (response.ended() || response.closed()) {
+      ended.tryComplete();
+    } else if (cleanly) {
+      response.end().onComplete(sent -> ended.tryComplete());
+    } else {
+      response.reset();
+      ended.tryComplete();
+    }
   }
 }

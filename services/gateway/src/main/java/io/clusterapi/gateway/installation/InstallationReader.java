@@ -1,11 +1,10 @@
 package io.clusterapi.gateway.installation;
 
-import io.clusterapi.http.OpenWatches;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.FieldSelector;
@@ -29,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Answers get, list and watch of {@link InstallationKinds}. */
 public final class InstallationReader {
@@ -36,13 +36,16 @@ public final class InstallationReader {
 
   private final Vertx vertx;
   private final Installation installation;
-  private final OpenWatches openWatches; private final Clock clock;
+  private final OpenWatches openWatches;
+  private final Clock clock;
 
   /**
    * @param kinds the served kinds
    * @param version the project's version
    */
-  public InstallationReader(Vertx vertx, Collection<Kind> kinds, String version, OpenWatches openWatches, Clock clock) { this.openWatches = openWatches;
+  public InstallationReader(
+      Vertx vertx, Collection<Kind> kinds, String version, OpenWatches openWatches, Clock clock) {
+    this.openWatches = openWatches;
     this.vertx = vertx;
     this.installation = new Installation(kinds, version, clock.instant());
     this.clock = clock;
@@ -158,7 +161,15 @@ public final class InstallationReader {
     if (initialEvents && ListOptions.flag(query, "allowWatchBookmarks")) {
       response.write(shaping.event("BOOKMARK", shaping.bookmark()));
     }
-    Supplier<Future<?>> end = () -> response.ended() ? Future.succeededFuture() : response.end(); Runnable forget = openWatches.register(end); long timer = vertx.setTimer(seconds * 1_000, over -> end.get().onComplete(sent -> forget.run())); response.closeHandler(gone -> { vertx.cancelTimer(timer); forget.run(); });
+    Supplier<Future<?>> end = () -> response.ended() ? Future.succeededFuture() : response.end();
+    Runnable forget = openWatches.register(end);
+    long timer =
+        vertx.setTimer(seconds * 1_000, over -> end.get().onComplete(sent -> forget.run()));
+    response.closeHandler(
+        gone -> {
+          vertx.cancelTimer(timer);
+          forget.run();
+        });
   }
 
   private static long parseTimeout(String timeout) {

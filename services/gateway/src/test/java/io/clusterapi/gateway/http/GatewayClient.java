@@ -1,6 +1,5 @@
 package io.clusterapi.gateway.http;
 
-import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.model.Mapper;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -113,7 +113,16 @@ final class GatewayClient implements AutoCloseable {
     CompletableFuture<Buffer> end = new CompletableFuture<>();
     client
         .request(options("GET", path, ADMIN))
-        .compose(request -> request.send().onSuccess(response -> response.body().onSuccess(end::complete).onFailure(end::completeExceptionally)))
+        .compose(
+            request ->
+                request
+                    .send()
+                    .onSuccess(
+                        response ->
+                            response
+                                .body()
+                                .onSuccess(end::complete)
+                                .onFailure(end::completeExceptionally)))
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(30, TimeUnit.SECONDS)

@@ -10,10 +10,11 @@ import io.clusterapi.gateway.access.Roles;
 import io.clusterapi.gateway.host.HostCluster;
 import io.clusterapi.gateway.host.client.HostClientConfig;
 import io.clusterapi.gateway.host.client.HostSettings;
-import io.clusterapi.gateway.host.source.NamedSources;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.namespace.NamespaceSource;
+import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.gateway.tls.AnyClientCertificate;
 import io.clusterapi.gateway.tls.ServingCertificate;
 import io.clusterapi.http.InternalToken;
@@ -63,7 +64,8 @@ final class GatewayServer implements AutoCloseable {
 
   private final Optional<KubernetesClient> hostClient;
   private final Optional<HostCluster> hostCluster;
-  final Writes writes; final Forwarding forwarding;
+  final Writes writes;
+  final Forwarding forwarding;
 
   /** Added to the clock by which outages are measured. */
   volatile Duration elapsed = Duration.ZERO;
@@ -138,7 +140,8 @@ final class GatewayServer implements AutoCloseable {
         Authentication.read(Optional.of(folder.resolve("tokens.csv").toString()))
             .withClients(() -> authorities);
     issuer.ifPresent(settings -> authentication.withIssuer(vertx, settings));
-    forwarding = new Forwarding(
+    forwarding =
+        new Forwarding(
             vertx,
             NO_TLS,
             known,
@@ -169,20 +172,24 @@ final class GatewayServer implements AutoCloseable {
             writes,
             hostCluster.map(HostCluster::namespaces).orElse(NamespaceSource.NONE),
             Duration.ofMillis(200));
+    Authorization authorization =
+        new Authorization(
+            Roles.read(Optional.of(folder.resolve("roles.yaml").toString())),
+            hostCluster.map(HostCluster::authorizer));
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(
                 new MoveSteps(known, client, Map.of()),
                 vertx,
                 authentication,
-                new Authorization(
-                    Roles.read(Optional.of(folder.resolve("roles.yaml").toString())),
-                    hostCluster.map(HostCluster::authorizer)),
+                authorization,
+                List.of(new ReferenceRights(authorization, new NamedSources(Map.of()))),
                 known,
                 forwarding,
                 namespaces,
                 writes,
-                new InstallationReader(vertx, served, "0.1.0", forwarding.openWatches(), Clock.systemUTC()),
+                new InstallationReader(
+                    vertx, served, "0.1.0", forwarding.openWatches(), Clock.systemUTC()),
                 new EventLists(client, forwarding, known, Clock.systemUTC()),
                 (user, right, code) ->
                     audited.add(

@@ -280,6 +280,33 @@ class HostApiTest {
   }
 
   @Test
+  void aUserCannotNameASecretThatTheHostKeepsFromThem() {
+    host.allowed.addAll(
+        List.of(
+            "eve create kubeadmconfigs default",
+            "ada create kubeadmconfigs default",
+            "ada get secrets default"));
+    host.send(
+        "POST", "/api/v1/namespaces", "apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
+    String configs = "/apis/bootstrap.cluster.x-k8s.io/v1beta1/namespaces/default/kubeadmconfigs";
+    String config =
+        """
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta1
+        kind: KubeadmConfig
+        metadata: {name: leak}
+        spec: {files: [{path: /leak, contentFrom: {secret: {name: private, key: k}}}]}
+        """;
+
+    GatewayClient.Reply refused =
+        aggregator.send("POST", configs, null, config, "X-Remote-User", "eve");
+
+    assertThat(refused.message())
+        .contains("\"leak\" is forbidden: spec names Secret default/private");
+    assertThat(aggregator.send("POST", configs, null, config, "X-Remote-User", "ada").code())
+        .isEqualTo(201);
+  }
+
+  @Test
   void anApplyNeedsTheRightToCreateOnlyIfItCreates() {
     host.allowed.add("patcher patch clusters default");
     host.send(

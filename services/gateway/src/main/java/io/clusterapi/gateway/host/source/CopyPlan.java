@@ -1,6 +1,8 @@
 package io.clusterapi.gateway.host.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.model.Groups;
 import java.util.Optional;
 

@@ -9,6 +9,7 @@ import io.clusterapi.gateway.http.Answer;
 import io.clusterapi.gateway.http.ApiCall;
 import io.clusterapi.gateway.http.ApiPaths;
 import io.clusterapi.gateway.http.Forwarding;
+import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;

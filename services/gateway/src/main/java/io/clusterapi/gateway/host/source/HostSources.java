@@ -16,6 +16,8 @@ import io.clusterapi.gateway.http.CollectionListener.Content;
 import io.clusterapi.gateway.http.Forwarding;
 import io.clusterapi.gateway.http.OwnerWatch;
 import io.clusterapi.gateway.http.Owners;
+import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.model.Kind;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.http.ApiCall;
 import io.clusterapi.gateway.http.Forwarding;
+import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;

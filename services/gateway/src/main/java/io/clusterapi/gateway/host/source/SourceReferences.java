@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.host.source;
 
+import io.clusterapi.gateway.reference.Source;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

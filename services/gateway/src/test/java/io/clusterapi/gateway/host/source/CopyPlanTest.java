@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.gateway.host.source.CopyPlan.State;
 import io.clusterapi.gateway.host.source.CopyPlan.Step;
+import io.clusterapi.gateway.reference.Source;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

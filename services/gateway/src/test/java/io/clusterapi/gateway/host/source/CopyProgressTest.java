@@ -7,6 +7,7 @@ import io.clusterapi.gateway.host.source.CopyPlan.NamespaceState;
 import io.clusterapi.gateway.host.source.CopyPlan.State;
 import io.clusterapi.gateway.host.source.CopyProgress.Event;
 import io.clusterapi.gateway.host.source.CopyProgress.Phase;
+import io.clusterapi.gateway.reference.Source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

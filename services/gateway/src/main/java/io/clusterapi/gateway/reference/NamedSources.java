@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.host.source;
+package io.clusterapi.gateway.reference;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
@@ -6,24 +6,29 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.UsedObject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
 
 /**
- * Which Secrets and ConfigMaps an object names.
+ * Finds the Secrets and ConfigMaps that an object names.
  *
- * @param identityNamespaces where the Secrets of each provider's cluster-scoped identities are
+ * @param identityNamespaces the namespace of the Secrets of each provider's cluster-scoped
+ *     identities
  */
 public record NamedSources(Map<Owner, String> identityNamespaces) {
+  private static final String TEMPLATE = "Template";
 
-  /** Kinds whose objects name any. */
-  static final List<Kind> KINDS =
+  /** The kinds whose objects use Secrets or ConfigMaps. */
+  public static final List<Kind> KINDS =
       Stream.concat(
               Stream.of(
                   kind(Groups.CLUSTER, "Cluster"),
@@ -37,9 +42,24 @@ public record NamedSources(Map<Owner, String> identityNamespaces) {
               Kinds.all().stream().filter(kind -> providerReader(kind).isPresent()))
           .toList();
 
-  /** What users may supply for a cluster, by name alone. */
-  private static final List<String> OF_CLUSTERS =
+  /** The suffixes of the Secrets that a user may supply for a cluster, by name alone. */
+  private static final List<String> CLUSTER_SECRETS =
       List.of("ca", "etcd", "proxy", "sa", "apiserver-etcd-client", "kubeconfig");
+
+  /** Reads {@code capi.PROVIDER.identity-namespace}, as each provider does. */
+  public static NamedSources read(Config config) {
+    Map<Owner, String> namespaces = new TreeMap<>();
+    for (ProviderDescriptor provider : ProviderCatalog.all()) {
+      if (provider.kinds().stream().anyMatch(provider::usesIdentityNamespace)) {
+        namespaces.put(
+            provider.owner(),
+            config
+                .getOptionalValue("capi." + provider.name() + ".identity-namespace", String.class)
+                .orElse(provider.namespace()));
+      }
+    }
+    return new NamedSources(namespaces);
+  }
 
   private static Optional<UsedObject.Reader> providerReader(Kind kind) {
     return ProviderCatalog.of(kind.owner())
@@ -51,22 +71,47 @@ public record NamedSources(Map<Owner, String> identityNamespaces) {
         .orElseThrow(() -> new IllegalStateException(name + " is no kind"));
   }
 
-  /** Secrets a cluster uses if its user has made them, and which are made for it otherwise. */
-  static Set<Source> ofCluster(String namespace, String cluster) {
+  /**
+   * Whether objects of a kind name sources, for their own use or for the objects made from them.
+   */
+  static boolean namesSources(Kind kind) {
+    return KINDS.contains(kind) || instanceKind(kind).filter(KINDS::contains).isPresent();
+  }
+
+  /** The kind of the objects that are made from a template; empty for other kinds. */
+  private static Optional<Kind> instanceKind(Kind kind) {
+    String name = kind.kind();
+    return name.endsWith(TEMPLATE)
+        ? Kinds.find(kind.group(), name.substring(0, name.length() - TEMPLATE.length()))
+        : Optional.empty();
+  }
+
+  /** The Secrets that a cluster uses if its user supplies them. Otherwise they are generated. */
+  public static Set<Source> ofCluster(String namespace, String cluster) {
     Set<Source> sources = new HashSet<>();
-    OF_CLUSTERS.forEach(suffix -> sources.add(Source.secret(namespace, cluster + "-" + suffix)));
+    CLUSTER_SECRETS.forEach(
+        suffix -> sources.add(Source.secret(namespace, cluster + "-" + suffix)));
     return sources;
   }
 
-  /** Whether it may be a certificate or the kubeconfig of a cluster, which nothing may replace. */
-  static boolean mayBeOfCluster(Source source) {
+  /** Whether a source may be a cluster's certificate or kubeconfig, which is never replaced. */
+  public static boolean mayBeOfCluster(Source source) {
     return source.kind().equals(Source.SECRET)
-        && OF_CLUSTERS.stream().anyMatch(suffix -> source.name().endsWith("-" + suffix));
+        && CLUSTER_SECRETS.stream().anyMatch(suffix -> source.name().endsWith("-" + suffix));
   }
 
-  Set<Source> of(Kind kind, JsonNode object) {
+  /** The sources that an object in the storage version names. */
+  public Set<Source> of(Kind kind, JsonNode object) {
     String namespace = object.at("/metadata/namespace").asText();
-    JsonNode spec = object.path("spec");
+    if (kind.kind().equals("Cluster")) {
+      return ofCluster(namespace, object.at("/metadata/name").asText());
+    }
+    return instanceKind(kind)
+        .map(instance -> ofSpec(instance, namespace, object.at("/spec/template/spec")))
+        .orElseGet(() -> ofSpec(kind, namespace, object.path("spec")));
+  }
+
+  private Set<Source> ofSpec(Kind kind, String namespace, JsonNode spec) {
     Set<Source> sources = new HashSet<>();
     Consumer<JsonNode> secret = name -> add(sources, Source.SECRET, namespace, name);
     Optional<UsedObject.Reader> reader = providerReader(kind);
@@ -77,9 +122,8 @@ public record NamedSources(Map<Owner, String> identityNamespaces) {
       return sources;
     }
     switch (kind.kind()) {
-      case "Cluster" -> sources.addAll(ofCluster(namespace, object.at("/metadata/name").asText()));
-      case "Machine" -> bootstrap(spec, secret);
-      case "MachineSet", "MachineDeployment" -> bootstrap(spec.at("/template/spec"), secret);
+      case "Machine" -> addBootstrapData(spec, secret);
+      case "MachineSet", "MachineDeployment" -> addBootstrapData(spec.at("/template/spec"), secret);
       case "ClusterResourceSet" -> {
         for (JsonNode resource : spec.path("resources")) {
           boolean map = resource.path("kind").asText().equals("ConfigMap");
@@ -95,8 +139,8 @@ public record NamedSources(Map<Owner, String> identityNamespaces) {
     return sources;
   }
 
-  /** With a config to make the data from, the Secret is made for the Machine. */
-  private static void bootstrap(JsonNode machine, Consumer<JsonNode> secret) {
+  /** With a {@code configRef}, the Secret is generated for the Machine. */
+  private static void addBootstrapData(JsonNode machine, Consumer<JsonNode> secret) {
     if (machine.at("/bootstrap/configRef").isMissingNode()) {
       secret.accept(machine.at("/bootstrap/dataSecretName"));
     }

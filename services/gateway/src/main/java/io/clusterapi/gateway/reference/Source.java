@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.host.source;
+package io.clusterapi.gateway.reference;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.http.ApiPaths;
@@ -11,33 +11,33 @@ import io.fabric8.kubernetes.api.model.Secret;
 /**
  * The name of a Secret or ConfigMap. The host and controlplane-svc may each have such an object.
  */
-record Source(Kind kind, String namespace, String name) {
-  static final Kind SECRET = Kinds.of(Secret.class);
-  static final Kind CONFIG_MAP = Kinds.of(ConfigMap.class);
+public record Source(Kind kind, String namespace, String name) {
+  public static final Kind SECRET = Kinds.of(Secret.class);
+  public static final Kind CONFIG_MAP = Kinds.of(ConfigMap.class);
   private static final String KUBECONFIG = "-kubeconfig";
 
-  static Source of(Kind kind, JsonNode object) {
+  public static Source of(Kind kind, JsonNode object) {
     return new Source(
         kind, object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText());
   }
 
-  static Source secret(String namespace, String name) {
+  public static Source secret(String namespace, String name) {
     return new Source(SECRET, namespace, name);
   }
 
-  static Source kubeconfig(String namespace, String cluster) {
+  public static Source kubeconfig(String namespace, String cluster) {
     return secret(namespace, cluster + KUBECONFIG);
   }
 
-  String clusterOfKubeconfig() {
+  public String clusterOfKubeconfig() {
     return name.substring(0, name.length() - KUBECONFIG.length());
   }
 
-  ApiPath collection() {
+  public ApiPath collection() {
     return ApiPaths.of(kind, namespace, "");
   }
 
-  ApiPath path() {
+  public ApiPath path() {
     return ApiPaths.of(kind, namespace, name);
   }
 

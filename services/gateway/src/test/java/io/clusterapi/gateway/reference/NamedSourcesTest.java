@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.host.source;
+package io.clusterapi.gateway.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
