@@ -26,7 +26,7 @@ public final class BootstrapOptions {
       names = {"-f", "--file"},
       paramLabel = "FILE",
       description =
-          "Manifest with one Cluster; - reads standard input. Default: a built-in one, for simulated clouds.")
+          "Manifest with one Cluster; - reads standard input. Default: a built-in one, for docker and simulated clouds.")
   public String file;
 
   @Option(

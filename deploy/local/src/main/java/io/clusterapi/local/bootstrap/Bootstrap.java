@@ -14,6 +14,10 @@ import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.cluster.ClusterKubeconfig;
 import io.clusterapi.local.terminal.ShellWord;
 import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.local.image.ImageBuild;
+import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -43,6 +47,7 @@ public final class Bootstrap {
   private final TemporaryPlane plane;
   private final ClusterctlCalls clusterctl;
   private final CloudAccess access;
+  private final Optional<ContainerNodes> containers;
   private final Installer installer;
   private Options stack;
   private Progress progress;
@@ -61,21 +66,48 @@ public final class Bootstrap {
     this.asked = asked;
     this.environment = environment;
     this.terminal = terminal;
-    this.simulated = asked.cloud == BootstrapOptions.Cloud.sim;
+    this.simulated = asked.cloud == BootstrapOptions.Cloud.sim && !manifest.inContainers();
     this.patience = Duration.ofSeconds(asked.timeout);
     this.stack = simulated ? stack : stack.withRealClouds();
     this.folder = BootstrapFolder.of(stack.state(), manifest.namespace(), manifest.name());
     this.plane = new TemporaryPlane(folder.plane());
     this.clusterctl = new ClusterctlCalls(environment);
-    this.access = new CloudAccess(simulated, stack.serviceSettings(), environment);
     Set<String> providers = new TreeSet<>(manifest.infrastructures());
     providers.addAll(asked.infrastructures);
-    this.installer = new Installer(clusterctl, access, providers, asked.initOptions);
+    checkProviders(providers);
+    if (manifest.inContainers()) {
+      ContainerNodes nodes =
+          new ContainerNodes(stack.serviceSettings(), environment, folder.images());
+      this.containers = Optional.of(nodes);
+      this.access = nodes.accessFromThisMachine();
+      this.installer =
+          new Installer(
+              clusterctl, nodes.accessFromPods(), providers, nodes.initOptions(asked.initOptions));
+    } else {
+      this.containers = Optional.empty();
+      this.access = new CloudAccess(simulated, stack.serviceSettings(), environment);
+      this.installer = new Installer(clusterctl, access, providers, asked.initOptions);
+    }
+  }
+
+  private void checkProviders(Set<String> providers) {
+    if (!manifest.inContainers() && providers.contains(DockerDescriptor.NAME)) {
+      throw new Failure(
+          "The provider docker needs this machine's engine, which a cluster on %s cannot reach."
+              .formatted(String.join(", ", manifest.infrastructures())),
+          "Leave docker out of --infrastructure, or name it first.");
+    }
+    if (manifest.inContainers() && providers.size() > 1 && asked.cloud == BootstrapOptions.Cloud.sim) {
+      throw new Failure(
+          "A cluster on docker is real, and its Pods cannot reach the simulated clouds.",
+          "Leave the other providers out, or add --cloud real to use the real clouds.");
+    }
   }
 
   /** Returns when the cluster manages itself and the temporary plane is gone. */
   public void run() {
     installer.check();
+    containers.ifPresent(ContainerNodes::requireEngine);
     try (StackRecords.Lock lock = folder.lock()) {
       load();
       announce();
@@ -93,6 +125,9 @@ public final class Bootstrap {
     terminal.line("  export KUBECONFIG=" + shown(folder.kubeconfig()));
     KubeconfigExpiry.advice(folder.kubeconfig(), manifest.namespace(), manifest.name())
         .forEach(terminal::line);
+    if (containers.isPresent()) {
+      terminal.line("Keep %s too: new workers import it.".formatted(shown(folder.images())));
+    }
     if (simulated) {
       terminal.line("The simulator is its cloud and keeps running. Stop it with ./capi down.");
     }
@@ -216,15 +251,19 @@ public final class Bootstrap {
   }
 
   private void create(Consumer<String> out) {
+    Bundle bundle = containers.map(nodes -> nodes.equip(manifest.bundle())).orElse(manifest.bundle());
     try {
-      Tries.repeat(() -> manifest.bundle().tryOut(temporary, line -> {}), out);
+      Tries.repeat(() -> bundle.tryOut(temporary, line -> {}), out);
     } catch (Failure refused) {
       if (clustersLeft().isEmpty()) {
         discard();
       }
       throw refused;
     }
-    Tries.repeat(() -> manifest.bundle().apply(temporary, line -> {}), out);
+    if (containers.isPresent()) {
+      folder.writeImages(draft -> buildImages(draft, out));
+    }
+    Tries.repeat(() -> bundle.apply(temporary, line -> {}), out);
     store(progress.withUid(uid(follow(temporary).until(Bootstrap::pending, out))));
     folder.writeKubeconfig(
         ClusterKubeconfig.text(
@@ -233,6 +272,16 @@ public final class Bootstrap {
             manifest.namespace(),
             manifest.name(),
             simulated ? Optional.of(stack.simulatedDns()) : Optional.empty()));
+  }
+
+  private void buildImages(Path target, Consumer<String> out) {
+    String version = Clusterctl.version();
+    List<String> names = ContainerNodes.chooseImages(installer.listImages(), version);
+    if (!names.isEmpty()) {
+      out.accept("making %d images for the nodes".formatted(names.size()));
+      new ImageBuild(stack.project(), target, version, out)
+          .run(ImageBuild.Request.ofThisMachine(names));
+    }
   }
 
   private static Optional<String> pending(ClusterObjects objects) {

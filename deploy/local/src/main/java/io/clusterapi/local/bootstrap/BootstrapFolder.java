@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The files of one cluster's bootstrap: its progress, the temporary plane and the kubeconfig. */
@@ -41,6 +42,28 @@ public record BootstrapFolder(Path root) {
   /** The administrator's kubeconfig of the new cluster. */
   public Path kubeconfig() {
     return root.resolve("kubeconfig");
+  }
+
+  /** The images that nodes in containers import when they boot. Later workers need them too. */
+  Path images() {
+    return root.resolve("images");
+  }
+
+  /** Has the build write {@link #images()}, unless it exists. It appears whole or not at all. */
+  void writeImages(Consumer<Path> build) {
+    if (Files.exists(images())) {
+      return;
+    }
+    Path draft = root.resolve("images.draft");
+    delete(draft);
+    try {
+      Files.createDirectories(draft);
+      build.accept(draft);
+      delete(draft.resolve("cache"));
+      Files.move(draft, images());
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write " + images(), e);
+    }
   }
 
   StackRecords.Lock lock() {

@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +34,13 @@ record Installer(
             "bootstrap cannot pass %s on to init.".formatted(option), "Leave it out.");
       }
     }
-    clusterctl.run(arguments("list-images"), line -> {});
+    listImages();
+  }
+
+  List<String> listImages() {
+    List<String> images = new ArrayList<>();
+    clusterctl.run(arguments("list-images"), images::add);
+    return images;
   }
 
   void install(Path kubeconfig, Duration patience, Consumer<String> progress) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,6 +69,11 @@ public record ManagementManifest(
           "Use up to 63 lower-case letters, digits and hyphens.");
     }
     return value;
+  }
+
+  /** Whether the machines are containers on this machine. */
+  boolean inContainers() {
+    return infrastructures.contains(DockerDescriptor.NAME);
   }
 
   String id() {

@@ -9,6 +9,7 @@ import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
 import io.clusterapi.local.cluster.Values;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,16 +55,19 @@ final class BootstrapCommand implements Runnable {
   }
 
   private Bundle builtIn() {
-    if (options.cloud == BootstrapOptions.Cloud.real) {
+    String infrastructure = options.infrastructures.stream().findFirst().orElse("aws");
+    // The node image brings a network plug-in and storage.
+    boolean inContainers = infrastructure.equals(DockerDescriptor.NAME);
+    if (options.cloud == BootstrapOptions.Cloud.real && !inContainers) {
       throw new Failure(
           "The built-in manifest has no network plug-in and no storage.",
           "A real cloud needs your own with -f: see docs/guide/bootstrap.md.");
     }
     return new Recipe(
-            options.infrastructures.stream().findFirst().orElse("aws"),
+            infrastructure,
             "default",
             Objects.requireNonNullElse(options.name, "management"),
-            Objects.requireNonNullElse(options.kubernetesVersion, Recipe.KUBERNETES),
+            Objects.requireNonNullElse(options.kubernetesVersion, inContainers ? QuickstartCommand.NODE_IMAGE_VERSION : Recipe.KUBERNETES),
             Objects.requireNonNullElse(options.controlPlane, 1),
             Objects.requireNonNullElse(options.workers, 1))
         .bundle(List.of(Values.ofFile(options.values), OWN_ADDRESS));

@@ -35,6 +35,8 @@ class BootstrapCommandTest {
         "--worker-machine-count 0",
         "--control-plane-machine-count 2",
         "--cloud real",
+        "-i aws,docker",
+        "-i docker,aws",
         "--timeout 0",
         "-f DIR/two.yaml",
         "-f DIR/name.yaml",
