@@ -59,7 +59,7 @@ conda_package() {
 
 download_conda_package() {
   require micromamba "Install it: it downloads Kubernetes from conda-forge."
-  logged "Downloading $1 $2" micromamba create --yes --quiet --no-deps --prefix "$PWD/prefix" -c conda-forge "$1==$2"
+  logged "Downloading $1 $2" micromamba create --yes --no-deps --prefix "$PWD/prefix" -c conda-forge "$1==$2"
   mv prefix/bin bin
   rm -rf prefix
 }
