@@ -6,3 +6,8 @@ configMapGenerator:
   namespace: capi-system
   behavior: merge
   literals: [capi.services.docker.url=https://provider-docker:8443]
+patches:
+# Only this level lets the provider's Pod mount the engine's socket.
+- target: {kind: Namespace}
+  patch: |
+    - {op: replace, path: /metadata/labels/pod-security.kubernetes.io~1enforce, value: privileged}

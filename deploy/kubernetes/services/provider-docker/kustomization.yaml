@@ -5,7 +5,14 @@ components: [../pod]
 labels:
 - {pairs: {app.kubernetes.io/part-of: cluster-api-on-kafka}, includeTemplates: true}
 patches:
-# capi.docker.host, which names an engine that the Pod can reach.
+# The engine's socket, which belongs to root. The node must have it, as for upstream's provider.
+- target: {kind: Deployment}
+  patch: |
+    - {op: replace, path: /spec/template/spec/securityContext/runAsNonRoot, value: false}
+    - {op: add, path: /spec/template/spec/securityContext/runAsUser, value: 0}
+    - {op: add, path: /spec/template/spec/volumes/-, value: {name: engine, hostPath: {path: /var/run/docker.sock, type: Socket}}}
+    - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: engine, mountPath: /var/run/docker.sock}}
+# capi.docker.host.
 - target: {kind: Deployment}
   patch: |
     - {op: add, path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: provider-docker-credentials, optional: true}}}

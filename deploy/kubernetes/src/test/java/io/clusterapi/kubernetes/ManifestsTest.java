@@ -178,16 +178,18 @@ class ManifestsTest {
   }
 
   @Test
-  void everyPodIsRestricted() {
+  void everyPodIsRestrictedButForTheSocketOfProviderDocker() {
     everyContainer(
         (rendering, pod, container) -> {
           JsonNode spec = pod.path("spec");
-          assertThat(spec.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
+          boolean usesEngine = spec.path("serviceAccountName").asText().equals("provider-docker");
+          assertThat(spec.at("/securityContext/runAsNonRoot").asBoolean()).isEqualTo(!usesEngine);
           assertThat(spec.at("/securityContext/seccompProfile/type").asText())
               .isEqualTo("RuntimeDefault");
           assertThat(spec.has("hostNetwork") || spec.has("hostPID") || spec.has("hostIPC"))
               .isFalse();
-          assertThat(spec.path("volumes")).noneMatch(volume -> volume.has("hostPath"));
+          assertThat(spec.findValues("hostPath").stream().map(host -> host.path("path").asText()))
+              .isEqualTo(usesEngine ? List.of("/var/run/docker.sock") : List.of());
           JsonNode security = container.path("securityContext");
           assertThat(security.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
           assertThat(security.path("readOnlyRootFilesystem").asBoolean()).isTrue();
@@ -201,7 +203,13 @@ class ManifestsTest {
                 assertThat(rendering.ofKind("Namespace"))
                     .allMatch(
                         namespace ->
-                            namespace.at("/metadata/labels").toString().contains("restricted")));
+                            namespace
+                                .at("/metadata/labels/pod-security.kubernetes.io~1enforce")
+                                .asText()
+                                .equals(
+                                    rendering.name().endsWith("provider-docker")
+                                        ? "privileged"
+                                        : "restricted")));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.clusterapi.local.bootstrap;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.BootstrapOptions;
+import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.clusterctl.progress.StatusConditions;
@@ -11,12 +12,11 @@ import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.ClusterKubeconfig;
+import io.clusterapi.local.image.ImageBuild;
 import io.clusterapi.local.terminal.ShellWord;
 import io.clusterapi.local.terminal.Terminal;
-import io.clusterapi.clusterctl.command.Clusterctl;
-import io.clusterapi.local.cluster.Bundle;
-import io.clusterapi.local.image.ImageBuild;
 import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,9 @@ public final class Bootstrap {
               .formatted(String.join(", ", manifest.infrastructures())),
           "Leave docker out of --infrastructure, or name it first.");
     }
-    if (manifest.inContainers() && providers.size() > 1 && asked.cloud == BootstrapOptions.Cloud.sim) {
+    if (manifest.inContainers()
+        && providers.size() > 1
+        && asked.cloud == BootstrapOptions.Cloud.sim) {
       throw new Failure(
           "A cluster on docker is real, and its Pods cannot reach the simulated clouds.",
           "Leave the other providers out, or add --cloud real to use the real clouds.");
@@ -251,7 +253,8 @@ public final class Bootstrap {
   }
 
   private void create(Consumer<String> out) {
-    Bundle bundle = containers.map(nodes -> nodes.equip(manifest.bundle())).orElse(manifest.bundle());
+    Bundle bundle =
+        containers.map(nodes -> nodes.equip(manifest.bundle())).orElse(manifest.bundle());
     try {
       Tries.repeat(() -> bundle.tryOut(temporary, line -> {}), out);
     } catch (Failure refused) {

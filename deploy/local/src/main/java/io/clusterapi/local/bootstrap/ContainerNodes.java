@@ -141,7 +141,9 @@ final class ContainerNodes {
 
   /** Upstream's templates mount the socket themselves. */
   private static void addMount(ArrayNode mounts, String source, String target, boolean readOnly) {
-    if (mounts.valueStream().noneMatch(mount -> mount.path("containerPath").asText().equals(target))) {
+    if (mounts
+        .valueStream()
+        .noneMatch(mount -> mount.path("containerPath").asText().equals(target))) {
       ObjectNode mount = mounts.addObject().put("hostPath", source).put("containerPath", target);
       if (readOnly) {
         mount.put("readOnly", true);

@@ -67,7 +67,9 @@ final class BootstrapCommand implements Runnable {
             infrastructure,
             "default",
             Objects.requireNonNullElse(options.name, "management"),
-            Objects.requireNonNullElse(options.kubernetesVersion, inContainers ? QuickstartCommand.NODE_IMAGE_VERSION : Recipe.KUBERNETES),
+            Objects.requireNonNullElse(
+                options.kubernetesVersion,
+                inContainers ? QuickstartCommand.NODE_IMAGE_VERSION : Recipe.KUBERNETES),
             Objects.requireNonNullElse(options.controlPlane, 1),
             Objects.requireNonNullElse(options.workers, 1))
         .bundle(List.of(Values.ofFile(options.values), OWN_ADDRESS));

@@ -35,7 +35,7 @@ import picocli.CommandLine.ParentCommand;
     mixinStandardHelpOptions = true)
 final class QuickstartCommand implements Callable<Integer> {
   /** A version for which both kind and {@code ./capi node-image} have a node image. */
-  private static final String NODE_IMAGE_VERSION = "v1.34.3";
+  static final String NODE_IMAGE_VERSION = "v1.34.3";
 
   @ParentCommand private Capi capi;
 
