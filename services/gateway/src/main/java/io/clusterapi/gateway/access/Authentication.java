@@ -149,12 +149,12 @@ public final class Authentication {
     if (user != null) {
       return Future.succeededFuture(user);
     }
-    if (oidc.isEmpty() || !OidcTokens.looksLikeOne(token)) {
+    if (oidc.isEmpty() || !OidcTokens.isJwt(token)) {
       return findByHostToken(token, hash, ApiFailure.unauthorized());
     }
     // Tokens of the host's service accounts look the same.
     return oidc.get()
-        .known(hash)
+        .findCached(hash)
         .map(Future::succeededFuture)
         .orElseGet(() -> vertx.executeBlocking(() -> oidc.get().check(token, hash), false))
         .recover(refused -> findByHostToken(token, hash, refused));

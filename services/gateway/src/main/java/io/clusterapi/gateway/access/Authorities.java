@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import javax.net.ssl.X509TrustManager;
 
-/** Certificate authorities whose client certificates are believed. */
+/** Certificate authorities whose client certificates are trusted. */
 public final class Authorities {
   public static final Authorities NONE = new Authorities(List.of(), null);
 
   private final List<X509Certificate> certificates;
   private final X509TrustManager verifier;
 
-  /** Certificates in use whose chains were verified, so that it happens once a connection. */
+  /** Certificates in use whose chains were verified, so that each connection is verified once. */
   private final Set<X509Certificate> verified =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -32,7 +32,7 @@ public final class Authorities {
   /**
    * Reads certificates.
    *
-   * @param pem nothing in it stands for no authority
+   * @param pem a blank text gives no authority
    * @throws CertificateException when it cannot be read
    */
   public static Authorities parse(String pem) throws CertificateException {
@@ -51,7 +51,9 @@ public final class Authorities {
     return certificates;
   }
 
-  /** Whether a client certificate, the first of a chain, is valid and signed by one of these. */
+  /**
+   * Whether a client certificate, the first of a chain, is valid and signed by these authorities.
+   */
   public boolean vouchFor(List<X509Certificate> chain) {
     if (verifier == null || chain.isEmpty()) {
       return false;

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.config.Config;
  *     issuer can name a user of the tokens file or of a certificate
  * @param groupsClaim {@code capi.oidc.groups-claim}: one group or a list of them
  * @param groupsPrefix {@code capi.oidc.groups-prefix}: in front of every group, so that no issuer
- *     can put somebody into {@code capi:admins}
+ *     can put a user into {@code capi:admins}
  */
 public record OidcSettings(
     String issuer,

@@ -32,18 +32,18 @@ import org.jose4j.keys.resolvers.HttpsJwksVerificationKeyResolver;
 
 /**
  * Checks the ID tokens of one OpenID Connect issuer: signature, issuer, audience and life time. A
- * token that was checked is known until it expires.
+ * valid token is cached until it expires.
  */
 final class OidcTokens {
   private static final Logger LOG = Logger.getLogger(OidcTokens.class);
-  private static final int MOST_KNOWN = 1_000;
+  private static final int MAX_CACHED_TOKENS = 1_000;
   private static final int CLOCK_SKEW_SECONDS = 30;
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final long KEYS_SURVIVE_AN_OUTAGE_SECONDS = 600;
   private static final int RETRY_AFTER_SECONDS = 5;
 
   /**
-   * Only signatures with the private half of a key: with a shared secret the public keys would do.
+   * Only asymmetric algorithms: with a symmetric algorithm, anybody could sign with the public key.
    */
   private static final AlgorithmConstraints ALGORITHMS =
       new AlgorithmConstraints(
@@ -71,7 +71,7 @@ final class OidcTokens {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Known> eldest) {
-          return size() > MOST_KNOWN;
+          return size() > MAX_CACHED_TOKENS;
         }
       };
 
@@ -87,13 +87,13 @@ final class OidcTokens {
     settings.caFile().ifPresent(file -> get.setTrustedCertificates(certificates(file)));
   }
 
-  /** Whether a bearer token has the form of those an issuer signs: three parts, two dots. */
-  static boolean looksLikeOne(String token) {
+  /** Whether a bearer token has the form of a JWT: three parts. */
+  static boolean isJwt(String token) {
     return token.chars().filter(c -> c == '.').count() == 2;
   }
 
-  /** Whose token it is, if it was checked before and is still valid. */
-  Optional<User> known(String hash) {
+  /** The user of a cached token that has not expired. */
+  Optional<User> findCached(String hash) {
     synchronized (known) {
       Known found = known.get(hash);
       if (found == null) {
@@ -110,13 +110,13 @@ final class OidcTokens {
   /**
    * Checks a token. Blocks while the issuer's keys are fetched.
    *
-   * @param hash under which it will be known
-   * @throws ApiFailure 401 when it is not valid, 503 when the issuer's keys cannot be had
+   * @param hash the key under which the token is cached
+   * @throws ApiFailure 401 when it is not valid, 503 when the issuer's keys cannot be read
    */
   User check(String token, String hash) {
     try {
       JwtClaims claims = consumer().processToClaims(token);
-      User user = user(claims);
+      User user = readUser(claims);
       Instant until =
           Instant.ofEpochSecond(claims.getExpirationTime().getValue() + CLOCK_SKEW_SECONDS);
       synchronized (known) {
@@ -125,15 +125,15 @@ final class OidcTokens {
       return user;
     } catch (InvalidJwtException e) {
       if (causedByIo(e)) {
-        throw keysMissing(e);
+        throw reportMissingKeys(e);
       }
-      // The library's message quotes the token's claims, which say who somebody is.
+      // Not the library's message: it quotes the token's claims, which identify a person.
       LOG.debugf("an OIDC token was refused: error codes %s", codes(e));
       throw ApiFailure.unauthorized();
     } catch (MalformedClaimException e) {
       throw ApiFailure.unauthorized();
     } catch (IOException e) {
-      throw keysMissing(e);
+      throw reportMissingKeys(e);
     }
   }
 
@@ -156,7 +156,7 @@ final class OidcTokens {
     return consumer;
   }
 
-  /** The issuer's discovery document says where its keys are. */
+  /** Reads the address of the issuer's keys from its discovery document. */
   private String discover() throws IOException {
     String address = settings.issuer().replaceAll("/+$", "") + "/.well-known/openid-configuration";
     JsonNode document = Mapper.json().readTree(get.get(address).getBody());
@@ -172,7 +172,7 @@ final class OidcTokens {
     return keys;
   }
 
-  private User user(JwtClaims claims) throws MalformedClaimException {
+  private User readUser(JwtClaims claims) throws MalformedClaimException {
     String name = claims.getClaimValueAsString(settings.usernameClaim());
     if (name == null || name.isBlank()) {
       LOG.warnf(
@@ -180,8 +180,7 @@ final class OidcTokens {
           settings.usernameClaim());
       throw ApiFailure.unauthorized();
     }
-    // As Kubernetes: an address nobody has confirmed could be anybody's. Some issuers say so in
-    // text.
+    // As in Kubernetes, an unverified address is refused. Some issuers send the flag as text.
     if (settings.usernameClaim().equals("email")
         && claims.hasClaim("email_verified")
         && !"true".equals(String.valueOf(claims.getClaimValue("email_verified")))) {
@@ -189,8 +188,8 @@ final class OidcTokens {
     }
     List<String> groups = new ArrayList<>();
     Object claim = claims.getClaimValue(settings.groupsClaim());
-    if (claim instanceof String one) {
-      groups.add(settings.groupsPrefix() + one);
+    if (claim instanceof String single) {
+      groups.add(settings.groupsPrefix() + single);
     } else if (claim instanceof Collection<?> several) {
       several.forEach(group -> groups.add(settings.groupsPrefix() + group));
     }
@@ -200,7 +199,7 @@ final class OidcTokens {
         settings.usernamePrefix() + name, subject == null ? "" : subject, List.copyOf(groups));
   }
 
-  private ApiFailure keysMissing(Exception e) {
+  private ApiFailure reportMissingKeys(Exception e) {
     LOG.warnf("the keys of %s cannot be read: %s", settings.issuer(), rootMessage(e));
     return ApiFailure.unavailable(
         RETRY_AFTER_SECONDS,

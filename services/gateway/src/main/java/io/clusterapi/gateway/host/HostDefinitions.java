@@ -68,7 +68,7 @@ final class HostDefinitions implements CollectionListener {
     for (Map.Entry<String, Set<String>> definition : hidden.entrySet()) {
       for (String version : definition.getValue()) {
         if (version.equals(path.apiVersion())) {
-          // Without Retry-After: the conflict lasts until somebody ends it.
+          // Without Retry-After: the conflict lasts until an administrator ends it.
           throw ApiFailure.of(503, "ServiceUnavailable", describe(definition.getKey(), version));
         }
         if (version.startsWith(path.group() + "/")) {

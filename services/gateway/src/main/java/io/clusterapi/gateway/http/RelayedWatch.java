@@ -9,7 +9,7 @@ import io.vertx.core.http.HttpServerResponse;
 
 /**
  * Relays an owner's answer to a watch. If either side has to stop between two events, the watch
- * ends like one whose time is over, and the client resumes it without an error.
+ * ends as after its timeout, and the client resumes it without an error.
  */
 final class RelayedWatch {
   private final HttpClientResponse source;

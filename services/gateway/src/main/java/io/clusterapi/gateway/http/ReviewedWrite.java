@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  *   <li>The reviews mutate that object.
  *   <li>The owner sets defaults and validates it in a dry run.
  *   <li>The reviews validate the result.
- *   <li>The owner stores the object, unless somebody has changed it since step 1. In that case the
- *       write starts again.
+ *   <li>The owner stores the object, unless another write has changed it since step 1. In that case
+ *       the write starts again.
  * </ol>
  */
 final class ReviewedWrite {

@@ -117,14 +117,14 @@ class OidcTokensTest {
 
   @Test
   void aCheckedTokenIsKnownUntilItExpires() throws Exception {
-    assertThat(tokens.known("hash")).isEmpty();
+    assertThat(tokens.findCached("hash")).isEmpty();
     User user = tokens.check(issuer.sign(issuer.claims()), "hash");
-    assertThat(tokens.known("hash")).contains(user);
+    assertThat(tokens.findCached("hash")).contains(user);
 
     OidcTokens later =
         new OidcTokens(issuer.settings(), Clock.offset(Clock.systemUTC(), Duration.ofMinutes(6)));
     later.check(issuer.sign(issuer.claims()), "hash");
-    assertThat(later.known("hash")).isEmpty();
+    assertThat(later.findCached("hash")).isEmpty();
   }
 
   @Test
