@@ -27,6 +27,8 @@ import java.util.function.Consumer;
 public final class ApiClient {
   private static final String FIELD_MANAGER = "clusterctl";
   private static final long PAGE = 500;
+  private static final String ONLY_METADATA =
+      "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
   private final Kubeconfig kubeconfig;
   private final Connection connection;
@@ -124,6 +126,33 @@ public final class ApiClient {
       }
       options.setContinue(metadata.getContinue());
     }
+  }
+
+  /** The names of a kind's objects. It asks only for metadata, since whole objects may be large. */
+  public List<String> names(String apiVersion, String kind, String namespace) {
+    String path = required(apiVersion, kind).collection(namespace) + "?limit=" + PAGE;
+    List<String> names = new ArrayList<>();
+    String next = "";
+    do {
+      String query = next.isEmpty() ? "" : "&continue=" + ResourceType.encode(next);
+      JsonNode page = connection.getJson(path + query, ONLY_METADATA);
+      if (!page.has("items")) {
+        // The ordinary list works where this one is not offered, or says why it fails.
+        return list(apiVersion, kind, namespace).items().stream().map(ApiClient::name).toList();
+      }
+      page.path("items").forEach(item -> names.add(name(item)));
+      next = page.at("/metadata/continue").asText("");
+    } while (!next.isEmpty());
+    return List.copyOf(names);
+  }
+
+  /** The last lines that the only container of a Pod has written. */
+  public String log(String namespace, String pod, int lines) {
+    String path =
+        "%s/%s/log?tailLines=%d&limitBytes=4096"
+            .formatted(
+                required("v1", "Pod").collection(namespace), ResourceType.encode(pod), lines);
+    return connection.call("read the log of " + pod, client -> client.raw(path, "GET", null));
   }
 
   /**
@@ -345,6 +374,10 @@ public final class ApiClient {
         .remove(
             List.of("resourceVersion", "uid", "generation", "creationTimestamp", "managedFields"));
     return object;
+  }
+
+  private static String name(JsonNode object) {
+    return object.at("/metadata/name").asText();
   }
 
   private static String version(ObjectNode object) {

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,6 +59,19 @@ final class Connection {
       return object;
     }
     throw noJson(action);
+  }
+
+  /** Asks for another form of JSON than the usual one. A refusal comes back as its Status. */
+  JsonNode getJson(String path, String accept) {
+    return parse(
+        get(
+                path,
+                request ->
+                    request
+                        .timeout(ClientFactory.REQUEST_SECONDS, TimeUnit.SECONDS)
+                        .header("Accept", accept),
+                String.class)
+            .body());
   }
 
   /** Sends a GET for which the client has no method, and returns the answer whatever its status. */

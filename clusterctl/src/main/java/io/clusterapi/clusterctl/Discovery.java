@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds and remembers the kinds that an API serves. A missing group is asked for again. */
@@ -55,17 +54,7 @@ final class Discovery {
     if (askedForAll) {
       return;
     }
-    JsonNode answer =
-        Connection.parse(
-            connection
-                .get(
-                    "/apis",
-                    request ->
-                        request
-                            .timeout(ClientFactory.REQUEST_SECONDS, TimeUnit.SECONDS)
-                            .header("Accept", ALL_GROUPS),
-                    String.class)
-                .body());
+    JsonNode answer = connection.getJson("/apis", ALL_GROUPS);
     askedForAll = true;
     if (!answer.path("kind").asText().equals("APIGroupDiscoveryList")) {
       return;

@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderCatalog;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.semver4j.Semver;
 
 /** Compares a plan with what the target has, and copies what it lacks. */
@@ -122,6 +124,31 @@ final class Arrival {
       }
     }
     missing.removeIf(entry -> replaced.contains(entry.uid()));
+    target
+        .hostObjectsNamedLike(missing.stream().filter(Arrival::mayBeInHost).toList())
+        .forEach(this::compareWithHost);
+  }
+
+  private static boolean mayBeInHost(MoveEntry entry) {
+    return entry.type() == MoveEntry.Type.OBJECT
+        && Set.of("Secret", "ConfigMap").contains(entry.kind());
+  }
+
+  /** After the move, the gateway would replace the moved object by the host's own. */
+  private void compareWithHost(MoveEntry entry, ObjectNode inHost) {
+    // A marked object is a kubeconfig that the gateway has published, and will publish again.
+    if (!inHost.at("/metadata/annotations").has(COPY_OF)
+        && !payload(inHost).equals(payload(content(source, entry)))) {
+      reportOtherContent(entry);
+    }
+  }
+
+  /** Kubernetes leaves empty maps out. */
+  private static List<JsonNode> payload(JsonNode object) {
+    return Stream.of("data", "binaryData")
+        .map(object::path)
+        .map(field -> field.isEmpty() ? MissingNode.getInstance() : field)
+        .toList();
   }
 
   private boolean movesCluster(MoveEntry cluster) {
@@ -144,7 +171,13 @@ final class Arrival {
                   : " exists in the target, and is another one.\nMove it out of the target first, or choose another target."));
     } else if (declared(source, entry).equals(declared(target, found))) {
       notes.add("  " + entry.key() + ": the target has the same");
-    } else if (isCredential(entry) && !plan.moved().contains(entry)) {
+    } else {
+      reportOtherContent(entry);
+    }
+  }
+
+  private void reportOtherContent(MoveEntry entry) {
+    if (isCredential(entry) && !plan.moved().contains(entry)) {
       notes.add("  " + entry.key() + ": the target keeps its own, which differs");
     } else {
       problems.add(

@@ -19,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +36,7 @@ public final class Plane implements Store {
   private final NavigableMap<Owner, MoveParticipant> services = new TreeMap<>(STOPPING);
   private final Map<Owner, String> identityNamespaces;
   private final Consumer<ObjectNode> ensureNamespace;
+  private final Function<List<MoveEntry>, Map<MoveEntry, ObjectNode>> hostObjects;
   private final Patience patience;
   private final MoveParticipant.State self;
 
@@ -43,11 +45,13 @@ public final class Plane implements Store {
       Map<Owner, ? extends MoveParticipant> services,
       Map<Owner, String> identityNamespaces,
       Consumer<ObjectNode> ensureNamespace,
+      Function<List<MoveEntry>, Map<MoveEntry, ObjectNode>> hostObjects,
       Patience patience) {
     this.name = name;
     this.services.putAll(services);
     this.identityNamespaces = identityNamespaces;
     this.ensureNamespace = ensureNamespace;
+    this.hostObjects = hostObjects;
     this.patience = patience;
     this.self = service(Owner.CLUSTER).state("");
   }
@@ -70,6 +74,7 @@ public final class Plane implements Store {
         services,
         description.identityNamespaces(),
         namespace -> patience.answered(() -> ensure(api, namespace)),
+        entries -> patience.answered(() -> HostObjects.namedLike(api, entries)),
         patience);
   }
 
@@ -147,6 +152,11 @@ public final class Plane implements Store {
       service.state("").namespaces().forEach(namespace -> entries.addAll(service.list(namespace)));
     }
     return entries;
+  }
+
+  /** The host cluster's Secrets and ConfigMaps that have the names of these. */
+  Map<MoveEntry, ObjectNode> hostObjectsNamedLike(List<MoveEntry> entries) {
+    return hostObjects.apply(entries);
   }
 
   void ensureNamespace(ObjectNode namespace) {

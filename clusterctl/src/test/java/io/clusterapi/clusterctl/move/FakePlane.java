@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.move;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
@@ -25,6 +26,9 @@ final class FakePlane {
   final Map<Owner, FakeService> services = new TreeMap<>();
   String version = "0.2.0";
 
+  /** The API of its host cluster; null for none. */
+  ApiClient host;
+
   private final String name;
   private final Runnable beforeChange;
 
@@ -41,6 +45,7 @@ final class FakePlane {
         services,
         Map.of(Owner.provider("aws"), "capa-system"),
         namespace -> {},
+        entries -> host == null ? Map.of() : HostObjects.namedLike(host, entries),
         new Patience(Duration.ZERO));
   }
 

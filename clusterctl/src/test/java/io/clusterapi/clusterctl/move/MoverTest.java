@@ -3,8 +3,12 @@ package io.clusterapi.clusterctl.move;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.FakeApi;
 import io.clusterapi.clusterctl.TestObjects;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -107,6 +111,28 @@ class MoverTest {
         assertMoved();
         planes();
       }
+    }
+  }
+
+  @Test
+  void anObjectOfTheTargetsHostWithOtherContentRefusesTheMove() {
+    source.put("ConfigMap", "team//cni", "{'data':{'manifest':'ours'},'binaryData':{}}");
+    ObjectNode own =
+        Mapper.json().createObjectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
+    own.putObject("metadata").put("namespace", "team").put("name", "cni");
+    own.putObject("data").put("manifest", "theirs");
+    try (FakeApi host = new FakeApi()) {
+      host.served.put("v1", List.of("Secret:secrets:true", "ConfigMap:configmaps:true"));
+      host.put(own);
+      target.host = ApiClient.of(host.kubeconfig(folder));
+
+      assertThatThrownBy(this::move)
+          .hasMessageContaining("ConfigMap team/cni exists in the target with other content");
+      assertThat(target.keys()).containsExactly("Cluster team/resident");
+
+      own.putObject("data").put("manifest", "ours");
+      move();
+      assertThat(target.keys()).contains("ConfigMap team/cni");
     }
   }
 
