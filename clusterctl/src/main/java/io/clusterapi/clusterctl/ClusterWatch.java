@@ -1,9 +1,11 @@
 package io.clusterapi.clusterctl;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -16,11 +18,19 @@ public final class ClusterWatch implements AutoCloseable {
   private static final Duration GATHER = Duration.ofMillis(200);
 
   private final Semaphore news = new Semaphore(0);
-  private final List<Watch> watches = new ArrayList<>();
+  private final Map<ResourceType, Watch> watches = new HashMap<>();
+  private final ApiClient api;
+  private final String namespace;
+  private final Predicate<ObjectNode> atOnce;
   private final Duration gather;
   private volatile boolean hurry;
+  private boolean closed;
 
-  private ClusterWatch(Duration gather) {
+  private ClusterWatch(
+      ApiClient api, String namespace, Duration gather, Predicate<ObjectNode> atOnce) {
+    this.api = api;
+    this.namespace = namespace;
+    this.atOnce = atOnce;
     this.gather = gather;
   }
 
@@ -34,26 +44,34 @@ public final class ClusterWatch implements AutoCloseable {
    */
   public static ClusterWatch start(
       ApiClient api, String namespace, Duration gather, Predicate<ObjectNode> atOnce) {
-    ClusterWatch watch = new ClusterWatch(gather);
-    List<ResourceType> types = new ArrayList<>();
+    ClusterWatch watch = new ClusterWatch(api, namespace, gather, atOnce);
     for (String kind : List.of("Cluster", "Machine", "MachineDeployment")) {
-      api.type(CORE, kind).ifPresent(types::add);
-    }
-    api.typeInGroup("controlplane.cluster.x-k8s.io", "KubeadmControlPlane").ifPresent(types::add);
-    for (ResourceType type : types) {
-      watch.watches.add(
-          api.watch(
-              type.apiVersion(),
-              type.kind(),
-              namespace,
-              "",
-              watch.news::release,
-              event -> {
-                watch.hurry |= atOnce.test(event.object());
-                watch.news.release();
-              }));
+      api.type(CORE, kind).ifPresent(watch::follow);
     }
     return watch;
+  }
+
+  private synchronized void follow(ResourceType type) {
+    if (!closed) {
+      watches.computeIfAbsent(
+          type,
+          added ->
+              api.watch(
+                  type.apiVersion(), type.kind(), namespace, "", news::release, this::report));
+    }
+  }
+
+  /** A Cluster names the kind of its control plane, which is then watched too. */
+  private void report(WatchEvent event) {
+    if (atOnce.test(event.object())) {
+      hurry = true;
+    }
+    news.release();
+    JsonNode controlPlane = event.object().at("/spec/controlPlaneRef");
+    if (controlPlane.has("kind")) {
+      api.typeInGroup(controlPlane.path("apiGroup").asText(), controlPlane.path("kind").asText())
+          .ifPresent(this::follow);
+    }
   }
 
   /** Returns after a change, together with those that follow shortly, or when the time is over. */
@@ -69,7 +87,8 @@ public final class ClusterWatch implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    watches.forEach(Watch::close);
+  public synchronized void close() {
+    closed = true;
+    watches.values().forEach(Watch::close);
   }
 }

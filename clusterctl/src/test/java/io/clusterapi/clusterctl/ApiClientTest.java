@@ -230,6 +230,20 @@ class ApiClientTest {
   }
 
   @Test
+  void aClusterWatchFollowsTheControlPlaneThatTheClusterNames() {
+    server.served.put("example.org/v1", List.of("ManagedPlane:managedplanes:true"));
+    api.apply(cluster("controlPlaneRef: {apiGroup: example.org, kind: ManagedPlane, name: demo}"));
+
+    try (ClusterWatch watch = ClusterWatch.start(api, "team")) {
+      await()
+          .until(
+              () ->
+                  server.requests.stream()
+                      .anyMatch(request -> request.contains("managedplanes?watch=true")));
+    }
+  }
+
+  @Test
   void aFailedWriteIsSentOnce() {
     server.next = new FakeApi.Answer(502, "<html>Bad gateway</html>");
 
