@@ -70,10 +70,12 @@ public final class Simulator implements AutoCloseable {
   private final Endpoints endpoints;
   private final MaasCloud.Dns names;
   private final HttpServer server;
+  private final String host;
 
   private Simulator(SimulatorSettings settings, KubernetesFactory kubernetes) {
     Path data = settings.data().toAbsolutePath();
     Clock clock = Clock.systemUTC();
+    host = settings.host();
     lock = lock(data);
     ledger = Ledger.open(data.resolve("ledger.jsonl"), clock);
     world = World.open(data, ledger, clock);
@@ -229,7 +231,14 @@ public final class Simulator implements AutoCloseable {
 
   /** Where the clouds' clients are to be pointed. */
   public URI uri() {
-    return URI.create("http://127.0.0.1:" + port());
+    return uri(host, port());
+  }
+
+  /** A server that listens on all addresses is called on the loopback address. */
+  static URI uri(String host, int port) {
+    String called = host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host;
+    return URI.create(
+        "http://" + (called.contains(":") ? "[" + called + "]" : called) + ":" + port);
   }
 
   /** Where the DNS of the clouds that are DNS servers themselves answers, over UDP. */

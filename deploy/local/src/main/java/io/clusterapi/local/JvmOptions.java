@@ -19,6 +19,8 @@ public final class JvmOptions {
     options.add("-XX:+ExitOnOutOfMemoryError");
     // After a failover the name of the database leads elsewhere. The default is 30 s.
     options.add("-Dsun.net.inetaddr.ttl=5");
+    // Netty and the native cryptography load libraries, at which Java 24 and newer would warn.
+    options.add("--enable-native-access=ALL-UNNAMED");
     // Halves the CPU time of a start, and is as fast as optimized code in a new service.
     options.add("-XX:TieredStopAtLevel=1");
     // A service's classes take 100 to 120 MB. With the default of 21 MB, growing to that size would
