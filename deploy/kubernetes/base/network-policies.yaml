@@ -7,7 +7,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: service}}}]
-    ports: [{port: api}]
+    ports: [{port: api, protocol: TCP}]
 ---
 # The cluster's API server and people reach the gateway from outside the Pod network.
 apiVersion: networking.k8s.io/v1
@@ -17,4 +17,4 @@ spec:
   podSelector: {matchLabels: {app.kubernetes.io/name: gateway}}
   policyTypes: [Ingress]
   ingress:
-  - ports: [{port: api}]
+  - ports: [{port: api, protocol: TCP}]

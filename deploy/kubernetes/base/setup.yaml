@@ -51,6 +51,7 @@ spec:
         resources:
           requests: {cpu: 100m, memory: 128Mi}
           limits: {cpu: "1", memory: 256Mi}
+        terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -84,6 +85,7 @@ spec:
             resources:
               requests: {cpu: 100m, memory: 128Mi}
               limits: {cpu: "1", memory: 256Mi}
+            terminationMessagePolicy: FallbackToLogsOnError
             securityContext:
               allowPrivilegeEscalation: false
               readOnlyRootFilesystem: true

@@ -13,7 +13,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: service}}}]
-    ports: [{port: kafka}]
+    ports: [{port: kafka, protocol: TCP}]
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -31,7 +31,7 @@ spec:
       - name: kafka
         image: apache/kafka:4.1.1
         env:
-        - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: KAFKA_HEAP_OPTS, value: -Xms384m -Xmx384m}
         - {name: KAFKA_NODE_ID, value: "1"}
         - {name: KAFKA_PROCESS_ROLES, value: "broker,controller"}
@@ -61,6 +61,7 @@ spec:
         resources:
           requests: {cpu: 100m, memory: 512Mi}
           limits: {cpu: "2", memory: 1Gi}
+        terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -78,7 +79,12 @@ spec:
       - {name: config, emptyDir: {sizeLimit: 16Mi}}
       - {name: logs, emptyDir: {sizeLimit: 256Mi}}
   volumeClaimTemplates:
-  - metadata: {name: data}
+  # With the server's defaults: it treats the list as one value, and a second apply would differ without them.
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: data}
     spec:
       accessModes: [ReadWriteOnce]
+      volumeMode: Filesystem
       resources: {requests: {storage: 10Gi}}
+    status: {phase: Pending}

@@ -13,7 +13,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
   - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: service}}}]
-    ports: [{port: postgres}]
+    ports: [{port: postgres, protocol: TCP}]
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -37,7 +37,7 @@ spec:
         - -cssl_cert_file=/etc/capi/tls/tls.crt
         - -cssl_key_file=/etc/capi/tls/tls.key
         env:
-        - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: POSTGRES_USER, value: capi}
         - {name: POSTGRES_DB, value: capi}
         - {name: POSTGRES_PASSWORD_FILE, value: /etc/capi/postgres/password}
@@ -50,6 +50,7 @@ spec:
         resources:
           requests: {cpu: 100m, memory: 128Mi}
           limits: {cpu: "2", memory: 512Mi}
+        terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -67,7 +68,12 @@ spec:
       - {name: sockets, emptyDir: {sizeLimit: 1Mi}}
       - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
   volumeClaimTemplates:
-  - metadata: {name: data}
+  # With the server's defaults: it treats the list as one value, and a second apply would differ without them.
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: data}
     spec:
       accessModes: [ReadWriteOnce]
+      volumeMode: Filesystem
       resources: {requests: {storage: 10Gi}}
+    status: {phase: Pending}

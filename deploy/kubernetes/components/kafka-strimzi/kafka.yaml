@@ -1,6 +1,11 @@
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
-metadata: {name: capi, namespace: capi-system, labels: {strimzi.io/cluster: capi}}
+metadata:
+  name: capi
+  namespace: capi-system
+  labels: {strimzi.io/cluster: capi}
+  # Flux and Argo CD must not delete this object: the brokers would go with it.
+  annotations: {kustomize.toolkit.fluxcd.io/prune: disabled, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}
 spec:
   replicas: 3
   roles: [controller, broker]
@@ -16,7 +21,11 @@ spec:
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: Kafka
-metadata: {name: capi, namespace: capi-system}
+metadata:
+  name: capi
+  namespace: capi-system
+  # Flux and Argo CD must not delete this object: the brokers would go with it.
+  annotations: {kustomize.toolkit.fluxcd.io/prune: disabled, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}
 spec:
   kafka:
     listeners:

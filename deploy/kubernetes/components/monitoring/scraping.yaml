@@ -29,4 +29,4 @@ spec:
   policyTypes: [Ingress]
   ingress:
   - from: [{namespaceSelector: {}, podSelector: {matchLabels: {app.kubernetes.io/name: prometheus}}}]
-    ports: [{port: api}]
+    ports: [{port: api, protocol: TCP}]

@@ -1,11 +1,15 @@
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
-metadata: {name: capi-postgres, namespace: capi-system}
+metadata:
+  name: capi-postgres
+  namespace: capi-system
+  # Flux and Argo CD must not delete this object: the stored objects would go with it.
+  annotations: {kustomize.toolkit.fluxcd.io/prune: disabled, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}
 spec:
   instances: 3
-  # A commit that was answered is on two of them.
+  # A commit that was answered is on two of them. The quorum (CloudNativePG 1.28) keeps a failover from promoting a copy that lacks it.
   postgresql:
-    synchronous: {method: any, number: 1}
+    synchronous: {method: any, number: 1, failoverQuorum: true}
     parameters: {max_connections: "300"}
   bootstrap:
     initdb: {database: capi, owner: capi}

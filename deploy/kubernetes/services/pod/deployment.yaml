@@ -23,7 +23,7 @@ spec:
         envFrom:
         - configMapRef: {name: capi-settings}
         env:
-        - {name: capi.http.host, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+        - {name: capi.http.host, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         ports:
         - {name: api, containerPort: 8443}
         startupProbe: {httpGet: {path: /q/health/ready, port: api, scheme: HTTPS}, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 300}
@@ -33,6 +33,7 @@ spec:
         resources:
           requests: {cpu: 100m, memory: 384Mi}
           limits: {cpu: "2", memory: 768Mi}
+        terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -57,6 +57,9 @@ public final class FakeApi implements AutoCloseable {
 
   public volatile String warning;
 
+  /** The logs of Pods by their names. */
+  public final Map<String, String> logs = new ConcurrentHashMap<>();
+
   /** The headers of the last request. */
   public volatile Headers headers;
 
@@ -224,6 +227,8 @@ public final class FakeApi implements AutoCloseable {
         kinds(exchange, path.replaceFirst("/apis?/", ""));
       } else if (unavailable.test(exchange.getRequestMethod() + " " + path)) {
         answer(exchange, 503, status("ServiceUnavailable", "service unavailable"));
+      } else if (path.matches(".*/pods/[^/]+/log")) {
+        answer(exchange, 200, logs.getOrDefault(path.replaceAll(".*/pods/|/log$", ""), ""));
       } else if (next != null) {
         Answer given = next;
         next = null;

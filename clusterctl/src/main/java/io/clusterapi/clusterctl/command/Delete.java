@@ -62,7 +62,7 @@ final class Delete implements Runnable {
           "Give either --all or --infrastructure NAME.");
     }
     if (all) {
-      new Remover(host.connect(terminal), orphan).removeAll(data, namespace);
+      new Remover(host.connect(terminal), orphan).removeAll(Version.read(), data, namespace);
     } else if (named.core() || named.kubeadm()) {
       throw Text.failure(
           "--core, --bootstrap and --control-plane name services that all others need.",

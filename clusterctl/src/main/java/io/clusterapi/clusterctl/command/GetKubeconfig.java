@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
@@ -38,8 +39,17 @@ final class GetKubeconfig implements Runnable {
     Optional<ObjectNode> secret = api.get("v1", "Secret", namespace, name + "-kubeconfig");
     String encoded = secret.map(found -> found.path("data").path("value").asText("")).orElse("");
     if (encoded.isEmpty()) {
-      if (api.get("cluster.x-k8s.io/v1beta2", "Cluster", namespace, name).isEmpty()) {
-        throw Management.noCluster(namespace, name);
+      ObjectNode cluster =
+          api.get("cluster.x-k8s.io/v1beta2", "Cluster", namespace, name)
+              .orElseThrow(() -> Management.noCluster(namespace, name));
+      for (JsonNode condition : cluster.at("/status/conditions")) {
+        if (condition.path("type").asText().equals("KubeconfigPublished")
+            && condition.path("status").asText().equals("False")) {
+          throw new Failure(
+              "The kubeconfig of the cluster %s/%s is not in the host cluster: %s"
+                  .formatted(namespace, name, condition.path("message").asText()),
+              "Remove the cause; the gateway tries again by itself.");
+        }
       }
       throw new Failure(
           "The cluster "

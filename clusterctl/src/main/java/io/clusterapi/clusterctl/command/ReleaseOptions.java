@@ -18,8 +18,12 @@ final class ReleaseOptions {
   private static final Pattern KEY = Pattern.compile("(capi|kafka)\\.[\\w.-]+|(HTTPS?|NO)_PROXY");
   private static final Pattern SECRET_KEY =
       Pattern.compile(".*[.-](password|token|secret|api-key|access-key|jaas\\.config)");
+  private static final Pattern VARIABLE =
+      Pattern.compile("(?i)(?!(CAPI|KAFKA|QUARKUS|MP)_)[A-Z_][A-Z0-9_]*");
+  private static final Pattern SECRET_VARIABLE =
+      Pattern.compile("(?i)(.*_)?(PASSWORD|PASSPHRASE|TOKEN|SECRET|KEY|CREDENTIALS)");
   private static final Pattern SECRET_VALUE =
-      Pattern.compile("://[^/@]*:[^/@]*@|password=|PRIVATE KEY");
+      Pattern.compile("(^|://)[^/@]*:[^/@]*@|(?i:password)=|PRIVATE KEY");
 
   @Option(
       names = "--image-repository",
@@ -46,11 +50,20 @@ final class ReleaseOptions {
       description = "A setting of all services. KEY= takes it back.")
   private Map<String, String> settings = new LinkedHashMap<>();
 
+  @Option(
+      names = "--env",
+      paramLabel = "NAME=VALUE",
+      description =
+          "An environment variable of all services, such as HTTPS_PROXY. NAME= takes it back.")
+  private Map<String, String> variables = new LinkedHashMap<>();
+
   /** The choices, changed by the options that were given. */
   Choices over(Choices known) {
     Map<String, String> all = new TreeMap<>(known.settings());
     settings.forEach(ReleaseOptions::check);
+    variables.forEach(ReleaseOptions::checkVariable);
     all.putAll(settings);
+    all.putAll(variables);
     all.values().removeIf(String::isEmpty);
     String registry = "registry.example.org/team";
     return ChoicesBuilder.builder(known)
@@ -82,11 +95,24 @@ final class ReleaseOptions {
     if (!KEY.matcher(key).matches()) {
       throw Text.failure(
           "--set names \"" + key + "\", which is no setting.",
-          "Use a key of docs/guide/configuration.md, such as capi.log.level.");
+          "Use a key of docs/guide/configuration.md, such as capi.log.level. For an environment variable, use --env.");
     }
-    if (SECRET_KEY.matcher(key).matches() || SECRET_VALUE.matcher(value).find()) {
+    refuseSecret("--set " + key, SECRET_KEY.matcher(key).matches(), value);
+  }
+
+  private static void checkVariable(String name, String value) {
+    if (!VARIABLE.matcher(name).matches()) {
       throw Text.failure(
-          "--set " + key + " would put a secret into a ConfigMap.",
+          "--env names \"" + name + "\", which is a setting or no name of a variable.",
+          "Use a name such as HTTPS_PROXY. For a setting, use --set.");
+    }
+    refuseSecret("--env " + name, SECRET_VARIABLE.matcher(name).matches(), value);
+  }
+
+  private static void refuseSecret(String option, boolean secretName, String value) {
+    if (secretName || SECRET_VALUE.matcher(value).find()) {
+      throw Text.failure(
+          option + " would put a secret into a ConfigMap.",
           "clusterctl init --help says how to pass credentials.");
     }
   }

@@ -66,6 +66,13 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
         : Optional.empty();
   }
 
+  /** No objects when the cluster lacks the kind. */
+  List<ObjectNode> list(String apiVersion, String kind, String namespace) {
+    return api.type(apiVersion, kind).isPresent()
+        ? api.list(apiVersion, kind, namespace).items()
+        : List.of();
+  }
+
   Optional<ObjectNode> patch(ObjectId id, ObjectNode patch) {
     return api.patch(id.apiVersion(), id.kind(), id.namespace(), id.name(), patch);
   }
@@ -103,6 +110,16 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
    * @param pending says what is missing, a line each
    */
   void await(List<ObjectId> watched, Supplier<List<String>> pending) {
+    await(watched, pending, pending);
+  }
+
+  /**
+   * The same, for a wait whose reasons take further requests.
+   *
+   * @param reasons says at the timeout why each thing is missing
+   */
+  void await(
+      List<ObjectId> watched, Supplier<List<String>> pending, Supplier<List<String>> reasons) {
     long deadline = System.nanoTime() + patience.toNanos();
     Look look = Look.at(pending);
     if (look.missing().isEmpty()) {
@@ -130,11 +147,12 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
             TimeUnit.NANOSECONDS);
         changed.drainPermits();
         look = Look.at(pending);
-        List<String> missing = look.missing();
+        boolean late = deadline - System.nanoTime() <= 0;
+        List<String> missing = late ? Look.at(reasons).missing() : look.missing();
         if (missing.isEmpty()) {
           return;
         }
-        if (deadline - System.nanoTime() <= 0) {
+        if (late) {
           throw Text.failure(
               "Still waiting after %d s:\n  %s"
                   .formatted(patience.toSeconds(), String.join("\n  ", missing)),

@@ -40,6 +40,7 @@ public final class Installer {
     found.ifPresent(known -> refuseConflicts(known, release));
     Preflight.check(host, release);
     List<ObjectNode> secrets = credentials.missingSecrets(host, choices);
+    StorageCheck.check(host, choices);
 
     host.say("Installing %s in the namespace %s".formatted(release.title(), Release.NAMESPACE));
     host.say(
@@ -62,7 +63,15 @@ public final class Installer {
     restartForNewCredentials(choices, secrets);
     List<String> setUp = host.setUp(release);
     setUp.stream().filter(line -> !line.startsWith("APIService")).forEach(host::say);
-    applied.addAll(host.apply(release, ObjectId::runsPods));
+    Workloads workloads = new Workloads(host);
+    List<ObjectId> servers = release.ofKind("StatefulSet").stream().map(ObjectId::of).toList();
+    applied.addAll(host.apply(release, servers::contains));
+    if (wait && !servers.isEmpty()) {
+      // Pulling the servers' images may take longer than the services' startup probes allow.
+      host.say("Waiting for Kafka and PostgreSQL");
+      workloads.awaitRollout(servers);
+    }
+    applied.addAll(host.apply(release, id -> id.runsPods() && !servers.contains(id)));
     summarize(applied, secrets.isEmpty() && setUp.isEmpty());
     // Old Pods need their settings until new ones have replaced them.
     store.prune(id -> !id.kind().equals("ConfigMap"));
@@ -71,12 +80,19 @@ public final class Installer {
           "Note: provider-%s has no credentials of its own. See --credentials-from-env."
               .formatted(provider));
     }
+    if (found.isEmpty() || found.get().deleted()) {
+      HostNotes.nameAdmissionLimits(host);
+    }
     if (wait) {
       host.say("Waiting for the services");
-      new Workloads(host).awaitReady(release);
+      workloads.awaitReady(release);
       store.prune(id -> true);
+      HostNotes.nameClustersWithoutNamespace(host);
       host.say("The management cluster is ready. Next: clusterctl generate cluster NAME");
     } else {
+      if (found.isPresent() && workloads.areReady(release)) {
+        HostNotes.nameClustersWithoutNamespace(host);
+      }
       host.say("To wait until the services are ready: clusterctl init --wait-providers");
     }
   }

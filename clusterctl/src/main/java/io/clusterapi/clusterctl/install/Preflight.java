@@ -1,16 +1,19 @@
 package io.clusterapi.clusterctl.install;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What a cluster must offer. These checks come before the first change. */
 final class Preflight {
   private static final int OLDEST_MINOR = 29;
   private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,4})\\b.*");
-  private static final ObjectId UPSTREAM =
-      new ObjectId(
-          "apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "clusters.cluster.x-k8s.io");
+  private static final ObjectId DEFINITIONS =
+      new ObjectId("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "");
   private static final Map<String, String> OPERATORS =
       Map.of(
           "kafka.strimzi.io", "Install Strimzi first, or choose another --kafka.",
@@ -37,13 +40,7 @@ final class Preflight {
           "The cluster runs Kubernetes " + version.group() + ".",
           "Upgrade it to v1." + OLDEST_MINOR + " or newer first.");
     }
-    if (host.get(UPSTREAM).isPresent()) {
-      throw Text.failure(
-          "The cluster has the "
-              + UPSTREAM
-              + " of upstream's Cluster API. This installation would hide its objects.",
-          "Use another cluster, or remove upstream's Cluster API with its CRDs first.");
-    }
+    refuseHiddenDefinitions(host, release);
     for (ObjectId id : release.ids()) {
       if (!host.serves(id)) {
         throw Text.failure(
@@ -55,8 +52,45 @@ final class Preflight {
               .filter(found -> found.path("metadata").hasNonNull("deletionTimestamp"))
               .isPresent()) {
         throw Text.failure(
-            id + " is being deleted.", "Wait until it is gone, then run the command again.");
+            id + " is being deleted.",
+            "Wait until it is gone, then run the command again. If it stays, clusterctl delete --all removes the APIServices that hold it.");
       }
+    }
+  }
+
+  /**
+   * An APIService hides the CRDs of its group and version; other versions of the group do no harm.
+   * The gateway makes the same check while it runs.
+   */
+  private static void refuseHiddenDefinitions(Host host, Release release) {
+    if (!host.serves(DEFINITIONS)) {
+      return;
+    }
+    Map<String, Set<String>> ours =
+        release.ofKind("APIService").stream()
+            .collect(
+                Collectors.groupingBy(
+                    service -> service.at("/spec/group").asText(),
+                    Collectors.mapping(
+                        service -> service.at("/spec/version").asText(), Collectors.toSet())));
+    List<String> hidden = new ArrayList<>();
+    for (String name : host.api().names(DEFINITIONS.apiVersion(), DEFINITIONS.kind(), "")) {
+      Set<String> versions = ours.get(name.substring(name.indexOf('.') + 1));
+      if (versions != null) {
+        host.get(new ObjectId(DEFINITIONS.apiVersion(), DEFINITIONS.kind(), "", name)).stream()
+            .flatMap(definition -> definition.at("/spec/versions").valueStream())
+            .filter(version -> version.path("served").asBoolean())
+            .map(version -> version.path("name").asText())
+            .filter(versions::contains)
+            .findFirst()
+            .ifPresent(version -> hidden.add(name + " (" + version + ")"));
+      }
+    }
+    if (!hidden.isEmpty()) {
+      throw Text.failure(
+          "This installation would hide the objects of CustomResourceDefinitions that serve one of its API versions: %s."
+              .formatted(Text.some(hidden)),
+          "Use another cluster, or first remove these definitions and the Cluster API or provider that uses them.");
     }
   }
 }

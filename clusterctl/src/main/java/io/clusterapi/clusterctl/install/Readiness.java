@@ -41,14 +41,33 @@ final class Readiness {
             pod.at("/status/containerStatuses/0/state/waiting/reason").asText());
   }
 
-  /** Why a Pod or another object with conditions is not ready. */
+  static boolean runs(JsonNode pod) {
+    return pod.at("/status/containerStatuses/0/state").has("running");
+  }
+
+  /** Why a Pod or another object with conditions is not ready, and how a Pod's last run ended. */
   static String why(JsonNode object) {
     JsonNode container = object.at("/status/containerStatuses/0");
     JsonNode end = container.at("/state/terminated");
     if (end.isObject()) {
-      return ("exit code " + end.path("exitCode").asInt() + "\n" + end.path("message").asText())
-          .strip();
+      return describeEnd(end);
     }
+    JsonNode lastEnd = container.at("/lastState/terminated");
+    return whyWaiting(object, container)
+        + (lastEnd.isObject() ? "\nits last run ended with " + describeEnd(lastEnd) : "");
+  }
+
+  private static String describeEnd(JsonNode end) {
+    String memory = end.path("reason").asText().equals("OOMKilled") ? " (out of memory)" : "";
+    return ("exit code "
+            + end.path("exitCode").asInt()
+            + memory
+            + "\n"
+            + end.path("message").asText())
+        .strip();
+  }
+
+  private static String whyWaiting(JsonNode object, JsonNode container) {
     JsonNode waiting = container.at("/state/waiting");
     if (waiting.isObject()) {
       return "%s (%s)"

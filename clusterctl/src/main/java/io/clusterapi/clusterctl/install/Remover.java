@@ -76,7 +76,10 @@ public final class Remover {
    * @param data whether also the volumes of Kafka and PostgreSQL
    * @param namespace whether also the namespace with all in it
    */
-  public void removeAll(boolean data, boolean namespace) {
+  public void removeAll(String version, boolean data, boolean namespace) {
+    if (removeLeftovers(version)) {
+      return;
+    }
     Inventory known = store.require();
     Choices choices = known.release().choices();
     if (data && !choices.externalServers().isEmpty()) {
@@ -114,6 +117,41 @@ public final class Remover {
     } else {
       host.say("Stored objects and keys stay. clusterctl init takes them up again.");
     }
+  }
+
+  /**
+   * Somebody has deleted the namespace by hand. The APIServices that stay behind keep it, and every
+   * other namespace, from going.
+   *
+   * @return whether that was the case
+   */
+  private boolean removeLeftovers(String version) {
+    Preflight.requireKubernetes(host);
+    ObjectId namespace = new ObjectId("v1", "Namespace", "", Release.NAMESPACE);
+    if (host.get(namespace)
+        .filter(found -> !found.path("metadata").has("deletionTimestamp"))
+        .isPresent()) {
+      return false;
+    }
+    List<ObjectId> dangling =
+        host.list("apiregistration.k8s.io/v1", "APIService", "").stream()
+            .filter(
+                service -> service.at("/spec/service/namespace").asText().equals(Release.NAMESPACE))
+            .filter(service -> service.at("/spec/service/name").asText().equals("gateway"))
+            .map(ObjectId::of)
+            .toList();
+    if (dangling.isEmpty()) {
+      return false;
+    }
+    // The APIServices go last, so that a second run finds the rest of an interrupted one.
+    Release.render(version, Choices.DEFAULT).ids().stream()
+        .filter(id -> id.group().equals("rbac.authorization.k8s.io"))
+        .filter(id -> !id.namespace().equals(Release.NAMESPACE))
+        .forEach(host::delete);
+    dangling.forEach(host::delete);
+    host.say(
+        "The namespace capi-system was deleted before. Deleted the APIServices and roles that it left behind. Any clusters run on, unmanaged.");
+    return true;
   }
 
   /**

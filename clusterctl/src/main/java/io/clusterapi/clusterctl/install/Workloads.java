@@ -2,12 +2,16 @@ package io.clusterapi.clusterctl.install;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.Failure;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Tries, stops and awaits the Pods of an installation. */
 record Workloads(Host host) {
   private static final String NAME = "app.kubernetes.io/name";
   private static final String SERVICES = "app.kubernetes.io/component=service";
+  private static final int LOG_LINES = 3;
   private static final String TRIAL = "capi-trial";
   private static final ObjectId TRIAL_POD = ObjectId.own("v1", "Pod", TRIAL);
 
@@ -39,22 +43,45 @@ record Workloads(Host host) {
     awaitRollout(servers);
   }
 
-  private void awaitRollout(List<ObjectId> workloads) {
+  /** Whether all Pods of the release are ready at this moment. */
+  boolean areReady(Release release) {
+    return unfinished(release.ids().stream().filter(ObjectId::runsPods).toList())
+        .findAny()
+        .isEmpty();
+  }
+
+  void awaitRollout(List<ObjectId> workloads) {
     host.await(
         workloads,
+        () -> unfinished(workloads).map(ObjectId::toString).toList(),
         () ->
-            workloads.stream()
-                .filter(id -> !Readiness.rolledOut(read(id)))
-                .map(id -> id + ": " + why(id))
-                .toList());
+            unfinished(workloads).map(id -> id + ": " + why(id).replace("\n", "\n    ")).toList());
+  }
+
+  private Stream<ObjectId> unfinished(List<ObjectId> workloads) {
+    return workloads.stream().filter(id -> !Readiness.rolledOut(read(id)));
   }
 
   private String why(ObjectId workload) {
-    return Readiness.why(
-        host.pods(NAME + "=" + workload.name()).stream()
-            .filter(pod -> !Readiness.has(pod, "Ready"))
-            .findFirst()
-            .orElseGet(() -> read(workload)));
+    return host.pods(NAME + "=" + workload.name()).stream()
+        .filter(pod -> !Readiness.has(pod, "Ready"))
+        .findFirst()
+        .map(this::whyNotReady)
+        .orElseGet(() -> Readiness.why(read(workload)));
+  }
+
+  /** A process that waits for a server gives the reason only in its log. */
+  private String whyNotReady(ObjectNode pod) {
+    String why = Readiness.why(pod);
+    if (!Readiness.runs(pod)) {
+      return why;
+    }
+    try {
+      String log = host.api().log(Release.NAMESPACE, ObjectId.of(pod).name(), LOG_LINES);
+      return log.isBlank() ? why : why + "\nits log ends with:\n" + log.strip();
+    } catch (Failure unreadable) {
+      return why;
+    }
   }
 
   private ObjectNode read(ObjectId id) {
@@ -92,16 +119,18 @@ record Workloads(Host host) {
     host.api().create(trialPod(deployment));
     host.await(
         List.of(TRIAL_POD),
-        () -> {
-          ObjectNode pod = read(TRIAL_POD);
-          if (Readiness.failed(pod)) {
-            throw new Host.Hopeless(
-                "The new " + service + " does not start: " + Readiness.why(pod));
-          }
-          return Readiness.has(pod, "Ready")
-              ? List.of()
-              : List.of("the new " + service + ": " + Readiness.why(pod));
-        });
+        () -> checkTrial(service, Readiness::why),
+        () -> checkTrial(service, this::whyNotReady));
+  }
+
+  private List<String> checkTrial(String service, Function<ObjectNode, String> why) {
+    ObjectNode pod = read(TRIAL_POD);
+    if (Readiness.failed(pod)) {
+      throw new Host.Hopeless("The new " + service + " does not start: " + Readiness.why(pod));
+    }
+    return Readiness.has(pod, "Ready")
+        ? List.of()
+        : List.of("the new " + service + ": " + why.apply(pod));
   }
 
   void endTrial() {

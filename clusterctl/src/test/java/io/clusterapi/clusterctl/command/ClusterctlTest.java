@@ -88,6 +88,15 @@ class ClusterctlTest extends CommandTest {
     putReadyCluster();
     assertThat(run("get", "kubeconfig", "demo")).isEqualTo(1);
     assertThat(err.toString()).contains("has no kubeconfig yet");
+    server
+        .object(CLUSTER)
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "KubeconfigPublished")
+        .put("status", "False")
+        .put("message", "exceeded quota");
+    assertThat(run("get", "kubeconfig", "demo")).isEqualTo(1);
+    assertThat(err.toString()).contains("is not in the host cluster: exceeded quota");
 
     ObjectNode secret = object("v1", "Secret", "demo-kubeconfig");
     secret

@@ -38,7 +38,7 @@ class DeleteStackTest extends HostClusterTest {
     show("delete --all --orphan-clusters");
     assertThat(server.all().values())
         .extracting(object -> object.path("kind").asText())
-        .containsOnly("Namespace", "Secret", "ConfigMap", "Cluster", "AWSCluster");
+        .containsOnly("Namespace", "Secret", "ConfigMap", "Cluster", "AWSCluster", "StorageClass");
     server.unavailable = request -> request.endsWith("/clusters");
     showUnchanging("delete --all --include-namespace");
     ok("init");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class HostClusterTest extends CommandTest {
   static final String CORE = "/api/v1/namespaces/capi-system/";
   static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/capi-system/deployments/";
+  static final String STORAGE_CLASS = "/apis/storage.k8s.io/v1/storageclasss/standard";
 
   /** The tag of images that cannot be pulled. */
   static final String MISSING = "missing";
@@ -42,6 +43,18 @@ abstract class HostClusterTest extends CommandTest {
     Kinds.all().forEach(kind -> serve(kind.apiVersion(), kind.kind(), kind.namespaced()));
     serve("v1", "Pod", true);
     serve("v1", "PersistentVolumeClaim", true);
+    serve("storage.k8s.io/v1", "StorageClass", false);
+    ObjectNode standard = clusterScoped("storage.k8s.io/v1", "StorageClass", "standard");
+    standard
+        .withObject("/metadata/annotations")
+        .put("storageclass.kubernetes.io/is-default-class", "true");
+    server.put(standard);
+  }
+
+  static ObjectNode clusterScoped(String apiVersion, String kind, String name) {
+    ObjectNode object = object(apiVersion, kind, name);
+    object.withObjectProperty("metadata").remove("namespace");
+    return object;
   }
 
   void serve(String apiVersion, String kind, boolean namespaced) {

@@ -2,7 +2,6 @@ package io.clusterapi.clusterctl.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.certificates.CertificateAuthority;
 import io.clusterapi.clusterctl.install.Choices;
 import io.clusterapi.clusterctl.install.ObjectId;
@@ -107,12 +106,6 @@ class InitTest extends HostClusterTest {
     server.gitVersion = "v1.28.3";
     showUnchanging("init");
     server.gitVersion = "v1.29.0-eks-1";
-    serve("apiextensions.k8s.io/v1", "CustomResourceDefinition", false);
-    ObjectNode upstream =
-        object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "clusters.cluster.x-k8s.io");
-    upstream.withObjectProperty("metadata").remove("namespace");
-    server.put(upstream);
-    showUnchanging("init");
     Release.render(Version.read(), Choices.DEFAULT).objects().forEach(server::put);
     showUnchanging("init");
     server.served.remove("apps/v1");

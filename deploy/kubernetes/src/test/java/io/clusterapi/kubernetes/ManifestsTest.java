@@ -213,6 +213,46 @@ class ManifestsTest {
   }
 
   @Test
+  void everyContainerSaysWhyItEnded() {
+    everyContainer(
+        (rendering, pod, container) ->
+            assertThat(container.path("terminationMessagePolicy").asText())
+                .isEqualTo("FallbackToLogsOnError"));
+  }
+
+  @Test
+  void noToolPrunesAnObjectThatHoldsData() {
+    Set<String> holders = Set.of("Namespace", "Kafka", "KafkaNodePool", "Cluster");
+    everywhere(
+        (rendering, object) -> {
+          if (holders.contains(object.path("kind").asText())) {
+            JsonNode annotations = object.at("/metadata/annotations");
+            assertThat(annotations.path("kustomize.toolkit.fluxcd.io/prune").asText())
+                .isEqualTo("disabled");
+            assertThat(annotations.path("argocd.argoproj.io/sync-options").asText().split(","))
+                .contains("Prune=false", "Delete=false");
+          }
+        });
+  }
+
+  /** The server compares these values as a whole, so a second apply would differ from the first. */
+  @Test
+  void atomicValuesHaveTheServersDefaults() {
+    everywhere(
+        (rendering, object) -> {
+          assertThat(object.findValues("fieldRef")).allMatch(field -> field.has("apiVersion"));
+          assertThat(object.at("/spec/ingress").findValues("ports"))
+              .allSatisfy(ports -> assertThat(ports).allMatch(port -> port.has("protocol")));
+          assertThat(object.at("/spec/volumeClaimTemplates"))
+              .allMatch(
+                  claim ->
+                      claim.has("kind")
+                          && claim.has("status")
+                          && claim.path("spec").has("volumeMode"));
+        });
+  }
+
+  @Test
   void everyServiceMeetsAContainer() {
     everywhere(
         (rendering, object) -> {
