@@ -196,6 +196,12 @@ final class HostServer implements AutoCloseable {
       ObjectNode list = Mapper.json().createObjectNode();
       list.putObject("metadata").put("resourceVersion", Integer.toString(version));
       list.putArray("items").addAll(list(path));
+      if (list(path).isEmpty()
+          && request.getHeader("Accept") != null
+          && request.getHeader("Accept").contains("PartialObjectMetadata")) {
+        // As a real API server does.
+        list.putNull("items");
+      }
       response.end(list.toString());
     } else {
       response.setStatusCode(404).end("{}");

@@ -1,5 +1,8 @@
 package io.clusterapi.gateway.host.client;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.http.Answer;
 import io.clusterapi.gateway.http.ApiCall;
@@ -15,13 +18,17 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.net.SocketException;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
@@ -72,6 +79,9 @@ public final class HostApi {
             builder.setHeader("Accept", watch ? METADATA : METADATA_LIST);
           }
         };
+    // An API server writes an empty list of metadata as "items": null, on which an informer fails.
+    ObjectMapper mapper = new ObjectMapper();
+    mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
     return new KubernetesClientImpl(
         client
             .getHttpClient()
@@ -80,7 +90,7 @@ public final class HostApi {
             .build(),
         client.getConfiguration(),
         () -> Runnable::run,
-        client.getKubernetesSerialization());
+        new KubernetesSerialization(mapper, false));
   }
 
   /** The event loop on which all listeners run. */
@@ -152,35 +162,57 @@ public final class HostApi {
         resource.name().isEmpty()
             ? all.withLimit(PAGE_SIZE)
             : all.inNamespace(resource.namespace()).withField("metadata.name", resource.name());
+    AtomicReference<String> lastProblem = new AtomicReference<>();
     SharedIndexInformer<GenericKubernetesResource> informer =
         selected
             .runnableInformer(0)
             .itemStore(new NotifyingStore(listener))
             .exceptionHandler(
                 (started, failure) -> {
-                  reportFailure(resource, failure, listener);
+                  reportFailure(resource, failure, listener, lastProblem);
                   return true;
                 });
     informers.add(informer);
     informer.start().thenRun(() -> context.runOnContext(now -> listener.onListed()));
   }
 
-  private void reportFailure(Resource resource, Throwable failure, CollectionListener listener) {
+  /** Logs a failure unless it repeats the last, and tells the listener of a refusal. */
+  private void reportFailure(
+      Resource resource,
+      Throwable failure,
+      CollectionListener listener,
+      AtomicReference<String> lastProblem) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     int code = cause instanceof KubernetesClientException refusal ? refusal.getCode() : 0;
-    if (code == 401 || code == 403 || code == 404) {
-      String message =
-          "the host cluster answers %d when the gateway lists %s%s"
-              .formatted(
-                  code,
-                  resource.plural(),
-                  code == 403 ? "; apply the roles of the component host-api" : "");
-      LOG.log(code == 404 ? Logger.Level.DEBUG : Logger.Level.WARN, message);
-      context.runOnContext(now -> listener.onRefused(code, message));
-    } else {
-      // Without the exception's message, which may quote an object.
-      LOG.debugf("cannot watch the host's %s: %s", resource.plural(), cause.getClass().getName());
+    boolean refused = code == 401 || code == 403 || code == 404;
+    String problem =
+        refused
+            ? "the host cluster answers %d when the gateway lists %s%s"
+                .formatted(
+                    code,
+                    resource.plural(),
+                    code == 403 ? "; apply the roles of the component host-api" : "")
+            : "cannot watch the host's %s, trying again: %s"
+                .formatted(resource.plural(), describe(cause));
+    if (!problem.equals(lastProblem.getAndSet(problem))) {
+      LOG.log(code == 404 ? Logger.Level.INFO : Logger.Level.WARN, problem);
     }
+    if (refused) {
+      context.runOnContext(now -> listener.onRefused(code, problem));
+    }
+  }
+
+  /**
+   * The root cause of a failure. Only a message about the connection is sure to quote no object.
+   */
+  private static String describe(Throwable failure) {
+    Throwable root = failure;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
+    boolean connection =
+        root instanceof SocketException || root instanceof GeneralSecurityException;
+    return connection ? root.toString() : root.getClass().getName();
   }
 
   public void stop() {
