@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * The watches that a server streams. A process that stops ends them properly, so that their clients
@@ -37,6 +38,23 @@ public final class OpenWatches {
           return sent;
         });
     return () -> open.remove(key);
+  }
+
+  /**
+   * Ends all watches in the last second of {@code capi.http.shutdown-delay}. Call it when that
+   * delay begins: Quarkus has already closed the connections when it sends the ShutdownEvent.
+   */
+  public void endAllBeforeShutdown() {
+    Duration delay =
+        ConfigProvider.getConfig()
+            .getOptionalValue("capi.http.shutdown-delay", Duration.class)
+            .orElse(Duration.ZERO);
+    if (delay.compareTo(PATIENCE) <= 0) {
+      endAll();
+    } else {
+      CompletableFuture.delayedExecutor(delay.minus(PATIENCE).toMillis(), TimeUnit.MILLISECONDS)
+          .execute(this::endAll);
+    }
   }
 
   /** Ends all watches, and waits up to a second until their ends are sent. Blocking. */

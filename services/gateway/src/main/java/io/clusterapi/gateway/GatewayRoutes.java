@@ -16,10 +16,10 @@ import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.ReferenceRights;
+import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
 import io.clusterapi.model.Kinds;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
-import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
@@ -35,6 +35,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /** Assembles the gateway and mounts it on the router. */
 @ApplicationScoped
 public class GatewayRoutes {
+  private volatile OpenWatches watches = new OpenWatches();
   private volatile boolean stopping;
 
   /**
@@ -63,6 +64,7 @@ public class GatewayRoutes {
       @ConfigProperty(name = "capi.gateway.check-references") boolean checkReferences,
       @ConfigProperty(name = "capi.http.max-body") long maxBody,
       @ConfigProperty(name = "quarkus.application.version") String version) {
+    watches = connections.forwarding().openWatches();
     ServiceInfo.mount(router, "gateway", version);
     Authentication authentication = Authentication.read(tokensFile).withClients(clients::current);
     OidcSettings.read(config).ifPresent(settings -> authentication.withIssuer(vertx, settings));
@@ -87,7 +89,7 @@ public class GatewayRoutes {
                     vertx,
                     Kinds.all().stream().filter(connections.owners()::present).toList(),
                     version,
-                    connections.forwarding().openWatches(),
+                    watches,
                     Clock.systemUTC()),
                 new EventLists(
                     connections.client(),
@@ -106,6 +108,7 @@ public class GatewayRoutes {
 
   void beginStop(@Observes ShutdownDelayInitiatedEvent event) {
     stopping = true;
+    watches.endAllBeforeShutdown();
   }
 
   /**
@@ -116,9 +119,5 @@ public class GatewayRoutes {
       context.addHeadersEndHandler(ready -> context.response().putHeader("Connection", "close"));
     }
     context.next();
-  }
-
-  void endWatches(@Observes ShutdownEvent event, OwnerConnections connections) {
-    connections.forwarding().openWatches().endAll();
   }
 }

@@ -15,18 +15,15 @@ import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.move.MoveParticipant;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
-import io.quarkus.runtime.ShutdownEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.Router;
-import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import jakarta.interceptor.Interceptor;
 import java.time.Clock;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -91,11 +88,7 @@ public class ResourceRoutes {
   /** Called at SIGTERM. The process serves on for {@code capi.http.shutdown-delay}. */
   void beginToStop(@Observes ShutdownDelayInitiatedEvent event) {
     stopping = true;
-  }
-
-  /** Called after that delay, before the control loop and the server stop. */
-  void endWatches(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) ShutdownEvent event) {
-    watches.endAll();
+    watches.endAllBeforeShutdown();
   }
 
   void mount(@Observes Router router, MoveParticipant participant, LeaderAddress leader) {
