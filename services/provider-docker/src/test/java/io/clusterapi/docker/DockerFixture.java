@@ -145,10 +145,17 @@ final class DockerFixture implements ProviderFixture {
         .map(owner -> entry.type() + " " + owner);
   }
 
-  /** The engine has had its images from the start. */
+  /** An engine is one process, so none of its answers is stale. */
   @Override
   public Set<String> constants() {
-    return Set.of("docker:ReadImage");
+    return Set.of(
+        "docker:ListContainers",
+        "docker:ListNetworks",
+        "docker:ListVolumes",
+        "docker:ReadContainer",
+        "docker:ReadFile",
+        "docker:ReadImage",
+        "docker:ReadNetwork");
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.simulator.cloud.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +56,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
     ProviderRun run = clusterWith(docker -> {});
     faults(fault("docker:SignalContainer", Fault.Kind.ERROR, 1, 0));
     run.provision("cp-0", true, "");
-    untilSaid(run, "Waiting for the load balancer to lead to this machine");
+    untilSaid(run, "BootstrapCompleted: Waiting for the load balancer");
     run.during(Duration.ofMinutes(1));
     assertThat(run.provisioned("cp-0")).isFalse();
     faults();
@@ -125,6 +126,20 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
     untilSaid(run, "ContainerProvisioned", "is exited");
     fixture.call(run, engine -> engine.startContainer(container(run, "w-0")));
     run.until("it is ready again", () -> run.complaints().isEmpty());
+  }
+
+  @Test
+  void theBootOfARemovedContainerIsNoLongerAwaited() {
+    ProviderRun run = workerWith(docker -> docker.customImage = "faulty:1");
+    // The first observation of the boot comes later than this.
+    run.until("it runs", () -> run.provisioned("w-0"));
+    assertThat(run.machineParts("w-0").get(PartKinds.BOOT).phase()).isEqualTo(PartPhase.PENDING);
+    fixture.call(run, engine -> engine.removeContainer(container(run, "w-0")));
+    untilSaid(run, "Ready", "no longer exists");
+    run.during(Duration.ofMinutes(1));
+    int reads = cloud.simulator().faults().calls().get("docker:ReadFile");
+    run.during(Duration.ofMinutes(5));
+    assertThat(cloud.simulator().faults().calls()).containsEntry("docker:ReadFile", reads);
   }
 
   @Test

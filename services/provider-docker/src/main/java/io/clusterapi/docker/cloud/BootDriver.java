@@ -71,7 +71,8 @@ final class BootDriver implements PartDriver {
                 NEW.contains(container.path("State").path("Status").asText())
                     ? start(attempt, id)
                     : Uni.createFrom().voidItem())
-        .replaceWith(PartOutcome.pending(id, Map.of()));
+        .chain(() -> readResult(id))
+        .map(seen -> new PartOutcome(id, seen.presence() == Presence.READY, Map.of()));
   }
 
   private Uni<Void> start(PartTry attempt, String id) {

@@ -54,7 +54,7 @@ public final class ContainerEvents implements WatchRequestListener {
     following = !owners.isEmpty();
     if (following) {
       engine
-          .followEvents(Labels.OWNER, this::take)
+          .followEvents(this::take)
           .subscribe()
           .with(
               ended -> followLater(),
@@ -71,8 +71,9 @@ public final class ContainerEvents implements WatchRequestListener {
   }
 
   private void take(JsonNode event) {
-    if (CHANGES.contains(event.path("Action").asText())) {
-      changed.accept(event.path("Actor").path("Attributes").path(Labels.OWNER).asText());
+    JsonNode owner = event.path("Actor").path("Attributes").path(Labels.OWNER);
+    if (owner.isTextual() && CHANGES.contains(event.path("Action").asText())) {
+      changed.accept(owner.asText());
     }
   }
 }

@@ -73,7 +73,7 @@ public final class Engine implements AutoCloseable {
 
   /** The volumes with a label, given as {@code key=value}. */
   public Uni<List<JsonNode>> listVolumes(String label) {
-    return json("list volumes", Request.of("GET", "/volumes?" + filter(label)))
+    return json("list volumes", Request.of("GET", "/volumes?" + filter("label", label)))
         .map(answer -> elements(answer.path("Volumes")));
   }
 
@@ -91,7 +91,9 @@ public final class Engine implements AutoCloseable {
 
   /** The containers in any state with a label, given as {@code key} or {@code key=value}. */
   public Uni<List<JsonNode>> listContainers(String label) {
-    return json("list containers", Request.of("GET", "/containers/json?all=true&" + filter(label)))
+    return json(
+            "list containers",
+            Request.of("GET", "/containers/json?all=true&" + filter("label", label)))
         .map(Engine::elements);
   }
 
@@ -176,11 +178,14 @@ public final class Engine implements AutoCloseable {
         .replaceWithVoid();
   }
 
-  /** Hands on the events of the containers with a label, until the engine ends the stream. */
-  public Uni<Void> followEvents(String label, Consumer<JsonNode> events) {
+  /**
+   * Hands on the events of all containers, until the engine ends the stream. It sets no filter for
+   * a label, because Podman 4 then sends nothing unless the filter names the label's value too.
+   */
+  public Uni<Void> followEvents(Consumer<JsonNode> events) {
     return call(
             "follow events",
-            Request.of("GET", "/events?" + filter(label)),
+            Request.of("GET", "/events?" + filter("type", "container")),
             Duration.ZERO,
             line -> events.accept(tree(line)))
         .replaceWithVoid();
@@ -242,8 +247,8 @@ public final class Engine implements AutoCloseable {
     return container(id) + "/archive?path=" + encode(path);
   }
 
-  private static String filter(String label) {
-    return "filters=" + encode(Mapper.valueToTree(Map.of("label", List.of(label))).toString());
+  private static String filter(String name, String value) {
+    return "filters=" + encode(Mapper.valueToTree(Map.of(name, List.of(value))).toString());
   }
 
   private static String encode(String text) {

@@ -122,7 +122,7 @@ public final class DevClusterController extends InfraClusterController<DevCluste
           snapshot,
           false,
           "NotAvailable",
-          problems.isEmpty() ? "Waiting for the network and the load balancer" : problems);
+          problems.isEmpty() ? "Waiting for the load balancer" : problems);
     }
   }
 

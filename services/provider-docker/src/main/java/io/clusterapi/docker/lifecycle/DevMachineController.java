@@ -115,10 +115,7 @@ public final class DevMachineController
         .orElseGet(
             () ->
                 Conditions.of(
-                    DevConditions.CONTAINER,
-                    false,
-                    "NotProvisioned",
-                    "Waiting for the engine to create the container"));
+                    DevConditions.CONTAINER, false, "NotProvisioned", "Waiting for the engine"));
   }
 
   private static Condition bootstrap(Parts parts) {
@@ -128,9 +125,7 @@ public final class DevMachineController
     String waitsFor =
         parts.ready(PartKinds.CONTAINER).isEmpty()
             ? "the container"
-            : parts.part(PartKinds.BOOT).isEmpty()
-                ? "the load balancer to lead to this machine"
-                : "kubeadm";
+            : parts.part(PartKinds.BOOT).isEmpty() ? "the load balancer" : "kubeadm";
     return problem(DevConditions.BOOTSTRAP, parts, PartKinds.BOOT, PartKinds.NODE)
         .orElseGet(
             () ->

@@ -35,6 +35,10 @@ public final class MachineParts {
                         .dependsOn(PartKinds.VOLUME)
                         .watched()
                         .irreplaceable()));
+    if (known.part(PartKinds.CONTAINER).filter(MachineParts::isLost).isPresent()) {
+      // Otherwise the provider would wait for this container's boot and Node for ever.
+      return DesiredParts.all(parts);
+    }
     // kubeadm calls the first API server through the load balancer.
     boolean waits =
         context.request().controlPlane()
@@ -55,8 +59,11 @@ public final class MachineParts {
                   new Params.Node(hostname, DockerNames.providerId(machine)))
               .after(PartKinds.BOOT));
     }
-    // A machine keeps each part until it is deleted.
     return DesiredParts.soFar(parts);
+  }
+
+  private static boolean isLost(PartState container) {
+    return !container.exists() && container.incarnation() > 0;
   }
 
   private static boolean isBehindLoadBalancer(Parts machine, Parts cluster) {

@@ -68,7 +68,7 @@ class EngineTest {
             + "6\r\n{\"Acti\r\n1c\r\non\":\"die\"}\n{\"Action\":\"top\"}\n\r\n0\r\n\r\n");
     List<String> actions = new CopyOnWriteArrayList<>();
     engine
-        .followEvents("label", event -> actions.add(event.path("Action").asText()))
+        .followEvents(event -> actions.add(event.path("Action").asText()))
         .await()
         .atMost(PATIENCE);
     assertThat(actions).containsExactly("die", "top");
