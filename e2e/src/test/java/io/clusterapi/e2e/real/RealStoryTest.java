@@ -7,6 +7,7 @@ import static io.clusterapi.e2e.real.RealCluster.condition;
 import static io.clusterapi.e2e.real.RealCluster.is;
 import static io.clusterapi.e2e.real.RealCluster.name;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.Watch;
@@ -35,6 +36,9 @@ class RealStoryTest {
   // The versions of deploy/node-image/versions.
   private static final String OLD = "v1.33.4";
   private static final String NEW = "v1.34.3";
+
+  /** Longer than the pause between two evictions. */
+  private static final Duration HELD = Duration.ofSeconds(25);
 
   private static final Duration NOTICED = Duration.ofSeconds(10);
 
@@ -74,12 +78,11 @@ class RealStoryTest {
           cluster.until(
               "the drain names the budget",
               () -> message(cluster.machine(worker), "Deleting").contains("keep-hello"));
-          cluster.until(
-              "the next worker is ready",
-              () ->
-                  cluster.workers().stream()
-                      .anyMatch(one -> !name(one).equals(worker) && is(one, "Ready")));
-          assertThat(nodesOfHello()).containsExactly(worker);
+          await("the Pod stays")
+              .during(HELD)
+              .atMost(RealCluster.PATIENCE)
+              .pollInterval(Duration.ofSeconds(1))
+              .until(() -> nodesOfHello().equals(List.of(worker)));
           cluster.workload().delete("policy/v1", "PodDisruptionBudget", NAMESPACE, "keep-hello");
           awaitReplaced(worker, 1);
         });
