@@ -1,0 +1,432 @@
+package io.clusterapi.e2e.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.clusterapi.certificates.CertificateAuthority.Issued;
+import io.clusterapi.certificates.Tls;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.LocalStack;
+import io.clusterapi.local.Options;
+import io.clusterapi.model.Mapper;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The gateway behind a real API server, with the roles and APIServices of the component host-api.
+ */
+@Tag("ci")
+@Tag("real")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RealHostTest {
+  private static final Path COMPONENT =
+      Settings.root().resolve("deploy/kubernetes/components/host-api").toAbsolutePath();
+
+  private static final String CLUSTER =
+      """
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: %s}
+      spec:
+        paused: true
+        infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: none}
+      """;
+
+  private static final String TEMPLATE =
+      """
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+      kind: AWSMachineTemplate
+      metadata: {name: %s}
+      spec: {template: {spec: {instanceType: t3.large}}}
+      """;
+
+  private static final String CLUSTER_RULES =
+      "[{apiGroups: [cluster.x-k8s.io], apiVersions: ['*'], operations: [CREATE, UPDATE], resources: [clusters]}]";
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  static Path folder;
+
+  private static RealApiServer host;
+  private static LocalStack stack;
+
+  @BeforeAll
+  static void start() throws Exception {
+    host = new RealApiServer(Files.createDirectories(folder.resolve("host")));
+    host.start();
+    host.ok("create", "namespace", "capi-system");
+    host.ok("create", "serviceaccount", "gateway", "-n", "capi-system");
+    host.ok(
+        "apply", "-f", COMPONENT + "/gateway-rights.yaml", "-f", COMPONENT + "/user-roles.yaml");
+    Path token =
+        Files.writeString(
+            folder.resolve("gateway.token"),
+            host.ok("create", "token", "gateway", "-n", "capi-system"));
+    Map<String, String> settings = new HashMap<>(Settings.services());
+    settings.put("capi.host.enabled", "true");
+    settings.put("capi.host.url", host.url());
+    settings.put("capi.host.token-file", token.toString());
+    settings.put("capi.host.ca-file", host.authorityFile().toString());
+    stack =
+        LocalStack.start(
+            Options.onFreePorts(Settings.root(), folder.resolve("stack"))
+                .withServiceSettings(settings));
+    registerGateway();
+    host.startControllers();
+  }
+
+  /**
+   * Without nodes, the Service is a name for this machine. The stack's certificate lacks its name.
+   */
+  private static void registerGateway() throws Exception {
+    host.ok(
+        "create",
+        "service",
+        "externalname",
+        "gateway",
+        "-n",
+        "capi-system",
+        "--external-name=localhost");
+    String services =
+        Files.readString(COMPONENT.resolve("api-services.yaml"))
+            .replace("port: 443", "port: " + stack.port(Component.GATEWAY))
+            .replace("\nspec:\n", "\nspec:\n  insecureSkipTLSVerify: true\n");
+    host.ok("apply", host.file(services));
+    host.ok("wait", "--for=condition=Available", "--timeout=120s", host.file(services));
+    eventually(
+        () ->
+            assertThat(host.ok("api-resources"))
+                .contains("awsmachinetemplates", "clusterresourcesets"));
+  }
+
+  @AfterAll
+  static void stop() {
+    try {
+      if (stack != null) {
+        stack.close();
+      }
+    } finally {
+      if (host != null) {
+        host.close();
+      }
+    }
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofSeconds(90))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(assertion);
+  }
+
+  private static String tryCluster(String namespace, String name) throws Exception {
+    return host.run(
+            "create", "--dry-run=server", "-n", namespace, host.file(CLUSTER.formatted(name)))
+        .output();
+  }
+
+  @Test
+  void kubectlWorksThroughTheAggregatorWithTheHostsRoles() throws Exception {
+    host.ok("create", "namespace", "team");
+    host.ok("create", "rolebinding", "eve", "-n", "team", "--clusterrole=edit", "--user=eve");
+
+    eventually(
+        () ->
+            host.ok(
+                "apply",
+                "--server-side",
+                "--as=eve",
+                "-n",
+                "team",
+                host.file(CLUSTER.formatted("demo"))));
+
+    assertThat(host.ok("get", "cl", "--as=eve", "-n", "team")).contains("PHASE", "demo");
+    assertThat(host.run("get", "cl", "--as=eve", "-A").output()).contains("Forbidden");
+    assertThat(
+            host.run(
+                    "patch",
+                    "cl/demo",
+                    "--as=eve",
+                    "-n",
+                    "team",
+                    "--subresource=status",
+                    "--type=merge",
+                    "-p",
+                    "{}")
+                .output())
+        .contains("cannot patch resource \"clusters/status\"");
+    assertThat(host.ok("get", "providers", "-n", "capi-system"))
+        .contains("infrastructure-aws", "bootstrap-kubeadm");
+  }
+
+  @Test
+  void aUserWithHundredsOfGroupsIsAnswered() throws Exception {
+    String[] arguments = new String[303];
+    arguments[0] = "get";
+    arguments[1] = "clusters";
+    arguments[2] = "--as=many";
+    for (int i = 3; i < arguments.length; i++) {
+      arguments[i] = "--as-group=" + (i == 3 ? "system:masters" : UUID.randomUUID());
+    }
+
+    assertThat(host.ok(arguments)).contains("No resources found");
+  }
+
+  @Test
+  void aPolicyRefusesACluster() throws Exception {
+    host.ok("create", "namespace", "policy");
+    host.ok("create", "configmap", "names", "-n", "policy", "--from-literal=forbidden=big");
+    host.ok(
+        "apply",
+        host.file(
+            """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicy
+            metadata: {name: names}
+            spec:
+              paramKind: {apiVersion: v1, kind: ConfigMap}
+              matchConstraints: {resourceRules: %s}
+              validations: [{expression: object.metadata.name != params.data.forbidden, message: der Name ist zu groß}]
+            ---
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicyBinding
+            metadata: {name: names}
+            spec:
+              policyName: names
+              validationActions: [Deny]
+              paramRef: {selector: {}, parameterNotFoundAction: Deny}
+              matchResources: {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: policy}}}
+            """
+                .formatted(CLUSTER_RULES)));
+
+    eventually(
+        () ->
+            assertThat(tryCluster("policy", "big"))
+                .contains(
+                    "ValidatingAdmissionPolicy 'names' with binding 'names' denied request: der Name ist zu groß"));
+
+    assertThat(host.run("apply", "-n", "policy", host.file(CLUSTER.formatted("big"))).code())
+        .isNotZero();
+    host.ok("apply", "-n", "policy", host.file(CLUSTER.formatted("small")));
+    assertThat(host.ok("get", "cl", "-n", "policy", "-o", "name"))
+        .isEqualTo("cluster.cluster.x-k8s.io/small");
+  }
+
+  @Test
+  void webhooksChangeAndRefuseACluster() throws Exception {
+    String authority = Files.readString(host.authorityFile());
+    Issued certificate = host.issueServerCertificate("webhook");
+    HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(
+            Tls.context(authority, certificate.certificate(), certificate.key())));
+    server.createContext("/", RealHostTest::review);
+    server.start();
+    try {
+      host.ok("create", "namespace", "hooked");
+      for (String type : new String[] {"Mutating", "Validating"}) {
+        host.ok(
+            "apply",
+            host.file(
+                """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: %sWebhookConfiguration
+                metadata: {name: owners}
+                webhooks:
+                - name: owners.example.com
+                  admissionReviewVersions: [v1]
+                  sideEffects: None
+                  rules: %s
+                  namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: hooked}}
+                  clientConfig: {url: "https://127.0.0.1:%d/%s", caBundle: %s}
+                """
+                    .formatted(
+                        type,
+                        CLUSTER_RULES,
+                        server.getAddress().getPort(),
+                        type,
+                        encode(authority))));
+      }
+
+      eventually(
+          () ->
+              assertThat(tryCluster("hooked", "big"))
+                  .contains(
+                      "admission webhook \"owners.example.com\" denied the request: too big"));
+
+      assertThat(
+              host.ok(
+                  "apply",
+                  "--server-side",
+                  "-n",
+                  "hooked",
+                  "-o",
+                  "jsonpath={.metadata.annotations.owner}",
+                  host.file(CLUSTER.formatted("small"))))
+          .isEqualTo("admin");
+      assertThat(host.run("label", "cl/small", "-n", "hooked", "size=big").output())
+          .contains("too big");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  /** Names the user in an annotation, or refuses a Cluster whose name or size is big. */
+  private static void review(HttpExchange exchange) throws IOException {
+    ObjectNode review =
+        (ObjectNode) Mapper.json().readTree(exchange.getRequestBody().readAllBytes());
+    JsonNode request = review.remove("request");
+    ObjectNode response =
+        review.putObject("response").put("uid", request.path("uid").asText()).put("allowed", true);
+    if (exchange.getRequestURI().getPath().equals("/Mutating")) {
+      String patch =
+          "[{\"op\": \"add\", \"path\": \"/metadata/annotations\", \"value\": {\"owner\": %s}}]";
+      response
+          .put("patchType", "JSONPatch")
+          .put("patch", encode(patch.formatted(request.at("/userInfo/username"))));
+    } else if (request.path("name").asText().equals("big")
+        || request.at("/object/metadata/labels").has("size")) {
+      response.put("allowed", false).putObject("status").put("message", "too big");
+    }
+    byte[] body = Mapper.toBytes(review);
+    exchange.sendResponseHeaders(200, body.length);
+    exchange.getResponseBody().write(body);
+    exchange.close();
+  }
+
+  private static String encode(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void aQuotaHolds() throws Exception {
+    host.ok("create", "namespace", "limited");
+    host.ok(
+        "create",
+        "quota",
+        "few",
+        "-n",
+        "limited",
+        "--hard=count/awsmachinetemplates.infrastructure.cluster.x-k8s.io=2");
+    eventually(
+        () ->
+            assertThat(
+                    host.ok("get", "quota/few", "-n", "limited", "-o", "jsonpath={.status.used}"))
+                .contains("awsmachinetemplates"));
+
+    String three =
+        String.join(
+            "---\n", TEMPLATE.formatted("a"), TEMPLATE.formatted("b"), TEMPLATE.formatted("c"));
+    assertThat(host.run("create", "-n", "limited", host.file(three)).output())
+        .contains("/a created", "/b created", "\"c\" is forbidden: exceeded quota: few");
+
+    host.ok("delete", "awsmachinetemplate/a", "-n", "limited");
+    eventually(() -> host.ok("create", "-n", "limited", host.file(TEMPLATE.formatted("c"))));
+  }
+
+  @Test
+  void aForeignDefinitionOfAnotherVersionDoesNoHarm() throws Exception {
+    String definition =
+        """
+        apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata: {name: helmchartproxies.addons.cluster.x-k8s.io}
+        spec:
+          group: addons.cluster.x-k8s.io
+          scope: Namespaced
+          names: {kind: HelmChartProxy, plural: helmchartproxies}
+          versions:
+          - {name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+        """;
+    String older = "--raw=/apis/addons.cluster.x-k8s.io/v1beta1/clusterresourcesets";
+
+    // A version that the gateway serves comes first. Its end shows that the gateway has seen the
+    // rest.
+    host.ok(
+        "apply",
+        host.file(
+            definition
+                + "  - {name: v1beta1, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}\n"));
+    eventually(
+        () ->
+            assertThat(host.run("get", older).output())
+                .contains(
+                    "CustomResourceDefinition helmchartproxies.addons.cluster.x-k8s.io serves"));
+    host.ok("get", "--raw=/apis/addons.cluster.x-k8s.io/v1beta1");
+    host.ok("apply", host.file(definition));
+
+    eventually(() -> host.ok("get", older));
+    eventually(() -> host.ok("get", "clusters,clusterresourcesets,helmchartproxies", "-A"));
+    assertThat(host.ok("get", "apiservices")).doesNotContain("False");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE - 1)
+  void aStoppedProviderHoldsUpOnlyTheNamespacesWithItsObjects() throws Exception {
+    for (String namespace : new String[] {"empty", "other", "aws"}) {
+      host.ok("create", "namespace", namespace);
+    }
+    host.ok("create", "-n", "aws", host.file(TEMPLATE.formatted("t")));
+    host.ok(
+        "create",
+        "-n",
+        "other",
+        host.file(
+            "---\n{apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, metadata: {name: t}, spec: {template: {spec: {preKubeadmCommands: [date]}}}}"));
+    Component provider = Component.provider("aws");
+    stack.stop(provider);
+
+    host.ok("delete", "namespace", "aws", "--wait=false");
+    host.ok("delete", "namespace", "empty", "other", "--timeout=120s");
+
+    assertThat(host.ok("get", "namespace", "aws")).contains("Terminating");
+    assertThat(host.run("get", "awsclusters", "-v=6").output())
+        .contains("does not answer; check that it runs")
+        .doesNotContain("Retry-After");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aWatchEndsWithoutAnErrorWhenTheGatewayStops() throws Exception {
+    host.ok("create", "namespace", "watched");
+    host.ok("create", "-n", "watched", host.file(CLUSTER.formatted("seen")));
+    Path output = folder.resolve("watch.out");
+    Process watch =
+        host.startKubectl(
+            output,
+            "get",
+            "--raw=/apis/cluster.x-k8s.io/v1beta2/namespaces/watched/clusters?watch=true");
+    eventually(() -> assertThat(output).content().contains("seen"));
+
+    stack.stop(Component.GATEWAY);
+
+    assertThat(watch.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(watch.exitValue()).as(Files.readString(output)).isZero();
+  }
+}
