@@ -1,7 +1,9 @@
 package io.clusterapi.docker;
 
 import io.clusterapi.provider.contract.ContractNotices;
+import org.junit.jupiter.api.Tag;
 
+@Tag("turn-5")
 class DockerContractNoticesTest extends ContractNotices {
   DockerContractNoticesTest() {
     super(new DockerFixture());

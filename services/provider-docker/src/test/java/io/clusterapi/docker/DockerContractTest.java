@@ -1,7 +1,9 @@
 package io.clusterapi.docker;
 
 import io.clusterapi.provider.contract.ProviderContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("turn-5")
 class DockerContractTest extends ProviderContract {
   DockerContractTest() {
     super(new DockerFixture());
