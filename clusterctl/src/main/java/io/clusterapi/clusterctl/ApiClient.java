@@ -363,8 +363,12 @@ public final class ApiClient {
                         + " is installed."));
   }
 
+  /**
+   * Parses the tree again from its text. fabric8 holds {@code metadata.generation} as a long, and
+   * Jackson's node for a long does not equal its node for the same int.
+   */
   private static ObjectNode tree(GenericKubernetesResource object) {
-    return Connection.JSON.valueToTree(object);
+    return (ObjectNode) Connection.parse(Connection.JSON.valueToTree(object).toString());
   }
 
   private static ObjectNode withoutStatus(ObjectNode object) {

@@ -79,6 +79,18 @@ class ApiClientTest {
   }
 
   @Test
+  void aGenerationEqualsTheSameNumberElsewhereInTheObject() {
+    api.apply(cluster("paused: true"));
+    server.object(DEMO).withObject("/metadata").put("generation", 3);
+    server.object(DEMO).withObject("/status").put("observedGeneration", 3);
+
+    ObjectNode read = api.get(CORE, "Cluster", "team", "demo").orElseThrow();
+
+    assertThat(read.at("/metadata/generation")).isEqualTo(read.at("/status/observedGeneration"));
+    assertThat(read.at("/metadata/generation").asInt()).isEqualTo(3);
+  }
+
+  @Test
   void aDryRunStoresNothing() {
     api.apply(cluster("paused: true"), true);
 
