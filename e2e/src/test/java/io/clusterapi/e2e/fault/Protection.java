@@ -79,7 +79,7 @@ public enum Protection {
           "RETURN false"),
       rule(
           "io.clusterapi.controlplane.planning.EtcdQuorum",
-          "enough(int,int,String)",
+          "checkQuorum(int,int,String)",
           "AT ENTRY",
           "RETURN java.util.Optional.empty()")),
   /** The comparison of an update's resource version with the stored one. */

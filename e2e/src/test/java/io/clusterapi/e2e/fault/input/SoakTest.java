@@ -44,7 +44,7 @@ class SoakTest {
       new Rule(
           "leak",
           "io.clusterapi.loop.persistence.Commits",
-          "commit(Transition, SliceKey)",
+          "commit(Transition, ClusterKey)",
           "AT ENTRY",
           "TRUE",
           "link(\"leak\", new Object(), java.nio.ByteBuffer.allocateDirect(16384))");
