@@ -138,8 +138,9 @@ public final class Forwarding {
       options =
           newRequest(
               owners.of(call.kind()), call.method(), ApiPaths.format(call.path(), call.query()));
-    } catch (ApiFailure notConfigured) {
-      return Future.succeededFuture(Answer.of(notConfigured));
+      OwnerLimits.checkAddress(options.getURI());
+    } catch (ApiFailure refused) {
+      return Future.succeededFuture(Answer.of(refused));
     }
     options
         .setTimeout(TIMEOUT_MILLIS)
@@ -271,13 +272,9 @@ public final class Forwarding {
    * groups, and the groups of a user may exceed an owner's limit on headers.
    */
   private void identify(MultiMap headers, User user) {
-    headers.remove("Cookie");
-    for (String name : List.copyOf(headers.names())) {
-      String lower = name.toLowerCase(Locale.ROOT);
-      if (lower.startsWith("x-remote-") || lower.startsWith("impersonate-")) {
-        headers.remove(name);
-      }
-    }
+    List.copyOf(headers.names()).stream()
+        .filter(OwnerLimits::isCredential)
+        .forEach(headers::remove);
     headers.set("Authorization", token.authorization());
     headers.set("X-Remote-User", user.name());
   }

@@ -173,6 +173,8 @@ public final class Gateway {
   }
 
   private void route(RoutingContext context, User user) {
+    OwnerLimits.checkHeaders(context.request().headers(), user);
+    OwnerLimits.checkAddress(context.request().uri());
     Optional<ApiPath> path = ApiPath.parse(context.request().path());
     if (path.isEmpty()) {
       answerDocument(context, user);
