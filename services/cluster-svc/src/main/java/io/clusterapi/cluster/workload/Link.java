@@ -43,6 +43,9 @@ final class Link {
    */
   private static final Duration KUBECONFIG_REUSE = Duration.ofSeconds(10);
 
+  /** How long the stored state counts after a restart while the kubeconfig cannot be fetched. */
+  private static final Duration SECRET_OWNER_GRACE = Duration.ofMinutes(5);
+
   private static final long NOT_DEFERRED = -1;
 
   private final ClusterKey clusterKey;
@@ -135,9 +138,23 @@ final class Link {
                 .secret(clusterKey.namespace(), secretName)
                 .emitOn(workers)
                 .subscribe()
-                .with(
-                    secret -> runGuarded(() -> connect(secret)),
-                    failure -> disconnectAndRetry(failure.getMessage())));
+                .with(secret -> runGuarded(() -> connect(secret)), this::onSecretUnavailable));
+  }
+
+  /**
+   * Another service keeps the kubeconfig, and it may be restarting too. That says nothing about the
+   * cluster, so the stored state stays valid for a while.
+   */
+  private synchronized void onSecretUnavailable(Throwable failure) {
+    boolean storedStateCounts =
+        everConnected
+            && reported == null
+            && clock.instant().isBefore(lastSuccess.plus(SECRET_OWNER_GRACE));
+    if (!storedStateCounts) {
+      disconnectAndRetry(failure.getMessage());
+    } else if (!closed) {
+      scheduleRetry();
+    }
   }
 
   /**
@@ -348,6 +365,10 @@ final class Link {
       return;
     }
     report(new LinkObservation(false, message, lastSuccess, kubeadmConfigPresent));
+    scheduleRetry();
+  }
+
+  private void scheduleRetry() {
     Duration delay = retryDelay;
     Duration longest = everConnected ? MAX_RETRY : MAX_RETRY_NEW_CLUSTER;
     retryDelay = retryDelay.multipliedBy(3).dividedBy(2);

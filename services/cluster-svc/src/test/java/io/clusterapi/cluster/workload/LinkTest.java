@@ -29,9 +29,9 @@ import java.lang.management.ThreadInfo;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
@@ -77,6 +77,8 @@ class LinkTest {
   private final AtomicInteger configAsked = new AtomicInteger();
   private volatile Secret kubeconfig = kubeconfig();
   private volatile boolean initialized;
+  private volatile boolean secretOwnerDown;
+  private volatile Instant now = NOW;
   private volatile HttpServerResponse nodeWatch;
   private Link link;
 
@@ -131,6 +133,36 @@ class LinkTest {
         .map(NodeObservation::name)
         .sorted()
         .toList();
+  }
+
+  /** All services restart in turn, and controlplane-svc keeps the kubeconfig. */
+  @Test
+  void aRestartOfTheSecretsOwnerIsNoFailureOfTheCluster() throws Exception {
+    listen();
+    secretOwnerDown = true;
+    link = link(SETTLED);
+    link.open();
+    await().atMost(PATIENCE).until(() -> secretsRead.get() >= 3);
+    assertThat(told).isEmpty();
+
+    secretOwnerDown = false;
+
+    await().atMost(PATIENCE).until(() -> told.contains(new LinkObservation(true, "", NOW, true)));
+  }
+
+  @Test
+  void aKubeconfigThatStaysUnreadableIsReported() {
+    secretOwnerDown = true;
+    link = link(SETTLED);
+    link.open();
+
+    now = NOW.plus(Duration.ofMinutes(6));
+
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                told.contains(new LinkObservation(false, "its owner does not answer", NOW, true)));
   }
 
   @Test
@@ -250,13 +282,17 @@ class LinkTest {
           @Override
           public Uni<Optional<Secret>> secret(String namespace, String name) {
             secretsRead.incrementAndGet();
+            if (secretOwnerDown) {
+              return Uni.createFrom()
+                  .failure(new IllegalStateException("its owner does not answer"));
+            }
             return Uni.createFrom().item(Optional.of(kubeconfig));
           }
         },
         clients,
         workers,
         vertx,
-        Clock.fixed(NOW, ZoneOffset.UTC),
+        ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
         new Observations(null) {
           @Override
           public void deliver(ClusterKey clusterKey, String key, Object observation) {
