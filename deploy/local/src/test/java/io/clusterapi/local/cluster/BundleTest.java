@@ -142,7 +142,14 @@ class BundleTest {
       answer(exchange, 200, "{\"resources\":[" + resource("clusters", "Cluster") + "]}");
     } else if (exchange.getRequestMethod().equals("DELETE")) {
       asked.add(path.substring(path.indexOf("/namespaces/default/") + 20));
-      answer(exchange, 200, "{\"kind\":\"Status\"}");
+      String name = path.substring(path.lastIndexOf('/') + 1);
+      answer(
+          exchange,
+          200,
+          """
+          {"apiVersion":"v1","kind":"Status","status":"Success","details":{"name":"%s"}}
+          """
+              .formatted(name));
     } else if (query.contains("watch=true")) {
       watch(exchange);
     } else if (path.endsWith("/clusters")) {
