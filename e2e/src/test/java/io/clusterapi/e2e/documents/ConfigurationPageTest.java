@@ -36,7 +36,7 @@ class ConfigurationPageTest {
   private static final Pattern PREFIXED =
       Pattern.compile("(?:PREFIX \\+ |properties, )\"([a-z][a-z.-]*)\"");
   private static final Pattern COMPONENT =
-      Pattern.compile("(?m)^  [A-Z_]+\\(\"([a-z-]+)\", Role\\.[A-Z]+, (\\d+)");
+      Pattern.compile("new Component\\(\"([a-z-]+)\", Role\\.[A-Z]+, (\\d+)");
   private static final Pattern HANDED_OVER = Pattern.compile("keys\\.put\\(\"(capi\\.[^\"]+)\"");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(capi\\.[^`]+)` \\| ([^|]*) \\| ([^|]+) \\|$");

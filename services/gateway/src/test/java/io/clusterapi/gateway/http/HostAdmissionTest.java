@@ -200,9 +200,7 @@ class HostAdmissionTest {
     configure(
         "validating",
         "clientConfig: "
-            + webhooks.behindService(
-                webhooks.serve(
-                    request -> "{allowed: false, status: {code: 403, message: no way}}")));
+            + webhooks.serve(request -> "{allowed: false, status: {code: 403, message: no way}}"));
 
     for (Reply reply :
         List.of(

@@ -76,13 +76,6 @@ final class WebhookServer implements AutoCloseable {
         .formatted(server.actualPort(), path, caBundle);
   }
 
-  /** The same webhook behind the Service capi-system/gateway, which the certificate names too. */
-  String behindService(String clientConfig) {
-    return clientConfig.replaceFirst(
-        "url: 'https://127.0.0.1:(\\d+)(/\\d+)'",
-        "service: {namespace: capi-system, name: gateway, port: $1, path: $2}");
-  }
-
   /** The response that allows a request with a JSON patch. */
   static String patching(String operations) {
     String json = yaml("operations: " + operations).path("operations").toString();

@@ -1,0 +1,19 @@
+package io.clusterapi.gateway.host.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.Test;
+
+class WebhookAddressTest {
+  @Test
+  void aServiceIsCalledByItsNameInTheCluster() {
+    ObjectNode config = JsonNodeFactory.instance.objectNode();
+    ObjectNode service = config.putObject("service").put("namespace", "team").put("name", "policy");
+    assertThat(WebhookClient.address(config)).isEqualTo("https://policy.team.svc:443/");
+
+    service.put("port", 8443).put("path", "/validate");
+    assertThat(WebhookClient.address(config)).isEqualTo("https://policy.team.svc:8443/validate");
+  }
+}
