@@ -37,6 +37,7 @@ class ConfigurationPageTest {
       Pattern.compile("(?:PREFIX \\+ |properties, )\"([a-z][a-z.-]*)\"");
   private static final Pattern COMPONENT =
       Pattern.compile("new Component\\(\"([a-z-]+)\", Role\\.[A-Z]+, (\\d+)");
+  private static final Pattern QUOTA = Pattern.compile("\"(capi\\.quota\\.[a-z-]+)\"");
   private static final Pattern HANDED_OVER = Pattern.compile("keys\\.put\\(\"(capi\\.[^\"]+)\"");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(capi\\.[^`]+)` \\| ([^|]*) \\| ([^|]+) \\|$");
@@ -144,6 +145,11 @@ class ConfigurationPageTest {
             String key = prefix.group(1) + match.group(1);
             add(key.endsWith(".") ? key + "any" : key, null);
           });
+    }
+    find(QUOTA, text, match -> add(match.group(1), null));
+    if (name.equals("ServiceClient.java") && text.contains("\"capi.services.")) {
+      // The key has the owner's name in it.
+      add("capi.services.cluster.url", null);
     }
     if (name.equals("Component.java")) {
       find(COMPONENT, text, match -> add("capi.local." + match.group(1) + ".port", match.group(2)));
