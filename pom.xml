@@ -84,10 +84,12 @@
     <jinjava.version>2.8.4</jinjava.version>
     <jib.version>0.28.1</jib.version>
     <swagger-ui.version>5.27.1</swagger-ui.version>
+    <lit-html.version>3.3.1</lit-html.version>
 
     <assertj.version>3.27.3</assertj.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
+    <selenium.version>4.35.0</selenium.version>
     <byteman.version>4.0.25</byteman.version>
     <jmh.version>1.37</jmh.version>
 
@@ -180,6 +182,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><version>${byteman.version}</version></dependency>
       <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman-submit</artifactId><version>${byteman.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>

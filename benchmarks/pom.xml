@@ -14,6 +14,8 @@
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <!-- How many records were published. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <!-- Drives the browser that shows the page. -->
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <!-- The steps that are measured each by itself; the slice of the planners' tests drives planners without a service around them. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-cluster-svc</artifactId><version>${project.version}</version>

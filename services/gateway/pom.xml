@@ -47,7 +47,13 @@
         <artifactItems><artifactItem><groupId>org.webjars</groupId><artifactId>swagger-ui</artifactId><version>${swagger-ui.version}</version>
           <includes>**/swagger-ui.css,**/swagger-ui-bundle.js</includes>
           <outputDirectory>${project.build.outputDirectory}/META-INF/resources/swagger-ui</outputDirectory>
-          <fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers></artifactItem></artifactItems>
+          <fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers></artifactItem>
+          <!-- The templates of the page at /. These modules name each other by relative paths, so they need no import map. -->
+          <artifactItem><groupId>org.mvnpm</groupId><artifactId>lit-html</artifactId><version>${lit-html.version}</version>
+          <includes>**/${lit-html.version}/LICENSE,**/${lit-html.version}/lit-html.js,**/${lit-html.version}/directive*.js,**/${lit-html.version}/directives/repeat.js,**/${lit-html.version}/directives/live.js</includes>
+          <outputDirectory>${project.build.outputDirectory}/page/lit</outputDirectory>
+          <fileMappers><org.codehaus.plexus.components.io.filemappers.RegExpFileMapper><pattern>^.*/lit-html/[^/]+/</pattern><replacement>./</replacement>
+          </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper></fileMappers></artifactItem></artifactItems>
       </configuration></execution></executions></plugin>
   </plugins></build>
 </project>

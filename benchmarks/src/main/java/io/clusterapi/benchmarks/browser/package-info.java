@@ -1,0 +1,2 @@
+/** The browser in which tests and benchmarks open the page. */
+package io.clusterapi.benchmarks.browser;
