@@ -27,6 +27,9 @@ fi
 if [ "${1:-}" = postgres ]; then shift; fi
 # Names the server of an earlier container, which has ended with it; the number may be anybody's.
 rm -f "$data/postmaster.pid"
+# Each mount with an fsGroup opens the files to that group, which the server refuses.
+chmod 700 "$data"
+rm -f "$data.key"
 # The server takes its key only from a file that is its user's alone.
 for word; do
   shift

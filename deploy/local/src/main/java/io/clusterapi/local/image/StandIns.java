@@ -88,7 +88,7 @@ record StandIns(Path project, Path folder, BaseImage base, Registry jib) {
             generated.resolve("passwd"), "postgres:x:999:999::/var/lib/postgresql:/bin/sh\n");
     MachineFiles files =
         new MachineFiles()
-            .addCommands("sh", "cat", "cp", "find", "mkdir", "rm")
+            .addCommands("sh", "cat", "chmod", "cp", "find", "mkdir", "rm")
             .addFile(users, "/etc/passwd")
             .addFolder(postgres, "/opt/postgres", file -> true)
             .addLibraries(
