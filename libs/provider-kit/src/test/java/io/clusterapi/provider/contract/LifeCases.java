@@ -320,10 +320,14 @@ final class LifeCases {
 
   private void goneWhileReady(ProviderRun run) {
     run.create();
+    String host = run.machineParts("w-0").get(fixture.hostPart()).id();
     fixture.credentials(run.surroundings(), false);
     run.during(Duration.ofMinutes(30));
     assertThat(run.cluster().getProvisioned()).isTrue();
     assertThat(run.provisioned("w-0")).isTrue();
+    assertThat(run.machineParts("w-0").get(fixture.hostPart()).id())
+        .as("the host that the provider knows")
+        .isEqualTo(host);
     assertThat(run.surroundings().judge().hosts()).isEqualTo(2);
     fixture.credentials(run.surroundings(), true);
     run.delete();
