@@ -36,7 +36,6 @@ import java.util.function.Supplier;
  */
 public final class ResourceApi {
   public static final String USER_HEADER = "X-Remote-User";
-  public static final String GROUP_HEADER = "X-Remote-Group";
 
   /** Answers {@code {"namespaces": [...]}}: those this service holds objects in. */
   public static final String NAMESPACES_PATH = "/internal/v1/namespaces";
