@@ -529,7 +529,7 @@ channels:
     x-dead-letters: "capi.provisioning.{provider}.commands.v1.dlq"
     parameters:
       provider:
-        description: The provider's name; every provider has such a topic.
+        description: The name of any provider that is not listed above; docker is one.
 operations:
   send.capi.cluster.desired.v1:
     action: send

@@ -145,7 +145,7 @@ public final class AsyncApi {
     channel
         .putObject("parameters")
         .putObject("provider")
-        .put("description", "The provider's name; every provider has such a topic.");
+        .put("description", "The name of any provider that is not listed above; docker is one.");
     return channel;
   }
 
