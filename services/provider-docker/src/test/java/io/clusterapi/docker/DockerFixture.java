@@ -53,8 +53,8 @@ final class DockerFixture implements ProviderFixture {
         new DockerSettings(
             pull, "node:{version}", "haproxy:2", Subnet.parse("10.213.0.0/16").orElseThrow()),
         around.bootstrapData(),
-        (namespace, cluster, node, providerId) -> {
-          nodes.put(node, providerId);
+        (namespace, cluster, names, providerId) -> {
+          nodes.put(names.get(0), providerId);
           return Uni.createFrom().voidItem();
         });
   }

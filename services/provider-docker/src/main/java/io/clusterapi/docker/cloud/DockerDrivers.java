@@ -2,6 +2,7 @@ package io.clusterapi.docker.cloud;
 
 import io.clusterapi.docker.engine.Engine;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.node.NodeNaming;
 import io.clusterapi.provider.secret.BootstrapData;
 import java.util.List;
 

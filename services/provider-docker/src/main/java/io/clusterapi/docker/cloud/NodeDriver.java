@@ -4,8 +4,10 @@ import io.clusterapi.docker.planning.Params;
 import io.clusterapi.docker.planning.PartKinds;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.node.NodeNaming;
 import io.clusterapi.provider.part.PartOutcome;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,7 +45,7 @@ final class NodeDriver implements PartDriver {
         .setProviderId(
             attempt.owner().namespace(),
             attempt.owner().cluster(),
-            id,
+            List.of(id),
             attempt.parameters(Params.Node.class).providerId())
         .replaceWith(PartOutcome.ready(id, Map.of()));
   }

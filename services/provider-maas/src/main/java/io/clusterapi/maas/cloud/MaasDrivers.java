@@ -2,6 +2,7 @@ package io.clusterapi.maas.cloud;
 
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
+import io.clusterapi.provider.node.NodeNaming;
 import io.clusterapi.provider.secret.BootstrapData;
 import java.util.List;
 

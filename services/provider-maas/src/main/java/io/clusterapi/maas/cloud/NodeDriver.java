@@ -5,6 +5,7 @@ import io.clusterapi.maas.planning.Params;
 import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.node.NodeNaming;
 import io.clusterapi.provider.part.PartOutcome;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -49,7 +50,7 @@ final class NodeDriver implements PartDriver {
             attempt.inputAttribute(PartKinds.KEY_MACHINE, "zone"),
             attempt.input(PartKinds.KEY_MACHINE));
     return nodes
-        .name(
+        .setProviderId(
             attempt.owner().namespace(),
             attempt.parameters(Params.Node.class).cluster(),
             names(attempt),

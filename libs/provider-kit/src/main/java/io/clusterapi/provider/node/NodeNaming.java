@@ -1,11 +1,9 @@
-package io.clusterapi.maas.cloud;
+package io.clusterapi.provider.node;
 
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 
-/**
- * Sets the providerID of Nodes in workload clusters, since MAAS has no cloud controller that does.
- */
+/** Sets the providerID of Nodes in workload clusters. */
 @FunctionalInterface
 public interface NodeNaming {
   /**
@@ -15,5 +13,5 @@ public interface NodeNaming {
    * @return fails with a classified {@link io.clusterapi.loop.operation.OperationFailure} while the
    *     Node is missing or the cluster does not answer
    */
-  Uni<Void> name(String namespace, String cluster, List<String> names, String providerId);
+  Uni<Void> setProviderId(String namespace, String cluster, List<String> names, String providerId);
 }

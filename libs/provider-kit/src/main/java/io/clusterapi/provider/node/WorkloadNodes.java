@@ -1,4 +1,4 @@
-package io.clusterapi.docker.cloud;
+package io.clusterapi.provider.node;
 
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.secret.SecretSource;
@@ -8,10 +8,18 @@ import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadException;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 
-/** Calls the workload cluster with its admin kubeconfig. */
+/**
+ * Calls the workload cluster with its admin kubeconfig. A provider that uses this class declares
+ * the dependency {@code capi-workload-client}.
+ */
 public final class WorkloadNodes implements NodeNaming {
+  /**
+   * How soon to ask again for a missing Node. A machine takes minutes to join, and asking is one
+   * small request.
+   */
   private static final Duration AGAIN = Duration.ofSeconds(2);
 
   private final SecretValues kubeconfigs;
@@ -27,23 +35,24 @@ public final class WorkloadNodes implements NodeNaming {
   }
 
   @Override
-  public Uni<Void> setProviderId(String namespace, String cluster, String node, String providerId) {
+  public Uni<Void> setProviderId(
+      String namespace, String cluster, List<String> names, String providerId) {
     return kubeconfigs
         .read(namespace, cluster + "-kubeconfig", "value")
         .emitOn(blocking)
         .invoke(
-            found ->
-                patch(namespace + "/" + cluster, found.text("value").orElse(""), node, providerId))
+            found -> patch(namespace, cluster, found.text("value").orElse(""), names, providerId))
         .replaceWithVoid();
   }
 
-  private void patch(String cluster, String kubeconfig, String node, String providerId) {
-    try (WorkloadConnection connection = clients.connect(cluster, kubeconfig)) {
-      if (!connection.nodes().providerId(node, providerId)) {
+  private void patch(
+      String namespace, String cluster, String kubeconfig, List<String> names, String providerId) {
+    try (WorkloadConnection connection = clients.connect(namespace + "/" + cluster, kubeconfig)) {
+      if (!connection.nodes().providerId(names, providerId)) {
         throw OperationFailure.throttled(
             "WaitingForNode",
-            "The cluster has no Node %s yet; nodeRegistration.name must be the host name or absent"
-                .formatted(node),
+            "Node %s has not joined the cluster yet; nodeRegistration.name must be the host name or absent"
+                .formatted(String.join(" or ", names)),
             AGAIN);
       }
     } catch (WorkloadException e) {
