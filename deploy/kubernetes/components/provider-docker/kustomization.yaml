@@ -11,3 +11,4 @@ patches:
 - target: {kind: Namespace}
   patch: |
     - {op: replace, path: /metadata/labels/pod-security.kubernetes.io~1enforce, value: privileged}
+    - {op: replace, path: /metadata/labels/pod-security.kubernetes.io~1warn, value: privileged}
