@@ -15,6 +15,7 @@ import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkersObserved;
+import io.clusterapi.http.InternalCall;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.testing.HttpApiContract;
@@ -26,6 +27,7 @@ import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Reason;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.RestAssured;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,6 +73,35 @@ class ClusterServiceTest extends HttpApiContract {
          "spec":{"clusterSelector":{"matchLabels":{"no":"cluster"}},
           "resources":[{"kind":"ConfigMap","name":"none"}]}}
         """;
+  }
+
+  @Test
+  void aTicketIsTakenOnceAndAHolderKeepsTheHundredThatExpireLast() {
+    callTickets("put", "expired", -1);
+    assertThat(callTickets("find", "expired", 0)).isNull();
+    for (int i = 0; i <= 100; i++) {
+      callTickets("put", "t" + i, 600 + i);
+    }
+
+    assertThat(callTickets("find", "t0", 0)).isNull();
+    assertThat(callTickets("find", "t1", 0)).isEqualTo("of t1");
+    assertThat(callTickets("take", "t1", 0)).isEqualTo("of t1");
+    assertThat(callTickets("take", "t1", 0)).isNull();
+    assertThat(RestAssured.post(InternalCall.PATH + "tickets").statusCode()).isEqualTo(401);
+  }
+
+  private String callTickets(String action, String id, int seconds) {
+    String request =
+        """
+        {"action":"%s","id":"%s-%s","holder":"%s","value":"of %s","seconds":%d}
+        """;
+    return withBody(
+            "application/json", request.formatted(action, cluster, id, cluster, id, seconds))
+        .post(InternalCall.PATH + "tickets")
+        .then()
+        .statusCode(200)
+        .extract()
+        .path("value");
   }
 
   @Test

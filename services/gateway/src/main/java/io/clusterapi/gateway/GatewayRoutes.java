@@ -58,6 +58,7 @@ public class GatewayRoutes {
       ClientAuthorities clients,
       Writes writes,
       HostLink host,
+      PageRoutes page,
       Config config,
       @ConfigProperty(name = "capi.gateway.tokens-file") Optional<String> tokensFile,
       @ConfigProperty(name = "capi.gateway.roles-file") Optional<String> rolesFile,
@@ -102,6 +103,7 @@ public class GatewayRoutes {
     Gateway.PATHS.forEach(
         path ->
             router.route(path).handler(this::closeConnectionIfStopping).handler(gateway::handle));
+    page.mount(router, authentication, authorization);
     host.cluster().ifPresent(HostCluster::start);
     namespaces.start();
   }

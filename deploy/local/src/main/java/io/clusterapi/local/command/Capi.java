@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
       ApplyCommand.class,
       DeleteCommand.class,
       KubeconfigCommand.class,
+      PageCommand.class,
       TokenCommand.class,
       EventsCommand.class,
       LedgerCommand.class,

@@ -1,5 +1,7 @@
 package io.clusterapi.local.command;
 
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.terminal.ShellWord;
@@ -17,10 +19,19 @@ final class NextSteps {
     terminal.line(
         "Use kubectl     export KUBECONFIG=%s"
             .formatted(shown(options.project(), options.state().adminKubeconfig())));
-    terminal.line(
-        "In a browser    https://127.0.0.1:%d/swagger-ui/  (its token: ./capi token)"
-            .formatted(options.ports().get(Component.GATEWAY)));
+    printLink(terminal, options);
     terminal.line("Look, stop      ./capi status   ./capi logs   ./capi down");
+  }
+
+  private static void printLink(Terminal terminal, Options options) {
+    try {
+      String link = PageCommand.createLink(ApiClient.of(options.state().adminKubeconfig()));
+      terminal.line("In a browser    " + link);
+      terminal.line("                It signs in once. For a new link: ./capi page");
+    } catch (Failure refused) {
+      // The stack works without the page, which may be turned off.
+      terminal.line("In a browser    The gateway made no link. To see why: ./capi page");
+    }
   }
 
   /**

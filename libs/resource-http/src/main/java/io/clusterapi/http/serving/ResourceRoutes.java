@@ -1,5 +1,6 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
@@ -91,7 +92,11 @@ public class ResourceRoutes {
     watches.endAllBeforeShutdown();
   }
 
-  void mount(@Observes Router router, MoveParticipant participant, LeaderAddress leader) {
+  void mount(
+      @Observes Router router,
+      MoveParticipant participant,
+      LeaderAddress leader,
+      Instance<InternalCall> offered) {
     ServiceInfo.mount(router, service.name(), version);
     ResourceApi api =
         new ResourceApi(
@@ -107,6 +112,8 @@ public class ResourceRoutes {
             leadership::outage);
     watches = api.watches();
     MoveApi moves = new MoveApi(vertx, participant, InternalToken.read(tokenFile), maxBody);
+    InternalCalls calls =
+        new InternalCalls(offered.stream().toList(), InternalToken.read(tokenFile), maxBody);
     LeaderForwarding forwarding =
         new LeaderForwarding(
             vertx,
@@ -117,6 +124,8 @@ public class ResourceRoutes {
             request -> {
               if (request.path().startsWith(MoveApi.PATH)) {
                 moves.handle(request);
+              } else if (request.path().startsWith(InternalCall.PATH)) {
+                calls.handle(request);
               } else {
                 api.handle(request);
               }
@@ -124,7 +133,12 @@ public class ResourceRoutes {
             LeaderForwarding.PATIENCE);
     for (String path :
         new String[] {
-          "/api/*", "/apis/*", "/openapi/v3/*", ResourceApi.NAMESPACES_PATH, MoveApi.PATH + "*"
+          "/api/*",
+          "/apis/*",
+          "/openapi/v3/*",
+          ResourceApi.NAMESPACES_PATH,
+          MoveApi.PATH + "*",
+          InternalCall.PATH + "*"
         }) {
       router
           .route(path)

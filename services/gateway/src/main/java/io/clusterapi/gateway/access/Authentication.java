@@ -25,7 +25,7 @@ import javax.net.ssl.SSLSession;
 /**
  * Identifies the user of a request, as Kubernetes does. It accepts client certificates (the common
  * name is the user, the organizations are the groups), tokens of the tokens file, tokens of an
- * OpenID Connect issuer, and the identities of a host cluster.
+ * OpenID Connect issuer, the identities of a host cluster, and the sessions of the page.
  */
 public final class Authentication {
   public static final String AUTHENTICATED = "system:authenticated";
@@ -37,6 +37,7 @@ public final class Authentication {
   private Vertx vertx;
   private Optional<OidcTokens> oidc = Optional.empty();
   private Optional<HostUsers> host = Optional.empty();
+  private Optional<SessionUsers> sessions = Optional.empty();
 
   private Authentication(Map<String, User> byTokenHash) {
     this.byTokenHash = byTokenHash;
@@ -58,6 +59,12 @@ public final class Authentication {
   /** Accepts the identities of a host cluster too. */
   public Authentication withHost(HostUsers host) {
     this.host = Optional.of(host);
+    return this;
+  }
+
+  /** Accepts the sessions of the page too. */
+  public Authentication withSessions(SessionUsers sessions) {
+    this.sessions = Optional.of(sessions);
     return this;
   }
 
@@ -114,6 +121,7 @@ public final class Authentication {
    *
    * @return complete at once unless a token is seen for the first time; fails with {@link
    *     ApiFailure} 401 when there are no valid credentials, 503 when they cannot be checked now
+   * @throws ApiFailure 403 for a change that a page of another site asks for
    */
   public Future<User> authenticate(HttpServerRequest request) {
     List<X509Certificate> chain = peerCertificates(request);
@@ -122,17 +130,33 @@ public final class Authentication {
     if (passedOn.isPresent()) {
       return Future.succeededFuture(passedOn.get());
     }
-    String authorization = request.getHeader("Authorization");
-    if (authorization != null) {
-      String[] parts = authorization.split(" ", 2);
-      return parts.length == 2 && parts[0].equalsIgnoreCase("Bearer")
-          ? findByToken(parts[1].strip())
-          : Future.failedFuture(ApiFailure.unauthorized());
+    if (request.headers().contains("Authorization")) {
+      return readBearerToken(request)
+          .map(this::findByToken)
+          .orElseGet(() -> Future.failedFuture(ApiFailure.unauthorized()));
+    }
+    SameOrigin.check(request);
+    if (sessions.isPresent() && request.headers().contains(SessionUsers.HEADER)) {
+      return sessions.get().findUser(request);
     }
     return findByCertificate(chain)
         .or(() -> host.flatMap(known -> known.findByCertificate(chain)))
         .map(Future::succeededFuture)
         .orElseGet(() -> Future.failedFuture(refuseUnknownUser()));
+  }
+
+  /** The token in a request's Authorization header. */
+  public static Optional<String> readBearerToken(HttpServerRequest request) {
+    return Optional.ofNullable(request.getHeader("Authorization"))
+        .map(header -> header.split(" ", 2))
+        .filter(parts -> parts.length == 2 && parts[0].equalsIgnoreCase("Bearer"))
+        .map(parts -> parts[1].strip());
+  }
+
+  /** The user of the ID token that ends a sign-in at the issuer; fails with 401 or 503. */
+  public Future<User> findByIdToken(String token, String nonce) {
+    return vertx.executeBlocking(
+        () -> oidc.orElseThrow().check(token, hash(token), Optional.of(nonce)), false);
   }
 
   /** 401, or 503 while the gateway has not read the host's settings yet. */
@@ -143,7 +167,8 @@ public final class Authentication {
             1, "the gateway has just started and does not know the users of its host cluster yet");
   }
 
-  private Future<User> findByToken(String token) {
+  /** The user of a bearer token; fails with 401, or 503 if it cannot be checked now. */
+  public Future<User> findByToken(String token) {
     String hash = hash(token);
     User user = byTokenHash.get(hash);
     if (user != null) {

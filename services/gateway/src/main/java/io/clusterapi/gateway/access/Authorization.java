@@ -3,6 +3,8 @@ package io.clusterapi.gateway.access;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a request is allowed. The roles file decides for the gateway's own users, and the
@@ -19,6 +21,13 @@ public final class Authorization {
 
   Roles roles() {
     return roles;
+  }
+
+  /** The namespaces that the roles file names for a user of the gateway. */
+  public Set<String> grantedNamespaces(User user) {
+    return roles.grants(user).stream()
+        .flatMap(grant -> grant.namespaces().stream())
+        .collect(Collectors.toSet());
   }
 
   /** Whether a user has a right; fails with 503 if the host does not answer. */

@@ -72,8 +72,12 @@ public record OidcSettings(
     return text.equals(NONE) ? "" : text;
   }
 
-  // Demands TLS: an attacker who replaces the keys could sign any token.
-  private static void checkAddress(String key, String text) {
+  /**
+   * Demands TLS: an attacker who replaces the keys could sign any token.
+   *
+   * @throws IllegalStateException with the key, if the text is no such address
+   */
+  public static void checkAddress(String key, String text) {
     URI address;
     try {
       address = URI.create(text);

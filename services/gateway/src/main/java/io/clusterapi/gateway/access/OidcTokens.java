@@ -114,8 +114,18 @@ final class OidcTokens {
    * @throws ApiFailure 401 when it is not valid, 503 when the issuer's keys cannot be read
    */
   User check(String token, String hash) {
+    return check(token, hash, Optional.empty());
+  }
+
+  /**
+   * @param nonce the value that the token must have in this claim
+   */
+  User check(String token, String hash, Optional<String> nonce) {
     try {
       JwtClaims claims = consumer().processToClaims(token);
+      if (nonce.isPresent() && !nonce.get().equals(claims.getClaimValueAsString("nonce"))) {
+        throw ApiFailure.unauthorized();
+      }
       User user = readUser(claims);
       Instant until =
           Instant.ofEpochSecond(claims.getExpirationTime().getValue() + CLOCK_SKEW_SECONDS);

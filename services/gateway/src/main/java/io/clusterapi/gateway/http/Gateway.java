@@ -405,7 +405,8 @@ public final class Gateway {
     return path.startsWith("/healthz") || path.startsWith("/livez") || path.startsWith("/readyz");
   }
 
-  private static void fail(HttpServerRequest request, Throwable failure) {
+  /** Answers with the Status of a failure. A failure that is no {@link ApiFailure} is logged. */
+  public static void fail(HttpServerRequest request, Throwable failure) {
     ApiFailure status;
     if (failure instanceof ApiFailure known) {
       status = known;

@@ -1,8 +1,12 @@
 package io.clusterapi.gateway.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.tls.InternalTls;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -40,6 +44,22 @@ public final class OwnerClient {
               reply.body().path("namespaces").forEach(name -> names.add(name.asText()));
               return Future.succeededFuture(names);
             });
+  }
+
+  /** Makes an {@link InternalCall}; fails with 503 if the service gives no result. */
+  public Future<ObjectNode> call(Owner owner, String name, ObjectNode request) {
+    return send(
+            owner,
+            HttpMethod.POST,
+            InternalCall.PATH + name,
+            ApiCall.JSON,
+            Mapper.toBytes(request),
+            "gateway")
+        .compose(
+            answer ->
+                answer.ok()
+                    ? Future.succeededFuture(answer.body())
+                    : Future.failedFuture(ApiFailure.unavailable(1, answer.message())));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.http;
 
+import io.clusterapi.gateway.access.SessionUsers;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.MultiMap;
@@ -24,6 +25,7 @@ final class OwnerLimits {
     String name = header.toLowerCase(Locale.ROOT);
     return name.equals("authorization")
         || name.equals("cookie")
+        || name.equalsIgnoreCase(SessionUsers.HEADER)
         || name.startsWith("x-remote-")
         || name.startsWith("impersonate-");
   }

@@ -116,6 +116,11 @@ public class KnownNamespaces implements Namespaces {
     watch.stop();
   }
 
+  /** The names of the stored namespaces. */
+  public Set<String> names() {
+    return Set.copyOf(terminating.keySet());
+  }
+
   @Override
   public boolean isTerminating(String namespace) {
     return terminating.getOrDefault(namespace, false) || source.isDeleting(namespace);

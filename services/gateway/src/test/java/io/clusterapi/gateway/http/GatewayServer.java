@@ -2,11 +2,14 @@ package io.clusterapi.gateway.http;
 
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorities;
 import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.access.OidcSettings;
+import io.clusterapi.gateway.access.Right;
 import io.clusterapi.gateway.access.Roles;
+import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.host.HostCluster;
 import io.clusterapi.gateway.host.client.HostClientConfig;
 import io.clusterapi.gateway.host.client.HostSettings;
@@ -15,6 +18,9 @@ import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.namespace.NamespaceSource;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.ReferenceRights;
+import io.clusterapi.gateway.session.SignIn;
+import io.clusterapi.gateway.session.SignInSettings;
+import io.clusterapi.gateway.session.VisibleNamespaces;
 import io.clusterapi.gateway.tls.AnyClientCertificate;
 import io.clusterapi.gateway.tls.ServingCertificate;
 import io.clusterapi.http.InternalToken;
@@ -26,6 +32,7 @@ import io.clusterapi.model.Owner;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -50,6 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /** A gateway with TLS on a free loopback port, and services over in-memory stores behind it. */
 final class GatewayServer implements AutoCloseable {
@@ -57,6 +65,9 @@ final class GatewayServer implements AutoCloseable {
 
   private final Vertx vertx;
   private final HttpServer server;
+  private final Router router;
+  private final Authentication authentication;
+  private final Authorization authorization;
   private final Map<Owner, ApiServer> services = new TreeMap<>();
   private final Path folder;
   final List<String> audited = new CopyOnWriteArrayList<>();
@@ -136,7 +147,7 @@ final class GatewayServer implements AutoCloseable {
     InternalToken token = InternalToken.of(ApiServer.TOKEN);
     client = new OwnerClient(vertx, NO_TLS, known, token);
     Authorities authorities = read(certificates.ca());
-    Authentication authentication =
+    authentication =
         Authentication.read(Optional.of(folder.resolve("tokens.csv").toString()))
             .withClients(() -> authorities);
     issuer.ifPresent(settings -> authentication.withIssuer(vertx, settings));
@@ -172,7 +183,7 @@ final class GatewayServer implements AutoCloseable {
             writes,
             hostCluster.map(HostCluster::namespaces).orElse(NamespaceSource.NONE),
             Duration.ofMillis(200));
-    Authorization authorization =
+    authorization =
         new Authorization(
             Roles.read(Optional.of(folder.resolve("roles.yaml").toString())),
             hostCluster.map(HostCluster::authorizer));
@@ -191,12 +202,10 @@ final class GatewayServer implements AutoCloseable {
                 new InstallationReader(
                     vertx, served, "0.1.0", forwarding.openWatches(), Clock.systemUTC()),
                 new EventLists(client, forwarding, known, Clock.systemUTC()),
-                (user, right, code) ->
-                    audited.add(
-                        user.name() + " " + right.verb() + " " + right.resource() + " " + code),
+                this::audit,
                 hostPart,
                 2 * 1024 * 1024));
-    Router router = Router.router(vertx);
+    router = Router.router(vertx);
     Gateway.PATHS.forEach(path -> router.route(path).handler(gateway::handle));
     server =
         vertx
@@ -218,6 +227,21 @@ final class GatewayServer implements AutoCloseable {
             .toCompletionStage()
             .toCompletableFuture()
             .join();
+  }
+
+  private void audit(User user, Right right, int code) {
+    audited.add(user.name() + " " + right.verb() + " " + right.resource() + " " + code);
+  }
+
+  /**
+   * @param table stands for the table of tickets in cluster-svc
+   */
+  void mountSignIn(
+      SignInSettings settings, Function<ObjectNode, Future<ObjectNode>> table, Clock clock) {
+    VisibleNamespaces visible = new VisibleNamespaces(authorization, namespaces::names);
+    SignIn signIn = new SignIn(vertx, settings, authentication, visible, table, this::audit, clock);
+    authentication.withSessions(signIn.users());
+    signIn.mount(router);
   }
 
   /** Waits until the gateway has read the settings of its host. */

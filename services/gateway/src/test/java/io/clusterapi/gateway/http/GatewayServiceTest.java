@@ -141,6 +141,14 @@ class GatewayServiceTest {
         .statusCode(200);
   }
 
+  @Test
+  void thePageAndItsSignInAreMountedAndApiClientsFindNothingAtTheRoot() {
+    as("").get("/page/packaged.js").then().statusCode(200).body(containsString("jar"));
+    as("").get("/auth/methods").then().statusCode(200).body("oidc", equalTo(false));
+    as("").get("/auth/session").then().statusCode(401);
+    as("admin-token").accept("application/json").get("/").then().statusCode(404);
+  }
+
   private RequestSpecification as(String token) {
     return given()
         .relaxedHTTPSValidation()

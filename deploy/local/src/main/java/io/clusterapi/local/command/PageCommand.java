@@ -1,0 +1,36 @@
+package io.clusterapi.local.command;
+
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Mapper;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+    name = "page",
+    description = "Prints a link to the web page. It signs in once, within 10 minutes.",
+    mixinStandardHelpOptions = true)
+final class PageCommand implements Callable<Integer> {
+  @ParentCommand private Capi capi;
+
+  @Override
+  public Integer call() {
+    ApiClient api = ManagementApi.connect(capi);
+    try {
+      capi.terminal().line(createLink(api));
+    } catch (Failure refused) {
+      throw new Failure(
+          "The gateway made no link. " + refused.getMessage(),
+          "Check that capi.page.enabled is not false, and that cluster-svc runs: ./capi status");
+    }
+    return 0;
+  }
+
+  /** Asks the gateway for a link that signs in the client's user. */
+  static String createLink(ApiClient api) {
+    return api.post("/auth/links", Mapper.json().createObjectNode(), "make a link to the page")
+        .path("url")
+        .asText();
+  }
+}
