@@ -1,0 +1,71 @@
+// Follows the objects of one cluster. References tell which kinds those are, so no provider is named here.
+import { CORE, indexObjects } from "../model/objects.js";
+import { referencesOf } from "../model/tree.js";
+import { redraw } from "../views/redraw.js";
+import { Collection } from "./collection.js";
+import { CLUSTER, discoverKinds, kindOf, sourceOf } from "./kinds.js";
+import { keepTrying } from "./retry.js";
+
+const LABELLED_KINDS = ["MachineDeployment", "MachineSet", "MachinePool", "Machine", "MachineHealthCheck"];
+
+export class LiveCluster {
+  /** @type {Map<string, Collection>} */
+  #collections = new Map();
+  #objects;
+  #discovered = false;
+  #cluster;
+
+  /** @param {AbortSignal} signal ends all watches */
+  constructor(namespace, name, signal) {
+    Object.assign(this, { namespace, name, signal });
+    this.#cluster = this.#watch(CLUSTER, name);
+    keepTrying("the kinds of the API", signal, async () => {
+      await discoverKinds(signal);
+      this.#discovered = true;
+      LABELLED_KINDS.forEach((kind) => this.#watch(kindOf({ apiGroup: CORE, kind })));
+      this.#changed();
+      return true;
+    });
+  }
+
+  /** Whether the API has answered for the Cluster itself. */
+  get loaded() {
+    return this.#cluster.loaded;
+  }
+
+  /** Whether it has answered for all kinds. */
+  get complete() {
+    return this.#discovered && [...this.#collections.values()].every((collection) => collection.loaded);
+  }
+
+  get refusal() {
+    return this.#cluster.refusal;
+  }
+
+  /** The objects by key. The map stays the same until one of them changes. */
+  get objects() {
+    if (!this.#objects) {
+      this.#objects = indexObjects([...this.#collections.values()].flatMap((collection) => [...collection.items.values()]));
+      for (const object of this.#objects.values()) {
+        // The Cluster's infrastructure and control plane may lack the cluster's label.
+        referencesOf(object).forEach((reference) => this.#watch(kindOf(reference), object.kind === "Cluster" ? reference.name : ""));
+      }
+    }
+    return this.#objects;
+  }
+
+  #watch(kind, name = "") {
+    if (!kind) return undefined;
+    const key = `${kind.group}/${kind.kind}/${name}`;
+    if (!this.#collections.has(key)) {
+      const selectors = name ? { fieldSelector: `metadata.name=${name}` } : { labelSelector: `${CORE}/cluster-name=${this.name}` };
+      this.#collections.set(key, new Collection(sourceOf(kind, this.namespace, selectors), this.signal, () => this.#changed()));
+    }
+    return this.#collections.get(key);
+  }
+
+  #changed() {
+    this.#objects = undefined;
+    redraw();
+  }
+}

@@ -1,0 +1,63 @@
+// Reads the parts that all Kubernetes objects share.
+
+/** @typedef {{apiVersion: string, kind: string, metadata: any, spec?: any, status?: any}} Resource */
+/** @typedef {{type: string, status: string, reason?: string, message?: string, lastTransitionTime?: string}} Condition */
+
+export const CORE = "cluster.x-k8s.io";
+
+/** For these conditions, True means that something is going on, and False is the usual state. */
+const ACTIVITIES = new Set(["Paused", "Deleting", "RollingOut", "ScalingUp", "ScalingDown", "Remediating", "Updating"]);
+
+/** Names an object within its cluster. @param {Resource} object */
+export const keyOf = (object) => `${object.kind}/${object.metadata.name}`;
+
+/** @param {Resource} object */
+export const groupOf = (object) => (object.apiVersion.includes("/") ? object.apiVersion.split("/")[0] : "");
+
+/** @returns {Condition[]} */
+export const conditionsOf = (object) => object?.status?.conditions ?? [];
+
+/** @returns {Condition | undefined} */
+export const condition = (object, type) => conditionsOf(object).find((found) => found.type === type);
+
+export const isTrue = (object, type) => condition(object, type)?.status === "True";
+
+/** The condition, if the object has it and it is not True. */
+export function unmet(object, type) {
+  const found = condition(object, type);
+  return found && found.status !== "True" ? found : undefined;
+}
+
+/** @param {Condition} found */
+export const isActivity = (found) => ACTIVITIES.has(found.type);
+
+export const isDeleting = (object) => Boolean(object.metadata.deletionTimestamp);
+
+export const isPaused = (object) => object.spec?.paused === true || `${CORE}/paused` in (object.metadata.annotations ?? {});
+
+export const label = (object, name) => object.metadata.labels?.[name];
+
+export const isControlPlane = (machine) => label(machine, `${CORE}/control-plane`) !== undefined;
+
+/** Finds the object that a reference names. @param {Map<string, Resource>} objects by {@link keyOf} */
+export const follow = (objects, reference) => reference && objects.get(`${reference.kind}/${reference.name}`);
+
+/** @param {Map<string, Resource>} objects */
+export const ofKind = (objects, kind) => [...objects.values()].filter((object) => object.kind === kind).sort(byName);
+
+/** @param {Iterable<Resource>} objects */
+export const indexObjects = (objects) => new Map([...objects].map((object) => [keyOf(object), object]));
+
+/** Compares texts, and the numbers in them by value. */
+export const compareText = new Intl.Collator("en", { numeric: true }).compare;
+
+export const byName = (a, b) => compareText(a.metadata.name, b.metadata.name);
+
+/** The control plane, the MachineDeployments and the MachinePools: the objects that users scale and upgrade. */
+export function machineGroups(cluster, objects) {
+  const controlPlane = follow(objects, cluster.spec?.controlPlaneRef);
+  return [...(controlPlane ? [controlPlane] : []), ...ofKind(objects, "MachineDeployment"), ...ofKind(objects, "MachinePool")];
+}
+
+/** The Kubernetes version that a Machine or a group of Machines asks for. */
+export const versionOf = (object) => object.spec?.version ?? object.spec?.template?.spec?.version ?? "";

@@ -1,0 +1,84 @@
+// Judges one object by its conditions. Only Machines have rules of their own, so new kinds need no code.
+import { adviceFor, isFault } from "./faults.js";
+import { condition, conditionsOf, follow, isActivity, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
+import { spaced } from "./words.js";
+
+/**
+ * @typedef {object} State
+ * @property {import("./summary.js").Tone} tone
+ * @property {string} title a word or two
+ * @property {string} message the object's own explanation
+ * @property {string} [since]
+ * @property {string} [awaited] for a Machine: the thing that it waits for
+ * @property {string} [advice]
+ */
+
+export const TONES = ["bad", "warn", "busy", "idle", "good"];
+
+const state = (tone, title, found, more) => ({ tone, title, message: found?.message ?? "", since: found?.lastTransitionTime, ...more });
+
+/** The unmet condition that says most: a fault before a wait, and a single step before the sum `Ready`. */
+export function tellingCondition(object) {
+  const open = conditionsOf(object).filter((found) => found.status !== "True" && !isActivity(found));
+  const steps = [...open.filter((found) => found.type !== "Ready"), ...open];
+  return steps.find(isFault) ?? steps.find((found) => found.message) ?? steps[0];
+}
+
+function deleting(object) {
+  const found = condition(object, "Deleting") ?? unmet(object, "Ready");
+  return state("busy", "Deleting", found, { since: object.metadata.deletionTimestamp });
+}
+
+function unhealthy(machine, check) {
+  const remedy = condition(machine, "OwnerRemediated");
+  const advice = remedy
+    ? remedy.message || "Its owner replaces it."
+    : "Nothing replaces it at the moment: see its MachineHealthCheck, or delete the Machine.";
+  return state("bad", "Unhealthy", check, { advice });
+}
+
+/** @returns {State} */
+function machineState(machine, objects) {
+  if (isDeleting(machine)) return deleting(machine);
+  const check = condition(machine, "HealthCheckSucceeded");
+  if (check?.status === "False") return unhealthy(machine, check);
+  const host = unmet(machine, "InfrastructureReady");
+  const hostStep = host && tellingCondition(follow(objects, machine.spec?.infrastructureRef));
+  const bootstrap = unmet(machine, "BootstrapConfigReady");
+  const fault = [host, hostStep, bootstrap, unmet(machine, "NodeReady")].find(isFault);
+  if (fault) return state("bad", "Failed", fault, { advice: adviceFor(fault) });
+  if (isTrue(machine, "Ready")) {
+    const outdated = condition(machine, "UpToDate");
+    return outdated?.status === "False" ? state("idle", "Outdated", outdated) : state("good", "Ready", condition(machine, "Ready"));
+  }
+  const since = machine.metadata.creationTimestamp;
+  if (!machine.status?.nodeRef) {
+    if (bootstrap || !machine.status?.conditions) return state("busy", "Pending", bootstrap, { awaited: "its bootstrap data", since });
+    if (host) return state("busy", "Provisioning", hostStep ?? host, { awaited: "its host", since });
+    return state("busy", "Booting", unmet(machine, "NodeHealthy"), { awaited: "its Node to join", since });
+  }
+  const problem = host ?? unmet(machine, "NodeReady") ?? unmet(machine, "NodeHealthy") ?? unmet(machine, "Ready");
+  if (host || /stopped posting/.test(problem?.message ?? "")) {
+    return state("bad", "Not ready", problem, { advice: "Check its host and its kubelet, or delete the Machine. A MachineHealthCheck replaces it after its timeout." });
+  }
+  const advice = /cni|network plugin/i.test(problem?.message ?? "") ? "Install a network plug-in in the cluster." : undefined;
+  return state("busy", "Not ready", problem, { awaited: "its Node to be ready", advice });
+}
+
+/** @param {Map<string, import("./objects.js").Resource>} objects @returns {State} */
+export function stateOf(object, objects) {
+  if (object.kind === "Machine") return machineState(object, objects);
+  if (isDeleting(object)) return deleting(object);
+  if (isPaused(object)) return state("idle", "Paused", condition(object, "Paused"));
+  const step = tellingCondition(object);
+  if (isFault(step)) return state("bad", "Failed", step, { advice: adviceFor(step) });
+  const blocked = unmet(object, "RemediationAllowed");
+  if (blocked) return state("warn", "Blocked", blocked);
+  const activity = ["Remediating", "RollingOut", "ScalingUp", "ScalingDown"].find((type) => isTrue(object, type));
+  if (activity) return state("busy", spaced(activity), condition(object, activity));
+  const main = ["Available", "Ready", "MachinesReady", "RemediationAllowed"].map((type) => condition(object, type)).find(Boolean);
+  if (main?.status === "True" || (!main && (object.status?.ready || object.status?.initialization?.provisioned))) {
+    return state("good", main?.type === "RemediationAllowed" ? "Watching" : "Ready", main);
+  }
+  return state("busy", "Waiting", main?.type === "Ready" ? step : (main ?? step));
+}

@@ -1,0 +1,115 @@
+// Sums up a cluster for the fleet. It reads the Cluster alone, so the fleet needs no list of Machines.
+import { isFault, isOverdue } from "./faults.js";
+import { compareText, condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
+import { cause } from "./words.js";
+
+/** @typedef {"bad" | "warn" | "busy" | "idle" | "good"} Tone */
+/** @typedef {{ready: number, desired: number, upToDate: number, present: number}} Counts */
+/**
+ * @typedef {object} Summary
+ * @property {string} id namespace/name
+ * @property {keyof HEALTH} health
+ * @property {string} problem the cause of bad health, or the step of a creation
+ * @property {string} activity what is changing; apart from health, as a healthy cluster may change
+ * @property {Counts} machines
+ * @property {string} words all that a search looks at, in lower case
+ */
+
+/** In the order of the fleet: trouble first. */
+export const HEALTH = {
+  failing: { title: "Failing", tone: "bad" },
+  degraded: { title: "Degraded", tone: "warn" },
+  creating: { title: "Creating", tone: "busy" },
+  deleting: { title: "Deleting", tone: "busy" },
+  paused: { title: "Paused", tone: "idle" },
+  ready: { title: "Ready", tone: "good" },
+};
+
+const PROVIDERS = new Map([["VSphere", "vSphere"], ["Maas", "MAAS"], ["Dev", "Docker"]]);
+
+/** The Cluster's conditions quote those of its Machines. These words mark a Machine that is broken, not just new. */
+const BROKEN_MACHINE = /HealthCheckSucceeded:|stopped posting|has been deleted|failed|terminated|stopped|quota|capacity/i;
+
+/** The provider's name, from the kind of an infrastructure cluster or of its template. */
+export function providerOf(kind = "") {
+  const name = kind.replace(/(Managed)?Cluster(Template)?$/, "");
+  return PROVIDERS.get(name) ?? name;
+}
+
+/** @returns {Counts} */
+function countMachines(...parts) {
+  const sum = (field) => parts.reduce((total, part) => total + (part?.[field] ?? 0), 0);
+  return { ready: sum("readyReplicas"), desired: sum("desiredReplicas"), upToDate: sum("upToDateReplicas"), present: sum("replicas") };
+}
+
+/** True until the Cluster has been available for the first time. */
+function isNew(cluster) {
+  if (isTrue(cluster, "Available")) return false;
+  const initialized = condition(cluster, "ControlPlaneInitialized");
+  if (initialized?.status !== "True") return true;
+  return !(Date.parse(condition(cluster, "Available")?.lastTransitionTime) > Date.parse(initialized.lastTransitionTime));
+}
+
+function judge(cluster, now) {
+  const verdict = (health, found) => ({ health, problem: cause(found?.message) });
+  const first = (...types) => types.map((type) => unmet(cluster, type)).filter(Boolean);
+  if (isDeleting(cluster)) return verdict("deleting", condition(cluster, "Deleting"));
+  if (isPaused(cluster)) return verdict("paused");
+  const basics = first("TopologyReconciled", "InfrastructureReady", "ControlPlaneInitialized", "ControlPlaneAvailable");
+  const machines = first("ControlPlaneMachinesReady", "WorkerMachinesReady");
+  const fault = basics.find(isFault) ?? machines.find((found) => BROKEN_MACHINE.test(found.message ?? ""));
+  if (isNew(cluster)) {
+    const stuck = fault || isOverdue(cluster.metadata.creationTimestamp, now);
+    return verdict(stuck ? "failing" : "creating", fault ?? [...basics, ...machines].find((found) => found.message));
+  }
+  const [down] = first("ControlPlaneAvailable", "RemoteConnectionProbe");
+  if (down) return verdict("failing", down);
+  if (fault) return verdict("degraded", fault);
+  if (isTrue(cluster, "Remediating")) return verdict("degraded", condition(cluster, "Remediating"));
+  // New workers make a Cluster unavailable for a while. That is a change, and no trouble unless it lasts.
+  const slow = isTrue(cluster, "RollingOut") ? [] : machines;
+  const stuck = [...slow, ...first("Available")].find((found) => isOverdue(found.lastTransitionTime, now));
+  return stuck ? verdict("degraded", stuck) : verdict("ready");
+}
+
+function activityOf(cluster, versions, version, machines) {
+  if (isDeleting(cluster) || isPaused(cluster) || isNew(cluster)) return "";
+  const behind = versions.some((found) => found.version !== version);
+  if (behind && (isTrue(cluster, "RollingOut") || unmet(cluster, "TopologyReconciled")?.reason === "ClusterUpgrading")) {
+    const done = versions.filter((found) => found.version === version).reduce((sum, found) => sum + (found.replicas ?? 0), 0);
+    return `Upgrading, ${Math.min(done, machines.desired)} of ${machines.desired}`;
+  }
+  if (isTrue(cluster, "RollingOut")) return `Rolling out, ${Math.min(machines.upToDate, machines.desired)} of ${machines.desired}`;
+  if (isTrue(cluster, "Remediating")) return "Replacing unhealthy machines";
+  if (isTrue(cluster, "ScalingDown")) return "Scaling down";
+  return isTrue(cluster, "ScalingUp") ? "Scaling up" : "";
+}
+
+/** @param {import("./objects.js").Resource} cluster @returns {Summary} */
+export function summarize(cluster, now) {
+  const { namespace, name, labels = {}, creationTimestamp } = cluster.metadata;
+  const { controlPlane, workers } = cluster.status ?? {};
+  const versions = [...(controlPlane?.versions ?? []), ...(workers?.versions ?? [])];
+  const running = versions.map((found) => found.version).sort(compareText);
+  const version = cluster.spec?.topology?.version ?? running.at(-1) ?? "";
+  const machines = countMachines(controlPlane, workers);
+  const verdict = judge(cluster, now);
+  const starting = verdict.health === "ready" && machines.ready < machines.desired;
+  const summary = {
+    id: `${namespace}/${name}`,
+    namespace,
+    name,
+    created: creationTimestamp,
+    resourceVersion: cluster.metadata.resourceVersion,
+    provider: providerOf(cluster.spec?.infrastructureRef?.kind),
+    className: cluster.spec?.topology?.classRef?.name ?? "",
+    version,
+    oldestVersion: running[0] ?? version,
+    machines,
+    ...verdict,
+    activity: activityOf(cluster, versions, version, machines) || (starting ? "Waiting for machines" : ""),
+  };
+  const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+  const words = [summary.id, summary.provider, summary.className, version, summary.health, summary.activity, summary.problem, ...pairs];
+  return { ...summary, words: words.join("\n").toLowerCase() };
+}

@@ -1,0 +1,95 @@
+// The forms that change a cluster. Each turns the cluster and a draft into inputs and writes.
+import { html, nothing } from "../lit/lit-html.js";
+import { remove, scalableGroups, scale, setPaused, setVariables, upgrade } from "../model/changes.js";
+import { compareText, follow, versionOf } from "../model/objects.js";
+import { draftOf, readVariables, variableFields } from "../model/schema-form.js";
+import { field, readCount, variableInput, variableInputs } from "./fields.js";
+
+/**
+ * @typedef {object} ChangeForm
+ * @property {string} verb
+ * @property {import("../model/changes.js").Change[]} changes
+ * @property {(form: import("./fields.js").Form) => unknown} view
+ * @property {{id: string, fields: string[]}[]} [inputs] the API's fields that each input sets
+ * @property {Map<string, string[]>} [errors] about text that is no value
+ * @property {string} [invitation]
+ * @property {boolean} [unconfirmed]
+ * @property {boolean} [destructive]
+ */
+
+/** @returns {ChangeForm} */
+export function scaleForm({ cluster, objects, draft, touched }) {
+  const groups = scalableGroups(cluster, objects);
+  const errors = new Map();
+  groups.filter(({ id }) => !touched.has(id)).forEach(({ id, replicas }) => draft.set(id, String(replicas ?? "")));
+  const sizes = new Map(groups.filter(({ id }) => touched.has(id)).map(({ id }) => [id, readCount(draft, id, errors)]));
+  const hint = ({ replicas }) => (replicas === undefined ? "Not set: the autoscaler or the default decides." : `At present ${replicas}.`);
+  return {
+    verb: "Scale",
+    inputs: groups,
+    errors,
+    changes: scale(groups, sizes),
+    invitation: "Change a number to see the plan.",
+    view: (form) => html`<div class="grid">${groups.map((group) => field(form, { id: group.id, label: group.title, type: "count", hint: hint(group) }))}</div>`,
+  };
+}
+
+/** @returns {ChangeForm} */
+export function upgradeForm({ cluster, objects, draft, clusterClass }) {
+  const { topology, controlPlaneRef } = cluster.spec;
+  const current = topology?.version ?? versionOf(follow(objects, controlPlaneRef) ?? {});
+  const listed = clusterClass?.spec.kubernetesVersions;
+  const newer = listed?.filter((version) => compareText(version, current) > 0);
+  const version = (draft.get("version") ?? "").trim();
+  const hint = `At present ${current}.${newer?.length === 0 ? " The class lists no newer version." : ""}`;
+  const options = newer?.length > 0 ? [["", "Choose a version"], ...newer.map((found) => [found, found])] : undefined;
+  return {
+    verb: "Upgrade",
+    inputs: [{ id: "version", fields: ["spec.topology.version", "spec.version", "spec.template.spec.version"] }],
+    changes: version ? upgrade(cluster, objects, version) : [],
+    invitation: "Name a version to see the plan.",
+    view: (form) => html`${field(form, { id: "version", label: "Kubernetes version", hint, options })}
+      ${topology ? nothing : html`<p class="muted">This changes no machine image. If the templates name an image of one version, use <code>clusterctl upgrade cluster</code>.</p>`}`,
+  };
+}
+
+/** @returns {ChangeForm} */
+export function variablesForm({ cluster, draft, touched, clusterClass, classProblem }) {
+  if (!clusterClass) return { verb: "Change", changes: [], invitation: classProblem ?? "Reading the class…", view: () => nothing };
+  if (touched.size === 0) draftOf(clusterClass, cluster.spec.topology.variables).forEach((text, path) => draft.set(path, text));
+  const fields = variableFields(clusterClass, draft);
+  const names = new Set([...touched].map((path) => path.split(/[.[]/)[0]));
+  const { variables, errors } = readVariables(fields.filter(({ name }) => names.has(name)), draft);
+  return {
+    verb: "Change",
+    inputs: variableInputs(fields),
+    errors: new Map([...errors].map(([path, message]) => [path, [message]])),
+    changes: setVariables(cluster, variables, names),
+    invitation: fields.length > 0 ? "Change a variable to see the plan." : "The class has no variables.",
+    view: (form) => html`<div class="grid">${fields.map((variable) => variableInput(form, variable))}</div>`,
+  };
+}
+
+/** @returns {ChangeForm} */
+export const pauseForm = ({ cluster }) => ({
+  verb: "Pause",
+  changes: setPaused(cluster, true),
+  view: () => html`<p>The machines keep running. No service changes or repairs the cluster until you resume it.</p>`,
+});
+
+/** @returns {ChangeForm} */
+export const resumeForm = ({ cluster }) => ({
+  verb: "Resume",
+  changes: setPaused(cluster, false),
+  view: () => html`<p>The services act again, also on every change that was made during the pause.</p>`,
+});
+
+/** @returns {ChangeForm} */
+export const deleteForm = ({ cluster, draft }) => ({
+  verb: "Delete",
+  destructive: true,
+  unconfirmed: draft.get("name") !== cluster.metadata.name,
+  changes: remove(cluster),
+  view: (form) => html`<p>This destroys the cluster, its workloads and its parts in the cloud. You cannot undo it.</p>
+    ${field(form, { id: "name", label: html`Type <code>${cluster.metadata.name}</code> to confirm` })}`,
+});

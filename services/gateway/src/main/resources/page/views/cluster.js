@@ -1,0 +1,120 @@
+// One cluster, live or at a past moment. Both are drawn by the same code from a map of objects.
+import { Moment } from "../api/history.js";
+import { LiveCluster } from "../api/live-cluster.js";
+import { html, nothing } from "../lit/lit-html.js";
+import { HEALTH, summarize } from "../model/summary.js";
+import { buildTree, rolloutProgress } from "../model/tree.js";
+import { findWait } from "../model/waiting.js";
+import { age, capitalized, moment } from "../model/words.js";
+import { Actions } from "./actions.js";
+import { details } from "./details.js";
+import { domains } from "./domains.js";
+import { badge, blank, icon, meter } from "./marks.js";
+import { linkWith } from "./navigation.js";
+import { remember } from "./redraw.js";
+import { timeBar } from "./time-bar.js";
+import { TreeView } from "./tree.js";
+import { Why } from "./why.js";
+
+/** @param {import("../model/waiting.js").Wait} wait */
+function sentence({ tone, text, since, detail, advice, subject }, then, now) {
+  return html`<section class="sentence ${tone}" aria-label="State">${icon(tone)}
+    <div>
+      <p class="says"><span aria-live="polite">${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)})</span>` : nothing}.</p>
+      ${detail ? html`<p class="detail">${capitalized(detail)}</p>` : nothing}
+      ${advice ? html`<p class="advice">${advice} ${subject ? html`<a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a>` : nothing}</p>` : nothing}
+    </div>
+  </section>`;
+}
+
+function progress(rows, cluster) {
+  if (rows.length === 0) return nothing;
+  const title = rows.some((row) => row.from) ? "Upgrade" : "Rollout";
+  const name = ({ kind, metadata }) => (kind === cluster.spec.controlPlaneRef?.kind ? "Control plane" : metadata.name);
+  return html`<section class="card progress"><h2>${title}</h2>${rows.map((row) => html`
+    <div role="progressbar" aria-label=${name(row.object)} aria-valuenow=${row.done} aria-valuemax=${row.desired}>
+      <b>${name(row.object)}</b><span class="muted">${row.from ? `${row.from} → ` : ""}${row.version}</span>
+      ${meter(row.done, row.starting, row.desired)}<span>${row.queued ? "waits its turn" : `${row.done} of ${row.desired} done`}</span>
+    </div>`)}</section>`;
+}
+
+function facts(cluster, summary) {
+  const { host, port } = cluster.spec?.controlPlaneEndpoint ?? {};
+  const all = [
+    ["Provider", summary.provider],
+    ["Version", summary.version],
+    ["Class", summary.className],
+    ["Machines", `${summary.machines.ready} of ${summary.machines.desired} ready`],
+    ["Endpoint", host && `${host}:${port}`],
+  ];
+  return html`<dl class="facts">${all.filter(([, value]) => value).map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
+}
+
+export class ClusterScreen {
+  #tree = new TreeView();
+  #selected;
+
+  constructor(namespace, name, signal) {
+    Object.assign(this, { namespace, name, title: name });
+    this.live = new LiveCluster(namespace, name, signal);
+    this.moment = new Moment(namespace, name, signal);
+    this.why = new Why(namespace, name, signal);
+    this.actions = new Actions(signal);
+  }
+
+  /** The minute is an argument because a long wait changes the verdict. */
+  #analyze = remember((cluster, objects, minute) => {
+    const tree = buildTree(cluster, objects);
+    const time = minute * 60_000;
+    return { tree, summary: summarize(cluster, time), wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
+  });
+
+  #domains = remember(domains);
+
+  view({ query }, now) {
+    this.moment.choose(query.at ?? "");
+    const past = Boolean(query.at && this.moment.objects);
+    const { objects } = past ? this.moment : this.live;
+    const then = (past && Date.parse(this.moment.at)) || now;
+    const cluster = objects.get(`Cluster/${this.name}`);
+    const analysis = cluster && this.#analyze(cluster, objects, Math.floor(then / 60_000));
+    const chosen = query.at ? Date.parse(query.at) || then : undefined;
+    this.why.follow(query, chosen);
+    this.object = query.object;
+    return html`<main tabindex="-1" class="cluster ${past ? "past" : ""}" data-view="cluster" data-at=${past ? this.moment.at : nothing}>
+      <div class="title">
+        <nav aria-label="Breadcrumb"><a href="#/">Fleet</a> / <a href="#/?namespace=${this.namespace}">${this.namespace}</a> /</nav>
+        <h1>${this.name}</h1>
+        ${analysis ? badge(HEALTH[analysis.summary.health]) : nothing}
+        ${cluster && !query.at ? this.actions.buttons(cluster, objects) : nothing}
+      </div>
+      ${analysis ? facts(cluster, analysis.summary) : nothing}
+      ${analysis && (past || this.live.complete) ? sentence(analysis.wait, then, now) : nothing}
+      ${timeBar(this.why.recent, this.why.entries, chosen, now)}
+      <div class="columns">
+        <div class="column">
+          ${analysis
+            ? html`${progress(analysis.rollouts, cluster)}${this.#tree.view(analysis.tree, objects, query.object, then)}
+                ${this.#domains(cluster, objects, linkWith({}))}`
+            : this.#absence(past)}
+        </div>
+        <aside class="column">${query.object ? details(query.object, objects, then) : nothing}${this.why.view(query, chosen, now)}</aside>
+      </div>
+      ${this.actions.dialog(this.live.objects.get(`Cluster/${this.name}`), this.live.objects)}
+    </main>`;
+  }
+
+  #absence(past) {
+    if (past) return blank("Nothing at this moment", capitalized(this.moment.refusal) || `Cluster ${this.name} did not exist then.`);
+    if (!this.live.loaded) return html`<p class="muted" aria-busy="true">Loading…</p>`;
+    if (this.live.refusal) return blank("No access", capitalized(this.live.refusal));
+    if (this.why.entries.length > 0) return blank("This cluster is gone", "Its history stays. Choose a moment to see the cluster as it was.");
+    return blank("No such cluster", `The namespace ${this.namespace} has no Cluster ${this.name}.`);
+  }
+
+  drawn() {
+    this.actions.drawn();
+    if (this.object !== this.#selected) document.querySelector(".details")?.scrollIntoView({ block: "nearest" });
+    this.#selected = this.object;
+  }
+}
