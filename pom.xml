@@ -110,11 +110,13 @@
     <spotless-plugin.version>2.46.1</spotless-plugin.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <!-- Tests are short-lived JVMs: the first compiler tier and the serial collector halve the CPU of a
-         start (measured 151 s against 87 s for nine modules). -->
     <!-- Filled in by plug-ins (Quarkus) before the tests start. -->
     <argLine></argLine>
-    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m</surefire.argLine>
+    <!-- Tests are short-lived JVMs that spend most of their time loading classes. The first compiler tier and the serial
+         collector halve the CPU of a start. The other options spare collections and the verification of bytecode,
+         which the services of the end-to-end tests still do. -->
+    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -Xmx512m -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsun.reflect.inflationThreshold=2000 ${surefire.pages}</surefire.argLine>
+    <surefire.pages></surefire.pages>
     <!-- A test that waits for ever fails, with the stacks of all threads: a method after 8 minutes, a module's tests
          after these seconds. The longest module but e2e takes under 3 minutes on two busy cores. -->
     <surefire.timeout>900</surefire.timeout>
@@ -216,6 +218,7 @@
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <capi.root>${maven.multiModuleProjectDirectory}</capi.root>
               <capi.test.lane>${test.lane}</capi.test.lane>
+              <capi.test.turn>${test.turn}</capi.test.turn>
               <capi.test.servers>${test.servers}</capi.test.servers>
             </systemPropertyVariables>
             <properties><configurationParameters>
@@ -242,7 +245,6 @@
             <java>
               <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
               <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
           <executions><execution><id>format</id><phase>verify</phase><goals><goal>check</goal></goals></execution></executions></plugin>

@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * its steps and called again.
  */
 @Tag("long")
-@Tag("turn-1")
 @Tag("turn-4")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class BootstrapTest {

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.install.DataFormat;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class UpgradeStackTest extends HostClusterTest {
   private static final String FAILING =
       "upgrade apply --wait-provider-timeout 1 --image-tag " + FAULTY;

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of an installation, on a simulated cluster whose Pods run the built programs. */
 @Tag("long")
-@Tag("turn-3")
-@Tag("turn-6")
+@Tag("turn-7")
 class OverlayTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String SYSTEM = "--namespace=capi-system";

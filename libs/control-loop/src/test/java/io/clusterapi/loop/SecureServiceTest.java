@@ -21,11 +21,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A whole service whose broker and database take nobody without TLS and a certificate. */
 @QuarkusTest
 @QuarkusTestResource(value = SecureServers.class, restrictToAnnotatedClass = true)
+@Tag("ci")
 class SecureServiceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

@@ -23,6 +23,7 @@ import software.amazon.awssdk.services.elasticloadbalancing.model.LoadBalancerDe
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 
 /** Classic load balancers, and the choice between the types. */
+@Tag("ci")
 class AwsBalancersTest extends OnSimulator<AwsFixture> {
   private static final String NAME = "demo-apiserver";
 
@@ -66,7 +67,6 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
   }
 
   @Test
-  @Tag("ci")
   void foreignChangesToAClassicLoadBalancerAreReverted() {
     ProviderRun run = run(classic());
     run.create();
@@ -130,7 +130,6 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
 
   /** AWS answers so for an instance that ended a while ago. */
   @Test
-  @Tag("ci")
   void aMachineIsDeletedThoughTheClassicLoadBalancerDoesNotKnowItsInstance() {
     ProviderRun run = run(classic());
     run.create();
@@ -147,7 +146,6 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
   }
 
   @Test
-  @Tag("ci")
   void aMissingLoadBalancerDoesNotHideTheOthersInAnAccountOfHundreds() {
     String vpc = ec2().createVpc(r -> r.cidrBlock("10.0.0.0/16")).join().vpc().vpcId();
     String last = "";

@@ -3,7 +3,7 @@ package io.clusterapi.docker;
 import io.clusterapi.provider.contract.ContractNotices;
 import org.junit.jupiter.api.Tag;
 
-@Tag("turn-5")
+@Tag("turn-11")
 class DockerContractNoticesTest extends ContractNotices {
   DockerContractNoticesTest() {
     super(new DockerFixture());

@@ -10,12 +10,14 @@ import io.clusterapi.provider.contract.ServiceLife;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The service with a real broker, a real database and a simulated MAAS. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(SimulatedCloud.class)
+@Tag("ci")
 class MaasServiceTest extends HttpApiContract {
   private static final String CLUSTER =
       """

@@ -29,10 +29,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pods of known images, as processes of this machine. */
+@Tag("ci")
 class PodProcessesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String GREETING = "/apis/greetings.example.org/v1/greeting";

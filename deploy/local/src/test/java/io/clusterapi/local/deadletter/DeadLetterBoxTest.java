@@ -15,11 +15,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Dead letters that have waited for a while, on a real broker. */
 @ExtendWith(EmbeddedServers.class)
+@Tag("ci")
 class DeadLetterBoxTest {
   private static final byte[] STATE = "state".getBytes(StandardCharsets.UTF_8);
 

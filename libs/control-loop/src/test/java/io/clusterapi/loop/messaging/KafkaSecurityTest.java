@@ -21,10 +21,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a service is told at its start by a broker that wants TLS and a password. */
+@Tag("ci")
 class KafkaSecurityTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -26,10 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that takes tokens, and who gives them out to a client that shows its secret. */
+@Tag("ci")
 class KafkaTokensTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -30,11 +30,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One service with its broker and database, as the source of a move and then as its target. */
 @QuarkusTest
 @QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
+@Tag("ci")
 class ServiceMovesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Kind MAP = Kinds.of(ConfigMap.class);

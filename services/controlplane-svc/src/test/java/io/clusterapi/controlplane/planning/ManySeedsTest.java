@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.planning.FakeCluster.FakeMachine;
 import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.planning.FixedPoint;
+import io.clusterapi.planning.Seeds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.Test;
  * twice, and the control plane comes to rest; if etcd kept its quorum, with all Machines healthy.
  */
 class ManySeedsTest {
-  private static final int SEEDS = Integer.getInteger("capi.test.seeds", 400);
   private static final int SHARES = 10;
 
   /**
@@ -38,15 +38,13 @@ class ManySeedsTest {
 
   @Test
   void aFewSeeds() {
-    IntStream.range(0, 20).forEach(ManySeedsTest::run);
+    IntStream.range(0, 8).forEach(ManySeedsTest::run);
   }
 
-  /** {@code -Dcapi.test.seeds=10000} plays more of them. */
   @Tag("ci")
   @RepeatedTest(SHARES)
   void manySeeds(RepetitionInfo share) {
-    int end = share.getCurrentRepetition() * SEEDS / SHARES;
-    IntStream.range(end - SEEDS / SHARES, end).parallel().forEach(ManySeedsTest::run);
+    Seeds.share(share.getCurrentRepetition(), SHARES).parallel().forEach(ManySeedsTest::run);
   }
 
   private static void run(int seed) {

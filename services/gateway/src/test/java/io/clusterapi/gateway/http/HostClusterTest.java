@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kubectl at a cluster whose API server passes on requests to the gateway, with the rights that the
  * component host-api gives.
  */
+@Tag("ci")
 class HostClusterTest {
   private static final Path COMPONENT =
       Path.of("../../deploy/kubernetes/components/host-api").toAbsolutePath();

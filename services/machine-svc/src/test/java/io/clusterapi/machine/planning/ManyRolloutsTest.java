@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.planning.FixedPoint;
 import io.clusterapi.planning.FixedPoint.Actor;
+import io.clusterapi.planning.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.RepeatedTest;
@@ -17,12 +18,11 @@ import org.junit.jupiter.api.Test;
  */
 class ManyRolloutsTest {
   private static final int MOST_STEPS = 20_000;
-  private static final int SEEDS = Integer.getInteger("capi.test.seeds", 400);
   private static final int SHARES = 10;
 
   @Test
   void someRunsStayWithinTheirLimitsAndSettle() {
-    run(0, 40);
+    LongStream.range(0, 40).parallel().forEach(ManyRolloutsTest::run);
   }
 
   @Test
@@ -36,16 +36,10 @@ class ManyRolloutsTest {
     LongStream.of(80, 84, 134, 155).forEach(uidSeed -> play(2412, uidSeed));
   }
 
-  /** {@code -Dcapi.test.seeds=10000} plays more of them. */
   @RepeatedTest(SHARES)
   @Tag("ci")
   void manyRunsStayWithinTheirLimitsAndSettle(RepetitionInfo share) {
-    int end = share.getCurrentRepetition() * SEEDS / SHARES;
-    run(end - SEEDS / SHARES, end);
-  }
-
-  private static void run(long from, long to) {
-    LongStream.range(from, to).parallel().forEach(ManyRolloutsTest::run);
+    Seeds.share(share.getCurrentRepetition(), SHARES).parallel().forEach(ManyRolloutsTest::run);
   }
 
   private static void run(long seed) {
