@@ -162,6 +162,18 @@ spec:
               required:
                 - template
               type: object
+            status:
+              properties:
+                capacity:
+                  additionalProperties:
+                    anyOf:
+                      - type: integer
+                      - type: string
+                    pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                    x-kubernetes-int-or-string: true
+                  description: "Resources of a node from this template, for scaling from zero."
+                  type: object
+              type: object
             apiVersion:
               type: string
             kind:
@@ -173,3 +185,5 @@ spec:
           type: object
       served: true
       storage: true
+      subresources:
+        status: {}

@@ -553,6 +553,18 @@ spec:
               required:
                 - template
               type: object
+            status:
+              properties:
+                capacity:
+                  additionalProperties:
+                    anyOf:
+                      - type: integer
+                      - type: string
+                    pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                    x-kubernetes-int-or-string: true
+                  description: "Resources of a node from this template, for scaling from zero."
+                  type: object
+              type: object
             apiVersion:
               type: string
             kind:
@@ -564,6 +576,8 @@ spec:
           type: object
       served: true
       storage: true
+      subresources:
+        status: {}
     - deprecated: true
       name: v1beta1
       schema:
@@ -572,3 +586,5 @@ spec:
           x-kubernetes-preserve-unknown-fields: true
       served: true
       storage: false
+      subresources:
+        status: {}

@@ -79,6 +79,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
     assertThat(there("natGateways")).isEqualTo(1);
     assertThat(there("publicIPAddresses")).isEqualTo(2);
     assertThat(there("loadBalancers")).isEqualTo(1);
+    run.tick(); // Looks up the capacity of the template.
     assertThat(run.snapshot().operations).isEmpty();
   }
 

@@ -155,6 +155,7 @@ final class DockerFixture implements ProviderFixture {
         "docker:ReadContainer",
         "docker:ReadFile",
         "docker:ReadImage",
+        "docker:ReadInfo",
         "docker:ReadNetwork");
   }
 

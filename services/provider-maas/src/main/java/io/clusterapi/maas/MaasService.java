@@ -1,8 +1,10 @@
 package io.clusterapi.maas;
 
+import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.maas.lifecycle.MaasClusterController;
 import io.clusterapi.maas.lifecycle.MaasMachineCloning;
 import io.clusterapi.maas.lifecycle.MaasMachineController;
+import io.clusterapi.maas.lifecycle.MaasMachineTemplateController;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.model.infrastructure.maas.MaasMachine;
@@ -14,6 +16,7 @@ import io.clusterapi.provider.lifecycle.InfraPublishing.HostDetails;
 import io.clusterapi.provider.lifecycle.MachineCloning;
 import io.clusterapi.provider.service.ProviderService;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
 
 /** The MAAS provider as the control loop sees it. */
@@ -43,6 +46,11 @@ public class MaasService extends ProviderService<MaasCluster, MaasMachine, MaasM
   @Override
   protected MachineCloning<MaasMachine, MaasMachineTemplate> cloning() {
     return new MaasMachineCloning();
+  }
+
+  @Override
+  protected List<Controller<?>> furtherControllers() {
+    return List.of(new MaasMachineTemplateController());
   }
 
   @Override

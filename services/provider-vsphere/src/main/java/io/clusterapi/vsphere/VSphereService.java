@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere;
 
 import io.clusterapi.loop.plan.ClusterPlanner;
+import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
@@ -18,6 +19,7 @@ import io.clusterapi.vsphere.lifecycle.IdentityKeeping;
 import io.clusterapi.vsphere.lifecycle.VSphereClusterController;
 import io.clusterapi.vsphere.lifecycle.VSphereMachineCloning;
 import io.clusterapi.vsphere.lifecycle.VSphereMachineController;
+import io.clusterapi.vsphere.lifecycle.VSphereMachineTemplateController;
 import io.clusterapi.vsphere.lifecycle.ZoneKeeping;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -60,6 +62,11 @@ public class VSphereService
     all.add(new DomainOwnership());
     all.add(new IdentityKeeping());
     return List.copyOf(all);
+  }
+
+  @Override
+  protected List<Controller<?>> furtherControllers() {
+    return List.of(new VSphereMachineTemplateController());
   }
 
   @Override

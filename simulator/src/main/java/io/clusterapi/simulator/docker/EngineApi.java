@@ -43,6 +43,7 @@ public final class EngineApi implements CloudApi {
 
   private static final List<Route> ROUTES =
       List.of(
+          new Route("ReadInfo", "GET /info", call -> object("NCPU", 4, "MemTotal", 8L << 30)),
           new Route("ListNetworks", "GET /networks", call -> list(call, Networks.TYPE)),
           new Route(
               "ReadNetwork",

@@ -57,6 +57,13 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   }
 
   /**
+   * How to fill the capacity of templates; such a provider has a driver for {@link Capacity#KIND}.
+   */
+  protected Optional<TemplateCapacities<?>> capacities(C object) {
+    return Optional.empty();
+  }
+
+  /**
    * Key of the part whose deletion also deletes everything in it. Empty where the cloud has no such
    * part, or the cluster did not create it.
    *
@@ -127,11 +134,20 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
           Note.of(
               LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
-    PartPlan parts = graph.plan(desired(object, cluster, graph.parts(), snapshot));
+    // The lookups begin afterwards, so that they never delay the cluster.
+    TemplateCapacities.Plan capacities =
+        capacities(object)
+            .filter(templates -> InfraContract.isClusterProvisioned(object))
+            .map(templates -> templates.plan(snapshot, machineType(), graph.parts()))
+            .orElse(TemplateCapacities.Plan.NOTHING);
+    plan.effects(capacities.updates());
+    PartPlan parts =
+        graph.plan(desired(object, cluster, graph.parts(), snapshot), capacities.lookups());
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     boolean before = InfraContract.isClusterProvisioned(object);
-    report(object, cluster, parts, snapshot);
+    // A failed lookup is no problem of the cluster.
+    report(object, cluster, parts.without(Capacity.KIND), snapshot);
     if (!before && InfraContract.isClusterProvisioned(object)) {
       plan.because(
           Note.of(
@@ -204,7 +220,10 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
       return sighting.ownerUid().equals(object.getMetadata().getUid());
     }
     if (machineType().isInstance(change)) {
-      return Marks.deleting(object);
+      // A new machine may come from a template whose capacity is unknown.
+      return Marks.deleting(object)
+          || (capacities(object).isPresent()
+              && InfraContract.providerId(machineType().cast(change)).isEmpty());
     }
     if (change instanceof org.apache.avro.specific.SpecificRecord) {
       return change instanceof ClusterDesired

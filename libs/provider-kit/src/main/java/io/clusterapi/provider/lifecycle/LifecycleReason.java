@@ -13,6 +13,7 @@ public enum LifecycleReason implements Reason {
   MachineRequested,
   MachineReleased,
   TemplateCloned,
+  CapacityKnown,
   InfrastructureProvisioned,
   MachineProvisioned,
   MachineFailed

@@ -57,8 +57,14 @@ public final class PartGraph {
 
   /** Plans the steps from the current parts to the desired ones. */
   public PartPlan plan(DesiredParts desired) {
+    return plan(desired, List.of());
+  }
+
+  /** As {@link #plan(DesiredParts)}, with further parts that a complete plan does not wait for. */
+  public PartPlan plan(DesiredParts desired, List<PartSpec> optional) {
     Map<String, PartSpec> specs = new TreeMap<>();
     desired.parts().forEach(spec -> specs.put(spec.key(), spec));
+    optional.forEach(spec -> specs.put(spec.key(), spec));
     if (desired.complete()) {
       withdraw(
           parts.keySet().stream().filter(key -> !specs.containsKey(key)).toList(),
@@ -71,7 +77,7 @@ public final class PartGraph {
     resumeRemovals();
     boolean complete =
         desired.complete()
-            && specs.values().stream().allMatch(this::asDesired)
+            && specs.values().stream().allMatch(spec -> optional.contains(spec) || asDesired(spec))
             && parts.values().stream().noneMatch(PartState::leaving);
     return finish(specs, complete);
   }

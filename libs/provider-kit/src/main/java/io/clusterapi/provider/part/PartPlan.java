@@ -3,7 +3,9 @@ package io.clusterapi.provider.part;
 import io.clusterapi.loop.plan.Effect;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The plan for the parts of one owner.
@@ -15,6 +17,13 @@ import java.util.Optional;
  */
 public record PartPlan(
     Parts parts, List<Effect> effects, boolean complete, Optional<Instant> wakeAt) {
+
+  /** The same plan without the states of one kind of part. */
+  public PartPlan without(String kind) {
+    Map<String, PartState> others = new TreeMap<>(parts.parts());
+    others.values().removeIf(part -> part.kind().equals(kind));
+    return new PartPlan(new Parts(others), effects, complete, wakeAt);
+  }
 
   /** The parts with problems, sorted by key. */
   public List<PartState> problems() {

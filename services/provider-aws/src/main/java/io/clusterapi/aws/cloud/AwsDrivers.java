@@ -34,6 +34,7 @@ public final class AwsDrivers {
         new ListenerDriver(calls),
         new DnsDriver(blocking),
         new ImageDriver(calls),
+        new CapacityDriver(calls),
         new UserDataDriver(calls, bootstrap),
         new InstanceDriver(calls, bootstrap, clock),
         new ConsoleDriver(calls),

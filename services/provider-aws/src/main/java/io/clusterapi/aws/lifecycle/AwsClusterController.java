@@ -10,6 +10,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraContract;
+import io.clusterapi.provider.lifecycle.TemplateCapacities;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPlan;
@@ -68,6 +69,11 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   @Override
   protected DesiredParts desired(AWSCluster object, ClusterDesired cluster, Parts parts) {
     return new ClusterParts(object, cluster.getMeta().getName(), port(cluster), parts).desired();
+  }
+
+  @Override
+  protected Optional<TemplateCapacities<?>> capacities(AWSCluster object) {
+    return Optional.of(AwsCapacities.of(object));
   }
 
   private static int port(ClusterDesired cluster) {

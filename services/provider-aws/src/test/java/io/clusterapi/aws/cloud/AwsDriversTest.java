@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.lifecycle.Capacity;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,7 +20,8 @@ class AwsDriversTest {
           PartKinds.DNS,
           PartKinds.IMAGE,
           PartKinds.USER_DATA,
-          BootWatch.KIND);
+          BootWatch.KIND,
+          Capacity.KIND);
 
   @Test
   void networksAreObservedAtEveryTenthIntervalAndInstancesAtEach() {

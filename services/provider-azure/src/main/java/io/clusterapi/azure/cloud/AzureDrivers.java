@@ -23,6 +23,7 @@ public final class AzureDrivers {
     Offers offers = new Offers(calls, clock);
     all.add(new ZonesDriver(offers));
     all.add(new SizeDriver(offers));
+    all.add(new CapacityDriver(offers));
     all.add(new SerialLogDriver(calls));
     all.add(new CloudConfigDriver(credentials, secrets));
     for (ArmType type : ArmType.values()) {

@@ -12,6 +12,7 @@ import java.util.TreeSet;
  *
  * @param cpus 0 when Azure does not say
  * @param memoryGb 0 when Azure does not say
+ * @param arm whether its processors are Arm64
  * @param allowed whether the subscription may use the size in this region
  * @param zones zones in which the subscription may use it
  * @param capabilities what the size supports in the whole region
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 record OfferedSize(
     double cpus,
     double memoryGb,
+    boolean arm,
     boolean allowed,
     Set<String> zones,
     Set<Capability> capabilities,
@@ -54,6 +56,7 @@ record OfferedSize(
     return new OfferedSize(
         number(sku, "vCPUs"),
         number(sku, "MemoryGB"),
+        value(sku, "CpuArchitectureType").equalsIgnoreCase("Arm64"),
         allowed,
         zones,
         capabilities(sku),

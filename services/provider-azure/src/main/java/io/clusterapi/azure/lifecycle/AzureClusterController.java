@@ -18,6 +18,7 @@ import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.lifecycle.NamespacePermission;
+import io.clusterapi.provider.lifecycle.TemplateCapacities;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPlan;
@@ -185,6 +186,11 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
         .filter(group -> group.attribute("managed").equals("true"))
         .filter(group -> place.networkGroup().equalsIgnoreCase(place.group()))
         .map(PartState::key);
+  }
+
+  @Override
+  protected Optional<TemplateCapacities<?>> capacities(AzureCluster object) {
+    return Optional.of(AzureCapacities.of(object));
   }
 
   private static int port(ClusterDesired cluster) {

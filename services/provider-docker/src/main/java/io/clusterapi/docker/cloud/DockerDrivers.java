@@ -16,6 +16,7 @@ public final class DockerDrivers {
     return List.of(
         new NetworkDriver(engine, settings.addresses()),
         new LoadBalancerDriver(engine, images),
+        new CapacityDriver(engine),
         new VolumeDriver(engine),
         new MachineContainerDriver(engine, images),
         new BootDriver(engine, bootstrap),

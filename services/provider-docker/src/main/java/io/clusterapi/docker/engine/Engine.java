@@ -52,6 +52,11 @@ public final class Engine implements AutoCloseable {
             limiter, (action, failure) -> EngineFailures.classify(host.get(), action, failure));
   }
 
+  /** The engine's description of itself and its host. */
+  public Uni<JsonNode> readInfo() {
+    return json("describe its host", Request.of("GET", "/info"));
+  }
+
   // ---------------------------------------------------------------- networks and volumes
 
   public Uni<List<JsonNode>> listNetworks() {

@@ -15,6 +15,7 @@ import io.clusterapi.model.infrastructure.docker.DevMachine;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.lifecycle.TemplateCapacities;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPlan;
@@ -77,6 +78,11 @@ public final class DevClusterController extends InfraClusterController<DevCluste
   protected DesiredParts desired(
       DevCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     return ClusterParts.desired(object, cluster.getApiServerPort(), servers(snapshot));
+  }
+
+  @Override
+  protected Optional<TemplateCapacities<?>> capacities(DevCluster object) {
+    return Optional.of(DevCapacities.ALL);
   }
 
   // A Machine that is being deleted soon loses its etcd member, so it gets no new connections.

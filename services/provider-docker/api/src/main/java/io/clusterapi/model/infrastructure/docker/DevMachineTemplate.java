@@ -17,8 +17,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Plural("devmachinetemplates")
 @Singular("devmachinetemplate")
 @Categories(Groups.CATEGORY)
-public class DevMachineTemplate extends CustomResource<DevMachineTemplateSpec, Void>
-    implements Namespaced {
+public class DevMachineTemplate
+    extends CustomResource<DevMachineTemplateSpec, DevMachineTemplateStatus> implements Namespaced {
   /** Keeps an absent spec absent. A new empty one would be returned to clients as if declared. */
   @Override
   protected DevMachineTemplateSpec initSpec() {
@@ -26,7 +26,7 @@ public class DevMachineTemplate extends CustomResource<DevMachineTemplateSpec, V
   }
 
   @Override
-  protected Void initStatus() {
+  protected DevMachineTemplateStatus initStatus() {
     return null;
   }
 }

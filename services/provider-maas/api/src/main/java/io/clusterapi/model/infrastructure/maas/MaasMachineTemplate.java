@@ -17,7 +17,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Plural("maasmachinetemplates")
 @Singular("maasmachinetemplate")
 @Categories(Groups.CATEGORY)
-public class MaasMachineTemplate extends CustomResource<MaasMachineTemplateSpec, Void>
+public class MaasMachineTemplate
+    extends CustomResource<MaasMachineTemplateSpec, MaasMachineTemplateStatus>
     implements Namespaced {
   /** Keeps an absent spec absent. A new empty one would be returned to clients as if declared. */
   @Override
@@ -26,7 +27,7 @@ public class MaasMachineTemplate extends CustomResource<MaasMachineTemplateSpec,
   }
 
   @Override
-  protected Void initStatus() {
+  protected MaasMachineTemplateStatus initStatus() {
     return null;
   }
 }

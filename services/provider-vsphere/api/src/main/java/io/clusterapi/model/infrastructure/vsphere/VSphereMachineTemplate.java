@@ -17,7 +17,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Plural("vspheremachinetemplates")
 @Singular("vspheremachinetemplate")
 @Categories(Groups.CATEGORY)
-public class VSphereMachineTemplate extends CustomResource<VSphereMachineTemplateSpec, Void>
+public class VSphereMachineTemplate
+    extends CustomResource<VSphereMachineTemplateSpec, VSphereMachineTemplateStatus>
     implements Namespaced {
   /** Keeps an absent spec absent. A new empty one would be returned to clients as if declared. */
   @Override
@@ -26,7 +27,7 @@ public class VSphereMachineTemplate extends CustomResource<VSphereMachineTemplat
   }
 
   @Override
-  protected Void initStatus() {
+  protected VSphereMachineTemplateStatus initStatus() {
     return null;
   }
 }

@@ -53,6 +53,7 @@ final class DockerKinds {
               .plural("devmachinetemplates")
               .onlyV1Beta2()
               .specRequired()
+              .status()
               .columns(AGE)
               .build());
 

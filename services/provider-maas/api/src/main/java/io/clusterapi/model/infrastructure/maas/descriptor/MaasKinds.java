@@ -52,6 +52,7 @@ final class MaasKinds {
           entry(MaasMachineTemplate.class, Groups.INFRASTRUCTURE, OWNER)
               .plural("maasmachinetemplates")
               .onlyV1Beta1()
+              .status()
               .columns(AGE)
               .build());
 

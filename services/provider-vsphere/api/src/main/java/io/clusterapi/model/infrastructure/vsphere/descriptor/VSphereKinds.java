@@ -64,6 +64,7 @@ final class VSphereKinds {
           entry(VSphereMachineTemplate.class, Groups.INFRASTRUCTURE, OWNER)
               .plural("vspheremachinetemplates")
               .specRequired()
+              .status()
               .columns(AGE)
               .build(),
           entry(VSphereVM.class, Groups.INFRASTRUCTURE, OWNER)
