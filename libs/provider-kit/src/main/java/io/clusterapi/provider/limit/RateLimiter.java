@@ -56,9 +56,10 @@ public final class RateLimiter {
   }
 
   /**
-   * A limiter without buckets, for a cloud without limits such as a simulated one. With EC2's limit
-   * of two instances a second, 100 clusters of two machines would take 100 s whatever else they
-   * cost. If the cloud itself throttles, calls wait here too.
+   * A limiter that holds no call back, for a cloud without limits such as a simulated one. With
+   * EC2's limit of two instances a second, 100 clusters of two machines would take 100 s whatever
+   * else they cost. After the cloud has throttled, the bucket paces those calls until it is full
+   * again.
    */
   public static RateLimiter lifted(ScheduledExecutorService scheduler, Clock clock) {
     return new RateLimiter(scheduler, clock, true, () -> Uni.createFrom().voidItem());
@@ -140,7 +141,7 @@ public final class RateLimiter {
   }
 
   private Uni<Void> token(Key key) {
-    if (lifted) {
+    if (lifted && !isRecovering(key)) {
       return Uni.createFrom().voidItem();
     }
     Bucket bucket = bucket(key);
@@ -148,6 +149,12 @@ public final class RateLimiter {
       return Uni.createFrom().voidItem();
     }
     return Uni.createFrom().completionStage(() -> bucket.asScheduler().consume(1, scheduler));
+  }
+
+  /** Whether the bucket has not filled up since the cloud throttled. */
+  private boolean isRecovering(Key key) {
+    return buckets.computeIfPresent(key, (same, bucket) -> isFull(key, bucket) ? null : bucket)
+        != null;
   }
 
   private Bucket bucket(Key key) {
