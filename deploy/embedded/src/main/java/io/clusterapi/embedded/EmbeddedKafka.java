@@ -196,6 +196,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
             Map.entry("log.cleaner.dedupe.buffer.size", "8388608"));
     Properties properties = new Properties();
     properties.putAll(keys);
+    properties.putAll(settings.properties());
     properties.putAll(settings.clients().properties());
     settings
         .clients()

@@ -37,6 +37,18 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     return start(settings, Unprivileged.choose());
   }
 
+  /**
+   * The command that runs a program of PostgreSQL, such as {@code initdb}, for a test that sets up
+   * servers of its own. It gives the folder to the user that the program runs as.
+   */
+  public static List<String> program(String name, Path folder) {
+    Unprivileged way = Unprivileged.choose();
+    way.own(folder);
+    List<String> command = new ArrayList<>(way.prefix());
+    command.add(PostgresProgram.unpacked(CacheFolder.locate()).resolve("bin/" + name).toString());
+    return command;
+  }
+
   static EmbeddedPostgres start(PostgresSettings settings, Unprivileged way) {
     return onPort(
         settings.port(), "PostgreSQL", settings.portSetting(), port -> start(settings, way, port));

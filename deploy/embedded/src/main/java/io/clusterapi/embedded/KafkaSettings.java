@@ -2,6 +2,7 @@ package io.clusterapi.embedded;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * How to run the broker.
@@ -13,6 +14,7 @@ import java.nio.file.Path;
  * @param port the port to serve, 0 for any free one
  * @param portSetting the key with which a user chooses another port, empty when there is none
  * @param clients how clients reach the broker
+ * @param properties the broker's properties that differ from those of a single broker
  * @param heapMegabytes the JVM's largest heap
  * @param endsWithThisJvm whether the broker ends when this JVM ends, however that happens
  */
@@ -25,6 +27,7 @@ public record KafkaSettings(
     int port,
     String portSetting,
     ClientListener clients,
+    Map<String, String> properties,
     int heapMegabytes,
     boolean endsWithThisJvm)
     implements KafkaSettingsBuilder.With {
@@ -40,6 +43,7 @@ public record KafkaSettings(
         0,
         "",
         ClientListener.PLAINTEXT,
+        Map.of(),
         256,
         true);
   }

@@ -21,7 +21,7 @@ import org.awaitility.Awaitility;
  * A second process of a service of the stack: the same program with the same settings, at a port of
  * its own.
  */
-final class Standby implements AutoCloseable {
+public final class Standby implements AutoCloseable {
   private final Process process;
   private final int port;
   private final HttpClient http = HttpClient.newHttpClient();
@@ -32,7 +32,7 @@ final class Standby implements AutoCloseable {
   }
 
   /** Starts it and waits until it counts as ready. */
-  static Standby start(LocalStack local, Component component) throws IOException {
+  public static Standby start(LocalStack local, Component component) throws IOException {
     Path first = Path.of("/proc", Long.toString(local.pid(component)));
     int port = Ports.free();
     ProcessBuilder builder =
@@ -73,7 +73,7 @@ final class Standby implements AutoCloseable {
             () -> http.send(metrics, BodyHandlers.ofString()).body().contains("capi_leading 1.0"));
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 

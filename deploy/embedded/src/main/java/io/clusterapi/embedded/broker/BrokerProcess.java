@@ -30,6 +30,9 @@ public final class BrokerProcess {
   /** Begins the keys of users that are written into a new data folder; the value is a password. */
   private static final String SCRAM_USER = "format.scram.";
 
+  /** The brokers of one cluster format their folders with the same id. */
+  private static final String CLUSTER_ID = "format.cluster.id";
+
   private BrokerProcess() {}
 
   /**
@@ -106,7 +109,7 @@ public final class BrokerProcess {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     try (PrintStream print = new PrintStream(said, true, StandardCharsets.UTF_8)) {
       new Formatter()
-          .setClusterId(Uuid.randomUuid().toString())
+          .setClusterId(properties.getProperty(CLUSTER_ID, Uuid.randomUuid().toString()))
           .setNodeId(Integer.parseInt(properties.getProperty("node.id")))
           .setControllerListenerName(properties.getProperty("controller.listener.names"))
           .setMetadataLogDirectory(folder)
