@@ -844,6 +844,10 @@ components:
                 - Reference
               doc: The infrastructure object.
               default: null
+            - name: topologyVersion
+              type: string
+              doc: spec.topology.version; empty for a Cluster without a class.
+              default: ""
     ClusterObserved:
       name: io.clusterapi.events.ClusterObserved
       title: ClusterObserved
@@ -1074,6 +1078,12 @@ components:
                       doc: Generation this was computed from.
                       default: 0
               doc: Conditions.
+              default: []
+            - name: controlPlaneUpgradePlan
+              type:
+                type: array
+                items: string
+              doc: "The versions that a topology's control plane still goes through, in order."
               default: []
     WorkloadObserved:
       name: io.clusterapi.events.WorkloadObserved

@@ -120,7 +120,7 @@ class EventCodecTest {
   @Test
   void aRecordOfAnOlderSchemaGetsCurrentDefaults() throws IOException {
     Schema today = ReleasedSchemas.schemaOf(ClusterDesired.class);
-    Schema older = without(today, Set.of("paused", "serviceDomain", "podCidrs"));
+    Schema older = without(today, Set.of("paused", "serviceDomain", "podCidrs", "topologyVersion"));
     EventCodec reader = new EventCodec(store(older));
     GenericData.Record written = new GenericData.Record(older);
     written.put("meta", meta(older.getField("meta").schema()));
@@ -136,6 +136,7 @@ class EventCodecTest {
     assertThat(cluster.getPaused()).isFalse();
     assertThat(cluster.getServiceDomain()).isEmpty();
     assertThat(cluster.getPodCidrs()).isEmpty();
+    assertThat(cluster.getTopologyVersion()).isEmpty();
   }
 
   @Test

@@ -48,6 +48,7 @@ public final class ClusterEvents {
             network == null || network.serviceDomain == null ? "" : network.serviceDomain)
         .setControlPlaneRef(reference(spec.controlPlaneRef))
         .setInfrastructureRef(reference(spec.infrastructureRef))
+        .setTopologyVersion(spec.topology == null ? "" : spec.topology.version)
         .build();
   }
 
@@ -80,7 +81,14 @@ public final class ClusterEvents {
                     .toList())
         .setDeletionStage(ClusterDeletion.stage(cluster))
         .setConditions(Metas.conditions(status.conditions))
+        .setControlPlaneUpgradePlan(upgradePlan(status))
         .build();
+  }
+
+  private static List<String> upgradePlan(ClusterStatus status) {
+    return status.controlPlane == null || status.controlPlane.upgradePlan == null
+        ? List.of()
+        : status.controlPlane.upgradePlan.stream().map(step -> step.version).toList();
   }
 
   private static Endpoint endpoint(APIEndpoint endpoint) {

@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.planning;
 
+import io.clusterapi.loop.plan.TopologyVersions;
 import io.clusterapi.model.conditions.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
@@ -76,7 +77,14 @@ final class Preflight {
     if (!scope.connected()) {
       blockers.add("the workload cluster cannot be reached");
     }
+    findPendingVersion(scope)
+        .ifPresent(version -> blockers.add("waiting for the topology's upgrade to " + version));
     return blockers;
+  }
+
+  /** The version of the Cluster's topology, while the upgrade to it has not begun. */
+  static Optional<String> findPendingVersion(ControlPlaneScope scope) {
+    return TopologyVersions.findPending(scope.snapshot(), scope.object().getSpec().version);
   }
 
   /** Type and message of a condition; its reason where it has no message. */

@@ -206,7 +206,9 @@ final class Remediation {
                   + inProgress(scope).map(RemediationData::machine).orElse("")
                   + " was made"));
     }
-    return retryObjection(machine, scope)
+    return Preflight.findPendingVersion(scope)
+        .map(version -> Objection.deferred("Waiting for the topology's upgrade to " + version))
+        .or(() -> retryObjection(machine, scope))
         .or(() -> scope.initialized() ? stabilityObjection(scope) : Optional.empty());
   }
 

@@ -123,6 +123,8 @@ final class FakeCluster {
   boolean kubeadmConfig;
   DeletionStage stage = DeletionStage.NONE;
   private int taken;
+  private String topologyVersion = "";
+  private List<String> upgradePlan = List.of();
 
   FakeCluster(int replicas) {
     KubeadmControlPlane controlPlane = new KubeadmControlPlane();
@@ -444,6 +446,12 @@ final class FakeCluster {
 
   // ---- what the neighbours publish
 
+  void setTopology(String version, String... plan) {
+    topologyVersion = version;
+    upgradePlan = List.of(plan);
+    publishCluster();
+  }
+
   private void publishCluster() {
     Instant deletedAt = stage == DeletionStage.NONE ? null : table.now;
     table.see(
@@ -451,6 +459,7 @@ final class FakeCluster {
         "c1",
         ClusterDesired.newBuilder()
             .setMeta(meta("Cluster", "c1", "cluster-uid", deletedAt))
+            .setTopologyVersion(topologyVersion)
             .setControlPlaneRef(
                 Reference.newBuilder()
                     .setApiGroup("controlplane.cluster.x-k8s.io")
@@ -467,6 +476,7 @@ final class FakeCluster {
             .setControlPlaneEndpoint(Endpoint.newBuilder().setHost("h").setPort(6443).build())
             .setFailureDomains(List.of(domain("a"), domain("b"), domain("c")))
             .setDeletionStage(stage)
+            .setControlPlaneUpgradePlan(upgradePlan)
             .build());
     publishWorkers();
   }

@@ -62,6 +62,35 @@ class RemediationTest {
   }
 
   @Test
+  void aMachineIsNotReplacedUntilTheUpgradeToTheTopologysVersionHasBegun() {
+    FakeCluster cluster = grown(3);
+    cluster.setTopology("v1.99.0");
+    String victim = mark(cluster, 1);
+    play(cluster);
+    assertThat(cluster.machines).containsKey(victim);
+    assertThat(said(cluster, victim).getMessage()).contains("upgrade to v1.99.0");
+
+    cluster.setTopology("v1.99.0", "v1.98.0", "v1.99.0");
+    play(cluster);
+    assertThat(cluster.machines).hasSize(3).doesNotContainKey(victim);
+  }
+
+  @Test
+  void theControlPlaneDoesNotGrowUntilItHasTheTopologysVersion() {
+    FakeCluster cluster = grown(1);
+    cluster.setTopology("v1.99.0");
+    cluster.change(spec -> spec.replicas = 3);
+    play(cluster);
+    assertThat(cluster.machines).hasSize(1);
+    assertThat(Conditions.message(cluster.controlPlane().getStatus().conditions, "ScalingUp"))
+        .contains("upgrade to v1.99.0");
+
+    cluster.setTopology(cluster.controlPlane().getSpec().version);
+    play(cluster);
+    assertThat(cluster.machines).hasSize(3);
+  }
+
+  @Test
   void theOnlyMachineOfAnInitializedClusterStays() {
     FakeCluster cluster = grown(1);
     String only = mark(cluster, 0);

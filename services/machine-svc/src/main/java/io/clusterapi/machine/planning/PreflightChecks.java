@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.TopologyVersions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -65,6 +66,10 @@ final class PreflightChecks {
   private static Optional<String> instability(
       ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
     String name = controlPlane.getMeta().getKind() + " " + controlPlane.getMeta().getName();
+    Optional<String> pending = TopologyVersions.findPending(snapshot, controlPlane.getVersion());
+    if (pending.isPresent()) {
+      return Optional.of(name + " waits for its upgrade to " + pending.get());
+    }
     if (controlPlane.getReplicas() == 0) {
       // A managed control plane has no Machines to wait for.
       boolean initialized =

@@ -162,6 +162,28 @@ class PreflightChecksTest {
     assertThat(world.machines()).as("without a topology").hasSize(3);
   }
 
+  @Test
+  void workersWaitUntilTheUpgradeToTheTopologysVersionHasBegun() {
+    controlPlane("v1.34.0");
+    member("v1.34.0");
+    Meta meta = World.meta("Cluster", World.CLUSTER, World.CLUSTER_UID, null);
+    world.cluster.publish(
+        ClusterDesired.newBuilder().setMeta(meta).setTopologyVersion("v1.36.0").build());
+    workers(null);
+    assertThat(world.machines()).hasSize(1);
+    assertThat(scalingUp()).contains("kcp waits for its upgrade to v1.36.0", "ControlPlaneIsStable");
+
+    ClusterObserved planned =
+        ClusterObserved.newBuilder()
+            .setMeta(meta)
+            .setControlPlaneUpgradePlan(List.of("v1.35.0", "v1.36.0"))
+            .build();
+    world.cluster.publish(planned);
+    react(planned);
+
+    assertThat(world.machines()).as("at a step of the upgrade").hasSize(3);
+  }
+
   private void workers(String skipped) {
     MachineDeployment deployment = World.deployment(2, "null");
     Objects.setAnnotation(deployment, Labels.SKIP_PREFLIGHT, skipped);
