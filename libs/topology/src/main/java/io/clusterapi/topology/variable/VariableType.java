@@ -72,9 +72,9 @@ public final class VariableType {
         .forEach((place, child) -> visitSchemas(child, path + place, visitor));
   }
 
-  /** Checks the default and the enum of a schema against that schema. */
+  /** Checks the default, the enum and the example of a schema against that schema. */
   private static List<FieldError> checkOwnValues(JsonNode schema, String path, Budget budget) {
-    if (!schema.has("default") && !schema.has("enum")) {
+    if (!schema.has("default") && !schema.has("enum") && !schema.has("example")) {
       return List.of();
     }
     VariableType type = new VariableType(schema, budget);
@@ -82,6 +82,9 @@ public final class VariableType {
     type.withDefaults(Optional.empty())
         .ifPresent(
             value -> errors.addAll(type.validate(value, Optional.empty(), path + ".default")));
+    if (schema.has("example")) {
+      errors.addAll(type.validateSchema(schema.get("example"), path + ".example"));
+    }
     for (int i = 0; i < schema.path("enum").size(); i++) {
       errors.addAll(type.validateSchema(schema.get("enum").get(i), path + ".enum[" + i + "]"));
     }

@@ -122,6 +122,7 @@ class VariablesTest {
         "{type: string, pattern: '('} | .pattern",
         "{type: integer, default: a} | .default",
         "{type: integer, enum: [a]} | .enum[0]",
+        "{type: integer, example: a} | .example",
         "{type: string, pattern: '(a{1000}){1000}'} | .pattern",
         "{type: object, properties: {a: {type: integer, minimum: 8, default: 4}}} | .properties[a].default",
         "{type: object, properties: {a: {type: string}}, x-kubernetes-validations: [{rule: 'has(self.b)'}]} | .x-kubernetes-validations[0].rule",
