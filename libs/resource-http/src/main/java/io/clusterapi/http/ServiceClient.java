@@ -194,10 +194,20 @@ public class ServiceClient {
 
   /** Applies the fields of an object by force, and returns the whole object. */
   public Uni<ObjectNode> apply(Kind kind, ObjectNode object, String fieldManager) {
+    return sendApply(kind, object, fieldManager, "");
+  }
+
+  /** Returns the object that {@link #apply} would store. */
+  public Uni<ObjectNode> previewApply(Kind kind, ObjectNode object, String fieldManager) {
+    return sendApply(kind, object, fieldManager, "&dryRun=All");
+  }
+
+  private Uni<ObjectNode> sendApply(
+      Kind kind, ObjectNode object, String fieldManager, String options) {
     JsonNode metadata = object.path("metadata");
     Target target =
         new Target(kind, metadata.path("namespace").asText(), metadata.path("name").asText());
-    String query = "?force=true&fieldManager=" + encode(fieldManager);
+    String query = "?force=true&fieldManager=" + encode(fieldManager) + options;
     return call(target, HttpMethod.PATCH, query, object, 200, 201).map(Reply::body);
   }
 

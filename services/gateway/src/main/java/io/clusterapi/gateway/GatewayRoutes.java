@@ -16,6 +16,7 @@ import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.ReferenceRights;
+import io.clusterapi.gateway.reference.TopologyWriters;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
 import io.clusterapi.model.Kinds;
@@ -81,7 +82,11 @@ public class GatewayRoutes {
                 vertx,
                 authentication,
                 authorization,
-                checkReferences ? List.of(new ReferenceRights(authorization, naming)) : List.of(),
+                checkReferences
+                    ? List.of(
+                        new ReferenceRights(authorization, naming),
+                        new TopologyWriters(authorization))
+                    : List.of(),
                 connections.owners(),
                 connections.forwarding(),
                 namespaces,

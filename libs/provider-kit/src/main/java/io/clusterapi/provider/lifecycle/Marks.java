@@ -1,6 +1,7 @@
 package io.clusterapi.provider.lifecycle;
 
 import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.model.UsedSecrets;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ public final class Marks {
   public static final String CLONED_FROM_GROUP_KIND = "cluster.x-k8s.io/cloned-from-groupkind";
 
   /** Name of the Secret with the bootstrap data of the machine. */
-  public static final String DATA_SECRET = "capi.clusterapi.io/bootstrap-data-secret";
+  public static final String DATA_SECRET = UsedSecrets.BOOTSTRAP_DATA;
 
   /** The requested failure domain of the machine. */
   public static final String FAILURE_DOMAIN = "capi.clusterapi.io/failure-domain";

@@ -23,6 +23,7 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.SecretRestriction;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
@@ -98,7 +99,7 @@ class ApplyTopology implements OperationHandler {
                                   () ->
                                       OperationFailure.terminal(
                                           "ClusterClassMissing", "the ClusterClass is gone")))
-                  .chain(found -> apply(request, cluster.get(), found.getSpec()));
+                  .chain(found -> apply(request, cluster.get(), found));
             });
   }
 
@@ -110,7 +111,8 @@ class ApplyTopology implements OperationHandler {
   }
 
   private Uni<OperationResult> apply(
-      TopologyRequest request, Cluster cluster, ClusterClassSpec spec) {
+      TopologyRequest request, Cluster cluster, ClusterClass clusterClass) {
+    ClusterClassSpec spec = clusterClass.getSpec();
     return Uni.createFrom()
         .deferred(
             () ->
@@ -118,7 +120,8 @@ class ApplyTopology implements OperationHandler {
                     .all()
                     .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
                     .asTuple())
-        .chain(read -> planAndApply(request, cluster, spec, read.getItem1(), read.getItem2()))
+        .chain(
+            read -> planAndApply(request, cluster, clusterClass, read.getItem1(), read.getItem2()))
         .onFailure(TopologyFailure.class)
         .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()))
         .onFailure(ServiceClient.Failure.class)
@@ -128,18 +131,42 @@ class ApplyTopology implements OperationHandler {
   private Uni<OperationResult> planAndApply(
       TopologyRequest request,
       Cluster cluster,
-      ClusterClassSpec spec,
+      ClusterClass clusterClass,
       Map<TemplateKey, ObjectNode> templates,
       List<ObjectNode> before) {
     plans.increment();
+    List<ObjectNode> inputs =
+        new ArrayList<>(List.of(Mapper.toTree(cluster), Mapper.toTree(clusterClass)));
+    inputs.addAll(templates.values());
     return threads
         .run(
             request.namespace(),
-            () -> TopologyPlanner.plan(cluster, spec, templates, CurrentTopology.of(before)))
+            () ->
+                TopologyPlanner.plan(
+                    cluster, clusterClass.getSpec(), templates, CurrentTopology.of(before)))
+        .call(plan -> checkSecrets(plan, inputs, before))
         .chain(
             plan ->
                 applyPlan(plan, request.namespace())
                     .chain(after -> summarize(request, plan, before, after)));
+  }
+
+  /** Fails before any object is applied, if the plan uses a Secret beyond its writers' rights. */
+  private Uni<Void> checkSecrets(
+      TopologyPlan plan, List<ObjectNode> inputs, List<ObjectNode> before) {
+    List<Uni<ObjectNode>> checks = new ArrayList<>();
+    SecretRestriction.find(inputs)
+        .ifPresent(
+            restriction -> {
+              for (ObjectNode object : restriction.selectGuarded(plan)) {
+                Kind kind = CurrentTopology.kind(object.path("kind").asText());
+                checks.add(
+                    objects
+                        .previewApply(kind, object, TopologyLabels.MANAGER)
+                        .invoke(planned -> restriction.requireUnchanged(planned, before)));
+              }
+            });
+    return joinAll(checks).replaceWithVoid();
   }
 
   /**

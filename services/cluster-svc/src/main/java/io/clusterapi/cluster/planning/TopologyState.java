@@ -8,6 +8,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
@@ -111,7 +112,9 @@ public record TopologyState(
         .properties()
         .forEach(field -> parts.put("spec.topology." + field.getKey(), hash(field.getValue())));
     ClusterClassSpec used = ClassInUse.of(cluster, clusterClass.getSpec());
-    parts.put("ClusterClass " + clusterClass.getMetadata().getName(), hash(used));
+    parts.put(
+        "ClusterClass " + clusterClass.getMetadata().getName(),
+        hash(used) + restriction(clusterClass.getMetadata().getAnnotations()));
     for (TemplateKey template : TemplateKey.all(used)) {
       parts.put(
           template.kind() + " " + template.name(),
@@ -121,10 +124,18 @@ public record TopologyState(
                   ResourceChanged.class,
                   template.kind(),
                   template.name())
-              .map(view -> hash(List.of(view.getDigest(), sorted(view.getMeta().getLabels()))))
+              .map(
+                  view ->
+                      hash(List.of(view.getDigest(), sorted(view.getMeta().getLabels())))
+                          + restriction(view.getMeta().getAnnotations()))
               .orElse("none"));
     }
     return parts;
+  }
+
+  /** A plan that the mark of a restricted writer has stopped is due again when the mark goes. */
+  private static String restriction(Map<String, String> annotations) {
+    return sorted(annotations).containsKey(UsedSecrets.RESTRICTED_BY) ? " restricted" : "";
   }
 
   /** A hash of the facts that an upgrade, a rollout or a deletion waits for. */

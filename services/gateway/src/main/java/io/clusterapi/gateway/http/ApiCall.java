@@ -7,6 +7,7 @@ import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -46,6 +47,12 @@ public record ApiCall(
 
   public boolean mayCreate() {
     return path.subresource().isEmpty() && (method.equals("POST") || isApply());
+  }
+
+  /** Whether this creates or changes an object or its status, and not only its scale. */
+  public boolean storesWholeObject() {
+    return List.of("POST", "PUT", "PATCH").contains(method)
+        && List.of("", "status").contains(path.subresource());
   }
 
   public boolean isDryRun() {

@@ -1,5 +1,7 @@
 package io.clusterapi.gateway.reference;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.access.Right;
@@ -7,13 +9,16 @@ import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.http.ApiCall;
 import io.clusterapi.gateway.http.UserReview;
 import io.clusterapi.gateway.http.WriteReview;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.conversion.Conversion;
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Lets a user name only the Secrets and ConfigMaps that the user may read. The services read them
@@ -22,6 +27,9 @@ import java.util.Set;
  */
 public final class ReferenceRights implements UserReview {
   private static final int MAX_REFERENCES = 1_000;
+  private static final Map<String, String> MANAGED_FIELDS =
+      Map.of(
+          "Machine", "/spec/bootstrap/dataSecretName", "KubeadmConfig", "/status/dataSecretName");
 
   private final Authorization authorization;
   private final NamedSources naming;
@@ -36,28 +44,33 @@ public final class ReferenceRights implements UserReview {
   public Future<Optional<WriteReview>> find(ApiCall write) {
     Kind kind = write.kind();
     // A Cluster finds its certificates by its own name, and gives their contents to nobody else.
-    if (!List.of("POST", "PUT", "PATCH").contains(write.method())
-        || !write.path().subresource().isEmpty()
-        || kind.kind().equals("Cluster")
-        || !NamedSources.namesSources(kind)) {
+    boolean namesInSpec = UsedSecrets.canBeNamedBy(kind) && !kind.kind().equals("Cluster");
+    if (!write.storesWholeObject() || !(namesInSpec || findManagedField(kind).isPresent())) {
       return Future.succeededFuture(Optional.empty());
     }
     // Only the kinds of providers can name another namespace.
-    String namespace = ProviderCatalog.of(kind.owner()).isPresent() ? "" : write.namespace();
+    String namespace =
+        namesInSpec && ProviderCatalog.of(kind.owner()).isPresent() ? "" : write.namespace();
     return authorization
-        .allows(write.user(), toRight(new Source(Source.SECRET, namespace, "")))
+        .allows(write.user(), Source.secret(namespace, "").rightToRead())
         .compose(
             secrets ->
                 secrets && kind.kind().equals("ClusterResourceSet")
                     ? authorization.allows(
-                        write.user(), toRight(new Source(Source.CONFIG_MAP, namespace, "")))
+                        write.user(), new Source(Source.CONFIG_MAP, namespace, "").rightToRead())
                     : Future.succeededFuture(secrets))
         .map(all -> all ? Optional.empty() : Optional.of(new Review()));
   }
 
-  private static Right toRight(Source source) {
-    return new Right(
-        "get", "", "v1", source.kind().plural(), "", source.namespace(), source.name());
+  /**
+   * The field in which a service records the Secret with a machine's bootstrap data. A user needs
+   * the right only to put another name there.
+   */
+  private static Optional<String> findManagedField(Kind kind) {
+    if (kind.group().equals(Groups.INFRASTRUCTURE) && kind.namespaced()) {
+      return Optional.of("/metadata/annotations/" + UsedSecrets.BOOTSTRAP_DATA.replace("/", "~1"));
+    }
+    return Optional.ofNullable(MANAGED_FIELDS.get(kind.kind()));
   }
 
   private final class Review implements WriteReview {
@@ -68,25 +81,38 @@ public final class ReferenceRights implements UserReview {
 
     @Override
     public Future<Void> validate(Change change) {
+      Kind kind = change.call().kind();
       ObjectNode object = toComparable(change.object());
-      if (change.oldObject() != null
-          && object.path("spec").equals(toComparable(change.oldObject()).path("spec"))) {
-        return Future.succeededFuture();
+      JsonNode old =
+          change.oldObject() == null ? MissingNode.getInstance() : toComparable(change.oldObject());
+      Map<Source, String> fields = new HashMap<>();
+      if (!object.path("spec").equals(old.path("spec"))) {
+        naming.of(kind, object).forEach(source -> fields.put(source, "spec"));
       }
-      Set<Source> sources = naming.of(change.call().kind(), object);
-      if (sources.size() > MAX_REFERENCES) {
+      findManagedField(kind)
+          .filter(field -> !object.at(field).equals(old.at(field)))
+          .filter(field -> !object.at(field).asText().isEmpty())
+          .ifPresent(
+              field ->
+                  fields.put(
+                      Source.secret(change.call().namespace(), object.at(field).asText()),
+                      field.substring(1).replace('/', '.').replace("~1", "/")));
+      if (fields.size() > MAX_REFERENCES) {
         return Future.failedFuture(
             change.forbid(
                 "spec names %d Secrets and ConfigMaps, at most %d are allowed"
-                    .formatted(sources.size(), MAX_REFERENCES)));
+                    .formatted(fields.size(), MAX_REFERENCES)));
       }
-      List<Future<Void>> checks = sources.stream().map(source -> check(change, source)).toList();
+      List<Future<Void>> checks =
+          fields.entrySet().stream()
+              .map(named -> check(change, named.getValue(), named.getKey()))
+              .toList();
       return Future.all(checks).mapEmpty();
     }
 
-    private Future<Void> check(Change change, Source source) {
+    private Future<Void> check(Change change, String field, Source source) {
       User user = change.call().user();
-      Right right = toRight(source);
+      Right right = source.rightToRead();
       String remedy =
           user.ofHost()
               ? "a role with that right"
@@ -99,8 +125,8 @@ public final class ReferenceRights implements UserReview {
                       ? Future.succeededFuture()
                       : Future.failedFuture(
                           change.forbid(
-                              "spec names %s, but %s; the user needs %s"
-                                  .formatted(source, right.refusal(user), remedy))));
+                              "%s names %s, but %s; the user needs %s"
+                                  .formatted(field, source, right.refusal(user), remedy))));
     }
 
     /** The object in the storage version, without its replicas. */

@@ -1,10 +1,12 @@
 package io.clusterapi.gateway.reference;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.gateway.access.Right;
 import io.clusterapi.gateway.http.ApiPaths;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.UsedObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 
@@ -21,6 +23,11 @@ public record Source(Kind kind, String namespace, String name) {
         kind, object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText());
   }
 
+  static Source of(UsedObject used) {
+    return new Source(
+        used.kind().equals(CONFIG_MAP.kind()) ? CONFIG_MAP : SECRET, used.namespace(), used.name());
+  }
+
   public static Source secret(String namespace, String name) {
     return new Source(SECRET, namespace, name);
   }
@@ -31,6 +38,11 @@ public record Source(Kind kind, String namespace, String name) {
 
   public String clusterOfKubeconfig() {
     return name.substring(0, name.length() - KUBECONFIG.length());
+  }
+
+  /** The right to read this source; with an empty name, to read all of the namespace. */
+  Right rightToRead() {
+    return new Right("get", "", "v1", kind.plural(), "", namespace, name);
   }
 
   public ApiPath collection() {

@@ -21,6 +21,7 @@ import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.gateway.session.SignIn;
 import io.clusterapi.gateway.session.SignInSettings;
 import io.clusterapi.gateway.session.VisibleNamespaces;
+import io.clusterapi.gateway.reference.TopologyWriters;
 import io.clusterapi.gateway.tls.AnyClientCertificate;
 import io.clusterapi.gateway.tls.ServingCertificate;
 import io.clusterapi.http.InternalToken;
@@ -194,7 +195,9 @@ final class GatewayServer implements AutoCloseable {
                 vertx,
                 authentication,
                 authorization,
-                List.of(new ReferenceRights(authorization, new NamedSources(Map.of()))),
+                List.of(
+                    new ReferenceRights(authorization, new NamedSources(Map.of())),
+                    new TopologyWriters(authorization)),
                 known,
                 forwarding,
                 namespaces,

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.host.HostGroups;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.UsedSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The gateway behind the API server of a host cluster, which passes on its users' requests. */
 class HostApiTest {
+  private static final String DEFAULT_CLUSTERS =
+      "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusters";
   private static final String CLUSTERS =
       "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusters";
 
@@ -277,6 +280,51 @@ class HostApiTest {
     host.define("fleets.addons.cluster.x-k8s.io", "v1alpha3");
 
     await().until(() -> as("a", "GET", sets.formatted("v1beta1"), masters).code() == 200);
+  }
+
+  @Test
+  void onlyAReaderOfSecretsRemovesTheMarkOfARestrictedWriter() {
+    host.allowed.addAll(
+        List.of(
+            "eve create clusters default",
+            "eve patch clusters default",
+            "ada patch clusters default",
+            "ada get secrets default"));
+    host.send(
+        "POST", "/api/v1/namespaces", "apiVersion: v1\nkind: Namespace\nmetadata: {name: default}");
+    String cluster =
+        """
+        apiVersion: cluster.x-k8s.io/v1beta2
+        kind: Cluster
+        metadata: {name: marked}
+        spec: {topology: {classRef: {name: c}, version: v1.34.6, controlPlane: {replicas: 1}}}
+        """;
+    String unmark = "{'metadata':{'annotations':null}}";
+    aggregator.send("POST", DEFAULT_CLUSTERS, null, cluster, "X-Remote-User", "eve");
+
+    assertThat(patchAndReadMark("eve", unmark)).isEqualTo("eve");
+    assertThat(patchAndReadMark("ada", unmark)).isEmpty();
+    assertThat(patchAndReadMark("eve", "{'spec':{'topology':{'controlPlane':{'replicas':3}}}}"))
+        .isEmpty();
+    assertThat(patchAndReadMark("eve", "{'metadata':{'labels':{'a':'b'}}}")).isEqualTo("eve");
+    assertThat(patchAndReadMark("ada", unmark)).isEmpty();
+    assertThat(patchAndReadMark("eve", "{'spec':{'topology':{'version':'v1.34.7'}}}"))
+        .isEqualTo("eve");
+  }
+
+  private String patchAndReadMark(String user, String patch) {
+    GatewayClient.Reply reply =
+        aggregator.send(
+            "PATCH",
+            DEFAULT_CLUSTERS + "/marked",
+            null,
+            patch.replace('\'', '"'),
+            "X-Remote-User",
+            user,
+            "Content-Type",
+            ApiCall.MERGE_PATCH);
+    assertThat(reply.code()).as(reply.message()).isEqualTo(200);
+    return reply.body().at("/metadata/annotations").path(UsedSecrets.RESTRICTED_BY).asText();
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.UsedSecrets;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ class NamedSourcesTest {
     assertThat(
             naming
                 .of(
-                    NamedSources.KINDS.stream()
+                    UsedSecrets.KINDS.stream()
                         .filter(known -> known.kind().equals(kind))
                         .findFirst()
                         .orElseThrow(),

@@ -18,6 +18,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.UsedSecrets;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,37 +31,81 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Walks the schemas of all kinds for fields that may name a Secret or ConfigMap. */
+/** Walks every field of every kind for references, and compares them with checks and manual. */
 class ReferenceRightsTest {
   private static final Pattern SUSPECT =
-      Pattern.compile("(?i).*(secret|configmap|identityRef|^resources$).*");
+      Pattern.compile(
+          "(?i:.*(secret|configmap|identit|namespace|credential).*)|resources|.*(Refs?|Reference)");
 
-  /** Suspect fields that name no Secret or ConfigMap of the management plane. */
-  private static final Pattern HARMLESS =
+  /** References that need no right to read a Secret. The manual says who may use each. */
+  private static final Pattern OTHER_REFERENCES =
+      Pattern.compile(
+          String.join(
+              "|",
+              // Identities, whose allowedNamespaces the provider checks.
+              "(AWS|Azure)\\w+ .*/(identityRef|sourceIdentityRef)",
+              // A class, whose annotation cluster-svc checks.
+              "Cluster .*/classRef",
+              // Objects of the same namespace: these fields cannot name another.
+              ".*/(configRef|controlPlaneRef|infrastructureRef|templateRef)"));
+
+  /** Suspect fields that give access to no object of the management plane. */
+  private static final Pattern NO_REFERENCES =
       Pattern.compile(
           String.join(
               "|",
               // Objects of the workload cluster.
               ".*/extraEnvs/0/valueFrom/.*",
-              // Settings for AWS Secrets Manager.
+              ".*/status/nodeRefs?",
+              "MachineDrainRule .*/namespaceSelector",
+              // Settings and objects of the cloud, which the cluster's identity must be allowed.
               "AWSMachine(Template)? .*/cloudInit/.*",
-              // Identities, whose allowedNamespaces the provider checks.
-              "(AWS|Azure)\\w+ .*/(identityRef|sourceIdentityRef)",
-              // A record of the past, and the limits of a virtual machine.
-              "ClusterResourceSetBinding .*",
-              "VSphere(Machine|MachineTemplate|VM) .*/resources"));
+              "Azure\\w+ .*/(identity|systemAssignedIdentityRole|userAssignedIdentities)",
+              "VSphere(Machine|MachineTemplate|VM) .*/(resources|taskRef|vmRef)",
+              // An identity's own list of its users.
+              "\\w+Identity /spec/allowedNamespaces",
+              // No service reads the named object.
+              "AzureClusterIdentity /spec/userAssignedIdentityCredentials.*",
+              "DevCluster(Template)? .*/customHAProxyConfigTemplateRef",
+              "VSphereVM /spec/bootstrapRef",
+              "ClusterResourceSetBinding .*"));
+
+  private static final String ADVICE =
+      """
+      this field may be a reference. If it names a Secret or ConfigMap that a service reads, \
+      enter it in UsedSecrets (core kinds) or in usedSecrets() of the provider's descriptor, \
+      and in the table "References" of docs/guide/api.md. Otherwise enter it with the reason in \
+      OTHER_REFERENCES or NO_REFERENCES of this test\
+      """;
 
   private static final User READER = new User("reader", "", List.of());
   private static final User WRITER = new User("writer", "", List.of());
 
   @TempDir static Path folder;
   private static ReferenceRights rights;
+  private static List<Field> references;
+
+  @BeforeAll
+  static void findReferences() throws IOException {
+    references = new ArrayList<>();
+    for (Kind kind : Kinds.all().stream().filter(any -> !any.group().isEmpty()).toList()) {
+      Map<String, JsonNode> fields = new TreeMap<>();
+      collect(readSchema(kind), "", fields);
+      fields.forEach((pointer, schema) -> references.add(new Field(kind, pointer, schema)));
+    }
+    references.removeIf(
+        field ->
+            field.isIn(NO_REFERENCES) || field.schema().path("type").asText().equals("boolean"));
+  }
 
   @BeforeAll
   static void grant() throws IOException {
@@ -80,27 +125,86 @@ class ReferenceRightsTest {
             new NamedSources(identities));
   }
 
-  @TestFactory
-  List<DynamicTest> everyReferenceNeedsTheRightToRead() throws IOException {
-    List<DynamicTest> tests = new ArrayList<>();
-    for (Kind kind : Kinds.all().stream().filter(any -> !any.group().isEmpty()).toList()) {
-      Map<String, JsonNode> fields = new TreeMap<>();
-      collect(specSchema(kind), "/spec", fields);
-      fields.keySet().removeIf(field -> HARMLESS.matcher(kind.kind() + " " + field).matches());
-      fields.forEach(
-          (field, schema) ->
-              tests.add(
-                  DynamicTest.dynamicTest(
-                      kind.kind() + " " + field,
-                      () -> {
-                        ObjectNode object = naming(kind, field, schema);
-                        assertThat(refusal(WRITER, kind, object, null))
-                            .contains("/private, but User \"writer\" cannot get", "secrets: read");
-                        assertThat(refusal(READER, kind, object, null)).isEmpty();
-                      })));
+  private record Field(Kind kind, String pointer, JsonNode schema) {
+    boolean isIn(Pattern list) {
+      return list.matcher(toString()).matches();
     }
-    assertThat(tests).hasSizeGreaterThan(15);
-    return tests;
+
+    @Override
+    public String toString() {
+      return kind.kind() + " " + pointer;
+    }
+  }
+
+  @TestFactory
+  Stream<DynamicTest> everySecretNeedsTheRightToRead() {
+    List<Field> fields =
+        references.stream().filter(field -> !field.isIn(OTHER_REFERENCES)).toList();
+    assertThat(fields).hasSizeGreaterThan(15);
+    return DynamicTest.stream(
+        fields.stream(),
+        Field::toString,
+        field -> {
+          ObjectNode object = naming(field.kind(), field.pointer(), field.schema());
+          assertThat(refusal(WRITER, field.kind(), object, null))
+              .as("%s: %s", field, ADVICE)
+              .contains("/private, but User \"writer\" cannot get", "secrets: read");
+          assertThat(refusal(READER, field.kind(), object, null)).isEmpty();
+        });
+  }
+
+  @Test
+  void theManualHasEveryReference() throws IOException {
+    String page = Files.readString(Path.of("../../docs/guide/api.md"));
+    List<String> rows =
+        page.substring(page.indexOf("### References"))
+            .lines()
+            .dropWhile(line -> !line.startsWith("|"))
+            .takeWhile(line -> line.startsWith("|"))
+            .toList();
+
+    assertThat(
+            references.stream().filter(field -> rows.stream().noneMatch(row -> names(row, field))))
+        .as("fields whose kind and name are in no row of \"References\" in docs/guide/api.md")
+        .isEmpty();
+  }
+
+  /** A row names a kind for its template too, and a field "secret" by its parent. */
+  private static boolean names(String row, Field field) {
+    String[] cells = row.split("\\|", -1);
+    String kind = field.kind().kind().replaceFirst("Template$", "");
+    String path = field.pointer().replaceFirst("/secret$", "");
+    return List.of(cells[1].split("\\W+", -1)).contains(kind)
+        && List.of(cells[2].split("\\W+", -1)).contains(path.substring(path.lastIndexOf('/') + 1));
+  }
+
+  /** machine-svc takes the Secret that a Machine names, even if the Machine has a configRef. */
+  @ParameterizedTest
+  @CsvSource({
+    "Machine, /spec/bootstrap",
+    "MachineSet, /spec/template/spec/bootstrap",
+    "MachineDeployment, /spec/template/spec/bootstrap"
+  })
+  void aConfigRefDoesNotHideTheNameOfASecret(String name, String pointer) {
+    Kind kind = Kinds.find(Groups.CLUSTER, name).orElseThrow();
+    ObjectNode object = empty(kind);
+    object.withObject(pointer).put("dataSecretName", "private").putObject("configRef");
+
+    assertThat(refusal(WRITER, kind, object, null)).contains("Secret team/private");
+  }
+
+  @Test
+  void theNameThatAServiceRecordedNeedsNoRightUntilItChanges() {
+    Kind kind = Kinds.find(Groups.INFRASTRUCTURE, "AWSMachine").orElseThrow();
+    ObjectNode old = empty(kind);
+    old.withObject("/metadata/annotations").put(UsedSecrets.BOOTSTRAP_DATA, "generated");
+    ObjectNode changed = old.deepCopy();
+    changed.withObject("/spec/additionalTags").put("a", "b");
+    assertThat(refusal(WRITER, kind, changed, old)).isEmpty();
+
+    changed.withObject("/metadata/annotations").put(UsedSecrets.BOOTSTRAP_DATA, "private");
+    assertThat(refusal(WRITER, kind, changed, old))
+        .contains(UsedSecrets.BOOTSTRAP_DATA + " names Secret team/private");
   }
 
   @Test
@@ -126,7 +230,7 @@ class ReferenceRightsTest {
     assertThat(refusal(WRITER, kind, changed, old)).contains("Secret team/private");
   }
 
-  private static JsonNode specSchema(Kind kind) throws IOException {
+  private static JsonNode readSchema(Kind kind) throws IOException {
     try (InputStream in =
         Kind.class.getResourceAsStream("/crds/" + kind.resourceName() + ".yaml")) {
       return new ObjectMapper(new YAMLFactory())
@@ -136,13 +240,16 @@ class ReferenceRightsTest {
           .filter(version -> version.path("storage").asBoolean())
           .findFirst()
           .orElseThrow()
-          .at("/schema/openAPIV3Schema/properties/spec");
+          .at("/schema/openAPIV3Schema");
     }
   }
 
   private static void collect(JsonNode schema, String pointer, Map<String, JsonNode> fields) {
     if (schema.has("items")) {
       collect(schema.path("items"), pointer + "/0", fields);
+    }
+    if (schema.path("additionalProperties").isObject()) {
+      collect(schema.path("additionalProperties"), pointer + "/key", fields);
     }
     for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
       if (SUSPECT.matcher(field.getKey()).matches()) {

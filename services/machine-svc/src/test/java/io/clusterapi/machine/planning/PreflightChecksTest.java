@@ -171,7 +171,8 @@ class PreflightChecksTest {
         ClusterDesired.newBuilder().setMeta(meta).setTopologyVersion("v1.36.0").build());
     workers(null);
     assertThat(world.machines()).hasSize(1);
-    assertThat(scalingUp()).contains("kcp waits for its upgrade to v1.36.0", "ControlPlaneIsStable");
+    assertThat(scalingUp())
+        .contains("kcp waits for its upgrade to v1.36.0", "ControlPlaneIsStable");
 
     ClusterObserved planned =
         ClusterObserved.newBuilder()
