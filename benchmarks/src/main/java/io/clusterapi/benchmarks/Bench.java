@@ -62,6 +62,7 @@ public final class Bench implements Runnable {
         new RestartBenchmark(),
         new IdleBenchmark(),
         new MachinesBenchmark(),
+        new CostlyBenchmark(),
         new HopsBenchmark());
   }
 

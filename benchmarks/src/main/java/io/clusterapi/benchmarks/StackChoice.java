@@ -92,7 +92,13 @@ final class StackChoice {
    */
   BenchStack open(
       Path project, Set<String> infrastructures, int clusters, Map<String, String> more) {
-    usedHeap = heap > 0 ? heap : heapFor(clusters);
+    return openWithHeap(project, infrastructures, heapFor(clusters), more);
+  }
+
+  /** The same with a heap of so many megabytes, unless the user chose another. */
+  BenchStack openWithHeap(
+      Path project, Set<String> infrastructures, int megabytes, Map<String, String> more) {
+    usedHeap = heap > 0 ? heap : megabytes;
     BenchStack stack =
         onRunning ? BenchStack.running(project) : start(project, infrastructures, more);
     versions.put("kafka", AppInfoParser.getVersion());

@@ -31,6 +31,15 @@ final class ProcessUse {
     return OptionalLong.of(family(pid).mapToLong(ProcessUse::proportionalBytes).sum());
   }
 
+  /** The most resident memory that a process has had, shared pages included. */
+  static long peakBytes(long pid) {
+    try {
+      return readBytes(pid, "status", "VmHWM:");
+    } catch (IOException ended) {
+      throw new IllegalStateException("Process %d is gone".formatted(pid), ended);
+    }
+  }
+
   /**
    * Bytes of live objects by class, after a full collection; empty when the process is no JVM of
    * ours.
@@ -113,13 +122,17 @@ final class ProcessUse {
 
   private static long proportionalBytes(long pid) {
     try {
-      return Files.readAllLines(Path.of("/proc", Long.toString(pid), "smaps_rollup")).stream()
-          .filter(line -> line.startsWith("Pss:"))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
-          .findFirst()
-          .orElse(0);
+      return readBytes(pid, "smaps_rollup", "Pss:");
     } catch (IOException ended) {
       return 0;
     }
+  }
+
+  private static long readBytes(long pid, String file, String label) throws IOException {
+    return Files.readAllLines(Path.of("/proc", Long.toString(pid), file)).stream()
+        .filter(line -> line.startsWith(label))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
+        .findFirst()
+        .orElse(0);
   }
 }

@@ -222,6 +222,15 @@ public final class StackProbe implements AutoCloseable {
     }
   }
 
+  /** The most resident memory that any service has had since its start. */
+  public double peakBytesOfLargestService() {
+    return Component.services().stream()
+        .filter(stack.components()::contains)
+        .mapToLong(service -> ProcessUse.peakBytes(stack.pid(service)))
+        .max()
+        .orElseThrow();
+  }
+
   /** The memory of the stack after each JVM has collected its garbage. */
   public Memory memory() {
     Map<String, Double> used = new TreeMap<>();
