@@ -10,6 +10,7 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>elasticloadbalancingv2</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>elasticloadbalancing</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>secretsmanager</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ssm</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></dependency>
     <!-- Not called from here: the default credentials chain needs them for the profiles of "aws sso login" and "aws login". -->

@@ -940,7 +940,7 @@ spec:
                           minProperties: 1
                           properties:
                             additionalConfig:
-                              description: Ignition configuration that is merged with the generated one.
+                              description: "Container Linux Config, as YAML, that is appended to the generated config."
                               maxLength: 32768
                               minLength: 1
                               type: string
@@ -948,6 +948,16 @@ spec:
                               description: Whether warnings are errors.
                               type: boolean
                           type: object
+                        version:
+                          description: Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. Upstream lacks this field.
+                          enum:
+                            - "2.3"
+                            - "3.0"
+                            - "3.1"
+                            - "3.2"
+                            - "3.3"
+                            - "3.4"
+                          type: string
                       type: object
                     initConfiguration:
                       description: Settings of the first control plane node.

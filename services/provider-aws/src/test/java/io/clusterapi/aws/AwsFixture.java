@@ -39,7 +39,7 @@ import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 
 /** AWS for the contract suite. */
-final class AwsFixture implements ProviderFixture {
+class AwsFixture implements ProviderFixture {
   static final String ZONE = "eu-central-1a";
   static final Account ACCOUNT = new Account("eu-central-1", "default");
   private static final Set<String> HOSTS_OWN = Set.of("volume", "network-interface");
@@ -142,7 +142,9 @@ final class AwsFixture implements ProviderFixture {
   @Override
   public boolean changes(String call) {
     String action = call.substring(call.indexOf(':') + 1);
-    return !action.startsWith("Describe") && !action.startsWith("Get");
+    return !action.startsWith("Describe")
+        && !action.startsWith("Get")
+        && !action.startsWith("List");
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The hosts of one cluster. */
@@ -34,6 +35,21 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     assertThat(behindTheName(run)).containsExactly(systemId + "-1");
     run.delete();
     assertThat(run.snapshot().all(MaasMachineTemplate.class)).isEmpty();
+  }
+
+  @Test
+  void ignitionIsRefusedByNameAndTheHostIsReleased() {
+    ProviderRun run = provisioned();
+    run.provision("w-0", false, "");
+    run.surroundings()
+        .secrets()
+        .put(
+            run.snapshot().namespace(),
+            "w-0",
+            Map.of("value", "{\"ignition\":{\"version\":\"2.3.0\"}}"));
+    untilFailed(run, "w-0");
+    assertThat(machine(run, "w-0").getStatus().failureMessage).contains("format ignition");
+    assertThat(count("machine")).isZero();
   }
 
   @Test

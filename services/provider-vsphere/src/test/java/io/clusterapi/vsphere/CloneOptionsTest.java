@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,27 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
         .contains("<portgroupKey>dvportgroup-44</portgroupKey>");
     assertThat(run.machine("w-0").getAddresses())
         .anyMatch(address -> address.getType().equals("ExternalIP"));
+    run.delete();
+  }
+
+  /** Upstream's unit for Flatcar finds the host name in the metadata with grep and awk. */
+  @Test
+  void anIgnitionConfigReachesTheGuestWithItsHostName() {
+    ProviderRun run = asked(spec -> {});
+    String config =
+        """
+        {"ignition":{"version":"2.3.0"},
+         "systemd":{"units":[{"name":"coreos-metadata.service","enabled":true}]}}
+        """;
+    run.surroundings().secrets().put(run.snapshot().namespace(), "w-0", Map.of("value", config));
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+
+    assertThat(shown("config.extraConfig"))
+        .contains("guestinfo.ignition.config.data")
+        .doesNotContain("guestinfo.userdata");
+    var files = cloud.simulator().machines().all().iterator().next().files();
+    await().until(() -> files.exists("/run/metadata/coreos"));
+    assertThat(files.readText("/run/metadata/coreos")).contains("COREOS_CUSTOM_HOSTNAME=w-0\n");
     run.delete();
   }
 

@@ -36,7 +36,8 @@ public final class AwsApi implements CloudApi {
 
   @Override
   public boolean serves(CloudRequest request) {
-    return request.method().equals("POST") && request.path().equals("/");
+    return (request.method().equals("POST") && request.path().equals("/"))
+        || S3Protocol.isMeant(request);
   }
 
   @Override
@@ -56,6 +57,10 @@ public final class AwsApi implements CloudApi {
       return CompletableFuture.completedFuture(wire.error(e));
     }
     try {
+      if (wire == Wire.S3) {
+        ObjectNode input = S3Protocol.read(request);
+        return answer(caller, input.get("Action").asText(), new Parameters(Map.of()), input, wire);
+      }
       if (wire == Wire.JSON) {
         String action = request.header("X-Amz-Target").replaceFirst(".*\\.", "");
         return answer(caller, action, new Parameters(Map.of()), json(request.body()), wire);

@@ -9,8 +9,8 @@ import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.MachineRegistry;
 
 /**
- * A simulated AWS: EC2, Elastic Load Balancing, Secrets Manager, the Parameter Store and STS over
- * one world.
+ * A simulated AWS: EC2, Elastic Load Balancing, Secrets Manager, the Parameter Store, S3 and STS
+ * over one world.
  */
 public final class AwsCloud implements SimulatedCloud {
   /** Its name in scopes, the ledger and {@code Machine.cloud}. */
@@ -22,6 +22,7 @@ public final class AwsCloud implements SimulatedCloud {
   private final Actions classic = new Actions();
   private final Actions secrets = new Actions();
   private final Actions parameters = new Actions();
+  private final Actions storage = new Actions();
   private final Actions tokens = new Actions();
   private final NatGateways natGateways;
   private final InstanceStates states;
@@ -71,6 +72,7 @@ public final class AwsCloud implements SimulatedCloud {
 
     new Secrets().addTo(secrets);
     new ParameterStore().addTo(parameters);
+    new Buckets().addTo(storage);
     new SecurityTokens().addTo(tokens);
     api = new AwsApi(world, faults, scheduler, this::actions);
   }
@@ -82,6 +84,7 @@ public final class AwsCloud implements SimulatedCloud {
       case ClassicLoadBalancers.SERVICE -> classic;
       case "secretsmanager" -> secrets;
       case "ssm" -> parameters;
+      case "s3" -> storage;
       case "sts" -> tokens;
       default ->
           throw new AwsError(

@@ -172,4 +172,20 @@ final class InstanceBoot implements BootSource {
         .findFirst()
         .orElse(instance.id());
   }
+
+  @Override
+  public Map<String, String> metadataVariables() {
+    return Map.of(
+        "COREOS_EC2_HOSTNAME", instance.text("privateDnsName"),
+        "COREOS_EC2_INSTANCE_ID", instance.id(),
+        "COREOS_EC2_IPV4_LOCAL", instance.text("privateIpAddress"),
+        "COREOS_EC2_REGION", instance.key().scope().region(),
+        "COREOS_EC2_AVAILABILITY_ZONE",
+            instance.shown().at("/placement/availabilityZone").asText());
+  }
+
+  @Override
+  public byte[] fetch(String url) {
+    return new ObjectFetch(world, instance).read(url);
+  }
 }

@@ -52,6 +52,8 @@ enum ResourceType {
       "There is no ACTIVE Load Balancer named '%s'"),
   TARGET_GROUP("target-group", "", "TargetGroupNotFound", "Target groups '%s' not found"),
   LISTENER("listener", "", "ListenerNotFound", "Listener '%s' not found"),
+  BUCKET("bucket", "", "NoSuchBucket", "The bucket %s does not exist"),
+  OBJECT("object", "", "NoSuchKey", "The key %s does not exist"),
   PARAMETER("parameter", "", "ParameterNotFound", "Parameter %s not found."),
   SECRET(
       "secret",

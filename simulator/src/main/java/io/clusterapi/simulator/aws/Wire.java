@@ -18,6 +18,8 @@ enum Wire {
   CLASSIC("http://elasticloadbalancing.amazonaws.com/doc/2012-06-01/"),
   /** The query protocol of STS. */
   TOKENS("https://sts.amazonaws.com/doc/2011-06-15/"),
+  /** REST with XML. */
+  S3(""),
   /** JSON 1.1. */
   JSON("");
 
@@ -32,6 +34,7 @@ enum Wire {
     return switch (service) {
       case "elasticloadbalancing" -> BALANCING;
       case "sts" -> TOKENS;
+      case "s3" -> S3;
       case "secretsmanager", "ssm" -> JSON;
       default -> EC2;
     };
@@ -41,6 +44,7 @@ enum Wire {
     String id = UUID.randomUUID().toString();
     String root = action + "Response";
     return switch (this) {
+      case S3 -> S3Protocol.answer(action, content);
       case JSON -> json(200, content, Map.of("x-amzn-RequestId", id));
       case EC2 -> {
         ObjectNode document = object("requestId", id);
@@ -58,6 +62,7 @@ enum Wire {
   CloudResponse error(AwsError error) {
     String id = UUID.randomUUID().toString();
     return switch (this) {
+      case S3 -> S3Protocol.error(error);
       case JSON ->
           json(
               error.status(),
@@ -81,6 +86,7 @@ enum Wire {
   CloudResponse throttled() {
     return switch (this) {
       case EC2 -> error(new AwsError(503, "RequestLimitExceeded", "Request limit exceeded."));
+      case S3 -> error(new AwsError(503, "SlowDown", "Please reduce your request rate."));
       case JSON -> error(new AwsError("ThrottlingException", "Rate exceeded"));
       default -> error(new AwsError("Throttling", "Rate exceeded"));
     };

@@ -83,7 +83,7 @@ final class ComputeShapes {
 
   private static String image(ObjectNode properties) {
     JsonNode image = properties.at("/storageProfile/imageReference");
-    return Images.kubernetesVersion(image)
+    return Images.kubernetesVersion(image, properties.at("/osProfile/customData").asText())
         .orElseThrow(
             () ->
                 new ArmError(

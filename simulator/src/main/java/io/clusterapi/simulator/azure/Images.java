@@ -1,6 +1,8 @@
 package io.clusterapi.simulator.azure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,6 +22,16 @@ final class Images {
   private static final Pattern MARKETPLACE =
       Pattern.compile("cncf-upstream/capi/ubuntu-2204-gen1/1(\\d{2})\\.(\\d{1,2})\\.2\\d{7}");
 
+  private static final Pattern FLATCAR =
+      Pattern.compile(
+          "/CommunityGalleries/flatcar4capi-742ef0cb-dcaa-4ecb-9cb0-bfd2e43dccc0/Images/"
+              + "flatcar-stable-amd64-capi-(v1\\.\\d{2}\\.\\d{1,2})/Versions/[\\w.]+",
+          Pattern.CASE_INSENSITIVE);
+
+  /** Plain Flatcar has no Kubernetes: its Ignition config fetches a system extension. */
+  private static final Pattern EXTENSION =
+      Pattern.compile("/kubernetes-(v1\\.\\d{2}\\.\\d{1,2})-x86-64\\.raw");
+
   /** The first patch release of a minor release whose image is in the community gallery. */
   private static final Map<Integer, Integer> FIRST_IN_GALLERY = Map.of(28, 13, 29, 8, 30, 4);
 
@@ -31,7 +43,17 @@ final class Images {
   private Images() {}
 
   /** The Kubernetes version in the image; empty when there is no such image. */
-  static Optional<String> kubernetesVersion(JsonNode reference) {
+  static Optional<String> kubernetesVersion(JsonNode reference, String customData) {
+    Matcher flatcar = FLATCAR.matcher(reference.path("communityGalleryImageId").asText());
+    if (flatcar.matches()) {
+      return Optional.of(flatcar.group(1));
+    }
+    if (reference.path("publisher").asText().equals("kinvolk")
+        && reference.path("offer").asText().startsWith("flatcar-container-linux")) {
+      String config =
+          new String(Base64.getMimeDecoder().decode(customData), StandardCharsets.UTF_8);
+      return EXTENSION.matcher(config).results().map(found -> found.group(1)).findFirst();
+    }
     Matcher community = COMMUNITY.matcher(reference.path("communityGalleryImageId").asText());
     if (community.matches()) {
       return version(community, true);

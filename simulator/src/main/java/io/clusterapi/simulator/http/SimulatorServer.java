@@ -60,6 +60,7 @@ public final class SimulatorServer {
             new HttpServerOptions()
                 .setHost(host)
                 .setPort(port)
+                .setHandle100ContinueAutomatically(true)
                 .setMaxInitialLineLength(LONGEST_ADDRESS))
         .requestHandler(request -> receive(vertx, request))
         .listen();

@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -121,17 +123,19 @@ public final class MachineRegistry implements Machines {
 
   private void start(Machine machine, BootSource source, Power power) {
     kubeadm.poweredOn(machine);
-    if (machine.files().exists(CloudInit.FINISHED)) {
+    if (machine.files().exists(CloudInit.FINISHED) || machine.files().exists(Ignition.FINISHED)) {
       return;
     }
-    new CloudInit(
-            machine,
-            source,
-            kubeadm,
-            executor,
-            line -> appendLog(machine.id(), power, line),
-            () -> power.on)
-        .boot()
+    Consumer<String> log = line -> appendLog(machine.id(), power, line);
+    BooleanSupplier on = () -> power.on;
+    source
+        .ignitionConfig()
+        .map(
+            config ->
+                new Ignition(
+                        machine, source, new Shell(machine, kubeadm, executor, log, on), log, on)
+                    .boot(config))
+        .orElseGet(() -> new CloudInit(machine, source, kubeadm, executor, log, on).boot())
         .whenComplete(
             (done, failure) -> {
               if (failure != null) {

@@ -48,12 +48,22 @@ final class Shell {
     return script(text, 0);
   }
 
+  /** Runs a script text that reads and sets these variables. */
+  CompletionStage<CommandResult> script(String text, Map<String, String> variables) {
+    return script(text, variables, 0);
+  }
+
   /** Runs one command given as its arguments. */
   CompletionStage<CommandResult> command(List<String> arguments) {
     return execute(arguments, new HashMap<>(), 0);
   }
 
   private CompletionStage<CommandResult> script(String text, int depth) {
+    return script(text, new HashMap<>(), depth);
+  }
+
+  private CompletionStage<CommandResult> script(
+      String text, Map<String, String> variables, int depth) {
     if (depth > NESTING) {
       return done(NOT_UNDERSTOOD, "scripts call each other more than " + NESTING + " deep");
     }
@@ -67,7 +77,7 @@ final class Shell {
       log.accept(noted);
       return done(matters ? NOT_UNDERSTOOD : 0, noted);
     }
-    return steps(commands, 0, CommandResult.success(""), new HashMap<>(), depth);
+    return steps(commands, 0, CommandResult.success(""), variables, depth);
   }
 
   private CompletionStage<CommandResult> steps(

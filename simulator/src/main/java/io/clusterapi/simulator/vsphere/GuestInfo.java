@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.zip.GZIPInputStream;
 
-/** What cloud-init's VMware data source reads: guestinfo.userdata and guestinfo.metadata. */
+/** The guestinfo options that cloud-init and Ignition read. */
 final class GuestInfo {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
@@ -31,11 +31,19 @@ final class GuestInfo {
     return decoded("guestinfo.userdata");
   }
 
+  /** Empty without a config for Ignition. */
+  byte[] ignitionConfig() {
+    return decoded("guestinfo.ignition.config.data");
+  }
+
+  String metadataText() {
+    return new String(decoded("guestinfo.metadata"), StandardCharsets.UTF_8);
+  }
+
   /** The metadata; missing when there is none or it cannot be read, as a guest would have it. */
   JsonNode metadata() {
     try {
-      JsonNode read =
-          YAML.readTree(new String(decoded("guestinfo.metadata"), StandardCharsets.UTF_8));
+      JsonNode read = YAML.readTree(metadataText());
       return read == null ? MissingNode.getInstance() : read;
     } catch (IOException e) {
       return MissingNode.getInstance();

@@ -8,8 +8,9 @@ import io.clusterapi.simulator.machine.BootSource;
 import io.clusterapi.simulator.machine.Machine;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
-/** What a virtual machine boots from: its guestinfo options, read by cloud-init. */
+/** What a virtual machine boots from: its guestinfo options, read by cloud-init or Ignition. */
 final class VmBoot implements BootSource {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -51,5 +52,23 @@ final class VmBoot implements BootSource {
   @Override
   public String name() {
     return vm.text("name");
+  }
+
+  @Override
+  public Optional<byte[]> ignitionConfig() {
+    return Optional.of(info.ignitionConfig()).filter(config -> config.length > 0);
+  }
+
+  /** The agent of upstream's template takes the second word of the line with local-hostname. */
+  @Override
+  public Map<String, String> metadataVariables() {
+    String hostname =
+        info.metadataText()
+            .lines()
+            .filter(line -> line.contains("local-hostname"))
+            .map(line -> (line.strip() + " ").split("\\s+", -1)[1].replace("\"", ""))
+            .findFirst()
+            .orElse("");
+    return Map.of("COREOS_CUSTOM_HOSTNAME", hostname);
   }
 }

@@ -228,8 +228,7 @@ class ControlPlaneRulesTest {
         "files | [{path: /a, content: b}, {path: /a, content: c}] | files[1].path: Duplicate value: \"/a\"",
         "files | [{path: /a, contentFrom: {secret: {name: s}}}] | files[0].contentFrom.secret.key: Required value",
         "users | [{name: u, passwd: x, passwdFrom: {secret: {name: s, key: k}}}] | users[0]: Forbidden: only one of passwd and passwdFrom",
-        "format | ignition | format: Forbidden: ignition is not supported",
-        "ignition | {containerLinuxConfig: {strict: true}} | ignition: Forbidden: ignition is not supported",
+        "ignition | {containerLinuxConfig: {strict: true}} | ignition: Forbidden: needs format: ignition",
         "diskSetup | {partitions: [{device: /dev/sdb}]} | diskSetup.partitions[0]: Forbidden: exactly one of layout and diskLayout must be set, found neither",
         "diskSetup | {partitions: [{device: /dev/sdb, diskLayout: [{percentage: 60}, {percentage: 50}]}]} | diskSetup.partitions[0].diskLayout: Invalid value",
         "diskSetup | {partitions: [{device: /dev/sdb, diskLayout: [{percentage: 60, partitionType: Solaris}]}]} | diskSetup.partitions[0].diskLayout[0].partitionType: Invalid value: \"Solaris\"",
@@ -243,6 +242,27 @@ class ControlPlaneRulesTest {
         .anyMatch(found -> found.startsWith("spec.template.spec." + error));
     assertThat(refusals(with(KCP, "spec.kubeadmConfigSpec." + field, value)))
         .anyMatch(found -> found.startsWith("spec.kubeadmConfigSpec." + error));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "bootCommands: [a] | bootCommands: Forbidden: is not supported with the format ignition",
+        "files: [{path: /a, content: b, encoding: gzip}] | files[0].encoding: Forbidden",
+        "files: [{path: /a, content: b, permissions: rwx}] | files[0].permissions: Invalid value",
+        "users: [{name: a, inactive: true}] | users[0].inactive: Forbidden",
+        "diskSetup: {partitions: [{device: /d, layout: true, tableType: mbr}]} | diskSetup.partitions[0].tableType: Forbidden",
+        "diskSetup: {filesystems: [{device: /d, filesystem: ext4, partition: auto}]} | diskSetup.filesystems[0].partition: Forbidden",
+        "mounts: [[nowhere, /data]] | mounts[0]: Invalid value",
+        "mounts: [[/dev/sdb]] | mounts[0]: Invalid value",
+        "ignition: {containerLinuxConfig: {additionalConfig: 'storage: 1'}} | ignition.containerLinuxConfig.additionalConfig: Invalid value: line 1: storage must be an object"
+      })
+  void fieldsThatIgnitionCannotExpressAreRefused(String field, String error) {
+    assertThat(refusals(with("KubeadmConfig", "spec", "{format: ignition, " + field + "}")))
+        .singleElement()
+        .asString()
+        .startsWith("spec." + error);
   }
 
   @ParameterizedTest

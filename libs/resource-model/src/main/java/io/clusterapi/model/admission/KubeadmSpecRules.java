@@ -26,7 +26,7 @@ final class KubeadmSpecRules {
   static void check(JsonNode spec, String path, Problems problems) {
     files(spec.path("files"), path + ".files", problems);
     users(spec.path("users"), path + ".users", problems);
-    format(spec, path, problems);
+    IgnitionRules.check(spec, path, problems);
     for (String arguments : ARGUMENTS) {
       uniqueNames(Trees.at(spec, arguments), path + "." + arguments, problems);
     }
@@ -59,16 +59,6 @@ final class KubeadmSpecRules {
       if (!user.path("passwd").asText().isEmpty() && user.has("passwdFrom")) {
         problems.forbidden(path + "[" + i + "]", "only one of passwd and passwdFrom may be set");
       }
-    }
-  }
-
-  /** Refuses ignition. Upstream supports it only behind a feature gate that is off by default. */
-  private static void format(JsonNode spec, String path, Problems problems) {
-    if (spec.path("format").asText().equals("ignition")) {
-      problems.forbidden(path + ".format", "ignition is not supported; use cloud-config");
-    }
-    if (spec.has("ignition")) {
-      problems.forbidden(path + ".ignition", "ignition is not supported; use cloud-config");
     }
   }
 

@@ -64,13 +64,19 @@ public class KubeadmConfigSpec {
 
   @MinProperties(1)
   public static class IgnitionSpec {
+    @JsonPropertyDescription(
+        "Version of the Ignition config. Default 2.3; Fedora CoreOS needs 3.0 or later. Upstream lacks this field.")
+    @OneOf({"2.3", "3.0", "3.1", "3.2", "3.3", "3.4"})
+    public String version;
+
     @JsonPropertyDescription("Settings in the format of Container Linux Config.")
     public ContainerLinuxConfig containerLinuxConfig;
   }
 
   @MinProperties(1)
   public static class ContainerLinuxConfig {
-    @JsonPropertyDescription("Ignition configuration that is merged with the generated one.")
+    @JsonPropertyDescription(
+        "Container Linux Config, as YAML, that is appended to the generated config.")
     @Size(min = 1, max = 32768)
     public String additionalConfig;
 

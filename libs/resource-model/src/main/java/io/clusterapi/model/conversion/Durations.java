@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,10 +37,20 @@ public final class Durations {
 
   /** Like upstream, drops fractions and limits the value to an int. */
   public static JsonNode toSeconds(Scope scope, String field, JsonNode value) {
-    String text = value.isTextual() ? value.asText() : "";
+    return parse(value.isTextual() ? value.asText() : "")
+        .map(IntNode::valueOf)
+        .orElseThrow(
+            () ->
+                scope.refuse(
+                    field,
+                    "must be a duration such as 10s, 5m or 1h30m but is "
+                        + Steps.described(value)));
+  }
+
+  /** The whole seconds of a duration such as {@code 1h30m}; empty for another text. */
+  public static Optional<Integer> parse(String text) {
     if (text.length() > 64 || !TEXT.matcher(text).matches()) {
-      throw scope.refuse(
-          field, "must be a duration such as 10s, 5m or 1h30m but is " + Steps.described(value));
+      return Optional.empty();
     }
     BigDecimal total = BigDecimal.ZERO;
     Matcher part = PART.matcher(text);
@@ -48,7 +59,7 @@ public final class Durations {
     }
     BigDecimal signed = text.startsWith("-") ? total.negate() : total;
     BigDecimal whole = signed.setScale(0, RoundingMode.DOWN);
-    return IntNode.valueOf(
+    return Optional.of(
         whole
             .min(BigDecimal.valueOf(Integer.MAX_VALUE))
             .max(BigDecimal.valueOf(Integer.MIN_VALUE))

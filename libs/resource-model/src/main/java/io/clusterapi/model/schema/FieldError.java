@@ -55,6 +55,7 @@ public record FieldError(Type type, String path, String value, String detail) {
           "passwd",
           "content",
           "userData",
+          "additionalConfig",
           "config");
 
   public FieldError {

@@ -17,9 +17,8 @@ import java.util.function.BiFunction;
 
 /** Renders the user data of a machine from its KubeadmConfig and its Cluster. */
 public final class BootstrapData {
-  /** Value of the bootstrap Secret's key {@code format}. */
-  public static final String FORMAT = "cloud-config";
-
+  private static final String CLOUD_CONFIG = "cloud-config";
+  private static final String IGNITION = "ignition";
   private static final String INIT_FILE = "/run/kubeadm/kubeadm.yaml";
   private static final String JOIN_FILE = "/run/kubeadm/kubeadm-join-config.yaml";
   private static final String KUBEADM_PERMISSIONS = "0640";
@@ -41,13 +40,17 @@ public final class BootstrapData {
 
   private BootstrapData() {}
 
+  /** Value of the bootstrap Secret's key {@code format}. */
+  public static String format(KubeadmConfigSpec spec) {
+    return IGNITION.equals(spec.format) ? IGNITION : CLOUD_CONFIG;
+  }
+
   /**
    * Renders the data of the machine that creates the control plane.
    *
    * @throws BootstrapException naming the field that is missing or cannot be expressed
    */
   public static String init(Input input) {
-    refuseOtherFormats(input.spec());
     if (input.spec().initConfiguration != null) {
       InTreeCloudProviders.check(
           "initConfiguration",
@@ -67,13 +70,11 @@ public final class BootstrapData {
     List<BootstrapFile> files =
         new ArrayList<>(PkiFiles.of(input.spec().clusterConfiguration, input.certificates()));
     files.addAll(userFiles(input));
-    files.add(kubeadmFile(INIT_FILE, cluster, init));
-    return render(input, files, "kubeadm init --config " + INIT_FILE);
+    return render(input, files, "init", INIT_FILE, cluster, init);
   }
 
   /** Renders the data of a machine that joins the control plane. */
   public static String joinControlPlane(Input input, Discovery discovery) {
-    refuseOtherFormats(input.spec());
     JoinConfiguration spec = input.spec().joinConfiguration;
     JsonNode join =
         KubeadmNodeConfiguration.joinControlPlane(
@@ -85,7 +86,6 @@ public final class BootstrapData {
 
   /** Renders the data of a worker. */
   public static String joinWorker(Input input, Discovery discovery) {
-    refuseOtherFormats(input.spec());
     JsonNode join =
         KubeadmNodeConfiguration.joinWorker(
             input.spec().joinConfiguration, input.cluster(), discovery, input.kubernetesVersion());
@@ -108,17 +108,33 @@ public final class BootstrapData {
             .orElse("");
     DiscoveryKubeconfig.of(input.spec().joinConfiguration, input.cluster(), clusterCa)
         .ifPresent(files::add);
-    files.add(kubeadmFile(JOIN_FILE, join));
-    return render(input, files, "kubeadm join --config " + JOIN_FILE);
+    return render(input, files, "join", JOIN_FILE, join);
   }
 
-  private static String render(Input input, List<BootstrapFile> files, String command) {
-    Integer verbosity = input.spec().verbosity;
-    return CloudConfig.render(
-        input.spec(),
-        files,
-        verbosity == null ? command : command + " --v " + verbosity,
-        users(input));
+  /**
+   * @param cloudInitFile where cloud-init puts kubeadm's configuration
+   */
+  private static String render(
+      Input input,
+      List<BootstrapFile> files,
+      String verb,
+      String cloudInitFile,
+      JsonNode... configuration) {
+    KubeadmConfigSpec spec = input.spec();
+    boolean ignition = format(spec).equals(IGNITION);
+    String path = ignition ? IgnitionConfig.KUBEADM_FILE : cloudInitFile;
+    String command =
+        "kubeadm "
+            + verb
+            + " --config "
+            + path
+            + (spec.verbosity == null ? "" : " --v " + spec.verbosity);
+    if (ignition) {
+      files.add(BootstrapFile.ofRoot(path, "0600", YamlText.documents(configuration)));
+      return IgnitionConfig.render(spec, files, command, users(input));
+    }
+    files.add(kubeadmFile(path, configuration));
+    return CloudConfig.render(spec, files, command, users(input));
   }
 
   private static BootstrapFile kubeadmFile(String path, JsonNode... trees) {
@@ -179,13 +195,6 @@ public final class BootstrapData {
     copy.sudo = user.sudo;
     copy.sshAuthorizedKeys = user.sshAuthorizedKeys;
     return copy;
-  }
-
-  private static void refuseOtherFormats(KubeadmConfigSpec spec) {
-    if (spec.format != null && !spec.format.equals(FORMAT)) {
-      throw new BootstrapException(
-          "format: found " + spec.format + ", only " + FORMAT + " is supported");
-    }
   }
 
   private static JsonNode quotesThatSurviveYaml(JsonNode value) {

@@ -16,8 +16,7 @@ import java.util.List;
 /** Renders the cloud-config that runs kubeadm, in upstream's layout. */
 final class CloudConfig {
   private static final String HEADER = Jinja.HEADER + "#cloud-config\n";
-  private static final String SENTINEL =
-      "echo success > /run/cluster-api/bootstrap-success.complete";
+  static final String SENTINEL = "echo success > /run/cluster-api/bootstrap-success.complete";
   private static final BootstrapFile PLACEHOLDER =
       BootstrapFile.ofRoot(
           "/run/cluster-api/placeholder",

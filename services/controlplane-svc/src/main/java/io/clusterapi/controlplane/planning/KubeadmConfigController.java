@@ -257,7 +257,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
                 cluster.namespace(), cluster.name(), Metadata.controllerReference(config)),
             name,
             data,
-            BootstrapData.FORMAT);
+            BootstrapData.format(config.getSpec()));
     Note because =
         Note.of(
             ControlPlaneReason.BootstrapDataRendered,

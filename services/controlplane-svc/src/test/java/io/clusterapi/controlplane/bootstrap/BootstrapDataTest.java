@@ -264,7 +264,6 @@ class BootstrapDataTest {
 
   @Test
   void whatCannotBeRenderedIsRefusedWithItsField() {
-    refused("format: ignition", "format: found ignition");
     refused(
         "files: [{path: /a, contentFrom: {secret: {name: none, key: k}}}]",
         "files[0].contentFrom.secret: Secret none with key k does not exist");

@@ -8,6 +8,8 @@ final class AwsBuckets {
   static final CallClass READING = new CallClass("read", 20, 100);
   static final CallClass WRITING = new CallClass("write", 5, 50);
   static final CallClass RUNNING = new CallClass("run", 2, 5);
+  static final CallClass STORAGE = new CallClass("s3", 3500, 3500);
+  static final CallClass TOKENS = new CallClass("sts", 600, 600);
 
   private AwsBuckets() {}
 

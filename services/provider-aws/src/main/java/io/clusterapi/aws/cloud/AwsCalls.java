@@ -28,6 +28,7 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
+import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
 import software.amazon.awssdk.services.ssm.SsmAsyncClient;
 
@@ -132,6 +133,35 @@ public final class AwsCalls {
         PARAMETER,
         action,
         () -> call.apply(clients.parameters(account)));
+  }
+
+  <R> Uni<R> s3(
+      Account account,
+      Kind kind,
+      String action,
+      Function<S3AsyncClient, CompletableFuture<R>> call) {
+    return call(account, AwsBuckets.STORAGE, kind, action, () -> call.apply(clients.s3(account)));
+  }
+
+  /** The number of the AWS account to which the credentials belong. */
+  Uni<String> accountId(Account account) {
+    return call(
+            account,
+            AwsBuckets.TOKENS,
+            READ,
+            "GetCallerIdentity",
+            () -> clients.tokens(account).getCallerIdentity())
+        .map(identity -> identity.account());
+  }
+
+  /** A URL with which anybody can read the object. Signing needs credentials, but no call. */
+  Uni<String> presign(Account account, ObjectPath path, Duration life) {
+    return call(
+        account,
+        AwsBuckets.STORAGE,
+        READ,
+        "Signing a URL of the bucket " + path.bucket(),
+        () -> CompletableFuture.completedFuture(clients.presign(account, path, life)));
   }
 
   AwsSettings settings() {

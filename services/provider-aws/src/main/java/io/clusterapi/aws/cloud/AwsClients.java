@@ -4,19 +4,23 @@ import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.smallrye.mutiny.Uni;
 import java.net.URI;
+import java.net.URL;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.http.async.SdkAsyncHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
+import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
 import software.amazon.awssdk.services.ssm.SsmAsyncClient;
 import software.amazon.awssdk.services.sts.StsAsyncClient;
@@ -25,6 +29,7 @@ import software.amazon.awssdk.services.sts.StsAsyncClient;
 public final class AwsClients implements AutoCloseable {
   private final AwsSettings settings;
   private final Principals principals;
+  private final Clock clock;
   private final SdkAsyncHttpClient http;
   private final Map<Account, Ec2AsyncClient> ec2 = new ConcurrentHashMap<>();
   private final Map<Account, ElasticLoadBalancingV2AsyncClient> loadBalancing =
@@ -32,6 +37,7 @@ public final class AwsClients implements AutoCloseable {
   private final Map<Account, ElasticLoadBalancingAsyncClient> classic = new ConcurrentHashMap<>();
   private final Map<Account, SecretsManagerAsyncClient> secrets = new ConcurrentHashMap<>();
   private final Map<Account, SsmAsyncClient> parameters = new ConcurrentHashMap<>();
+  private final Map<Account, S3AsyncClient> s3 = new ConcurrentHashMap<>();
   private final Map<Account, StsAsyncClient> tokens = new ConcurrentHashMap<>();
 
   /**
@@ -47,6 +53,7 @@ public final class AwsClients implements AutoCloseable {
       ProxyEnvironment proxies,
       Clock clock) {
     this.settings = settings;
+    this.clock = clock;
     this.principals = new Principals(own, identities, this::tokens, clock);
     this.http = new ProxiedAsyncHttpClient(proxies);
   }
@@ -94,11 +101,36 @@ public final class AwsClients implements AutoCloseable {
         key -> configured(SsmAsyncClient.builder(), key, settings.systemsManager()).build());
   }
 
+  /** At another address than AWS' own, a bucket has no host name, so it goes into the path. */
+  public S3AsyncClient s3(Account account) {
+    return s3.computeIfAbsent(
+        account,
+        key ->
+            configured(S3AsyncClient.builder(), key, Optional.empty())
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .serviceConfiguration(
+                    options ->
+                        options
+                            .pathStyleAccessEnabled(settings.endpoint().isPresent())
+                            .chunkedEncodingEnabled(false))
+                .build());
+  }
+
+  String presign(Account account, ObjectPath path, Duration life) {
+    URL url = s3(account).utilities().getUrl(r -> r.bucket(path.bucket()).key(path.key()));
+    return PresignedUrls.of(
+        URI.create(url.toString()),
+        account.scope(),
+        principals.provider(account).resolveCredentials(),
+        life,
+        clock.instant());
+  }
+
   AwsSettings settings() {
     return settings;
   }
 
-  private StsAsyncClient tokens(Account account) {
+  StsAsyncClient tokens(Account account) {
     return tokens.computeIfAbsent(
         account, key -> configured(StsAsyncClient.builder(), key, settings.tokens()).build());
   }
@@ -129,6 +161,7 @@ public final class AwsClients implements AutoCloseable {
     classic.values().forEach(ElasticLoadBalancingAsyncClient::close);
     secrets.values().forEach(SecretsManagerAsyncClient::close);
     parameters.values().forEach(SsmAsyncClient::close);
+    s3.values().forEach(S3AsyncClient::close);
     tokens.values().forEach(StsAsyncClient::close);
     http.close();
   }

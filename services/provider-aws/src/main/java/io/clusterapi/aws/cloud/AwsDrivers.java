@@ -36,6 +36,9 @@ public final class AwsDrivers {
         new ImageDriver(calls),
         new CapacityDriver(calls),
         new UserDataDriver(calls, bootstrap),
+        new BucketSurveyDriver(calls),
+        new BucketDriver(calls),
+        new IgnitionObjectDriver(calls, bootstrap),
         new InstanceDriver(calls, bootstrap, clock),
         new ConsoleDriver(calls),
         new TargetDriver(calls));

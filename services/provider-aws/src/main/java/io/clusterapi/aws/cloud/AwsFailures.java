@@ -34,6 +34,9 @@ final class AwsFailures {
           "ExpiredToken",
           "ExpiredTokenException",
           "InvalidClientTokenId",
+          "InvalidAccessKeyId",
+          "InvalidToken",
+          "RequestTimeTooSkewed",
           "UnrecognizedClientException",
           "SignatureDoesNotMatch",
           "MissingAuthenticationToken",
@@ -67,6 +70,8 @@ final class AwsFailures {
       Set.of(
           "IncorrectInstanceState",
           "IncorrectState",
+          "OperationAborted",
+          "RequestTimeout",
           "InvalidState",
           "InvalidSecurityGroupInUse",
           "SubnetNotFound",
@@ -85,6 +90,7 @@ final class AwsFailures {
           "TooManyLoadBalancers",
           "TooManyTargetGroups",
           "TooManyListeners",
+          "TooManyBuckets",
           "TooManyTargets",
           "PendingVpcPeeringConnectionLimitExceeded");
 
@@ -102,6 +108,7 @@ final class AwsFailures {
       Set.of(
           "ResourceNotFoundException",
           "ParameterNotFound",
+          "NoSuchBucket",
           "NatGatewayNotFound",
           "LoadBalancerNotFound",
           "TargetGroupNotFound",

@@ -2,7 +2,6 @@ package io.clusterapi.aws.cloud;
 
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
-import io.clusterapi.aws.planning.SecretBackend;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
@@ -38,7 +37,7 @@ import software.amazon.awssdk.services.ec2.model.RunInstancesRequest;
 final class InstanceDriver extends Ec2Driver {
   private static final List<String> ALIVE = List.of("pending", "running", "stopping", "stopped");
 
-  private final BootstrapData bootstrap;
+  private final InstanceUserData userDataSource;
   private final Absences absences;
   private final InstanceSearch search;
 
@@ -47,7 +46,7 @@ final class InstanceDriver extends Ec2Driver {
 
   InstanceDriver(AwsCalls calls, BootstrapData bootstrap, SteadyClock clock) {
     super(calls);
-    this.bootstrap = bootstrap;
+    this.userDataSource = new InstanceUserData(calls, bootstrap);
     this.absences = new Absences(clock, Absences.NEVER_MADE_AFTER);
     this.search = new InstanceSearch(calls);
   }
@@ -113,7 +112,8 @@ final class InstanceDriver extends Ec2Driver {
               : "No subnet of the cluster fits: the failure domain of the Machine must be one of"
                   + " those the AWSCluster lists");
     }
-    return userData(attempt, instance)
+    return userDataSource
+        .of(attempt, instance)
         .flatMap(
             userData ->
                 run(attempt, instance, userData, attempt.token())
@@ -207,38 +207,6 @@ final class InstanceDriver extends Ec2Driver {
   private static boolean otherParameters(Throwable failure) {
     return failure instanceof CloudException cloud
         && cloud.failure().code().equals("IdempotentParameterMismatch");
-  }
-
-  private Uni<String> userData(PartTry attempt, Params.Instance instance) {
-    if (Boolean.TRUE.equals(instance.bare())) {
-      return Uni.createFrom().nullItem();
-    }
-    if (instance.raw() == null) {
-      String chunks = attempt.inputAttribute(PartKinds.KEY_USER_DATA, "chunks");
-      String prefix = UserDataDriver.prefix(attempt.input(PartKinds.KEY_USER_DATA));
-      byte[] script =
-          UserData.fetching(
-              prefix,
-              Integer.parseInt(chunks),
-              attempt.account().scope(),
-              calls.settings().endpointOf(SecretBackend.holding(prefix)));
-      return Uni.createFrom().item(UserData.encoded(script));
-    }
-    return bootstrap
-        .read(instance.raw().namespace(), instance.raw().secret())
-        .map(
-            data -> {
-              byte[] userData = instance.raw().gzip() ? UserData.gzip(data) : data;
-              if (userData.length > UserData.LIMIT) {
-                throw AwsFailures.exception(
-                    Category.INVALID,
-                    ("The bootstrap data has %d bytes, AWS takes at most %d as user data: set"
-                            + " uncompressedUserData to false, or leave out"
-                            + " cloudInit.insecureSkipSecretsManager")
-                        .formatted(userData.length, UserData.LIMIT));
-              }
-              return UserData.encoded(userData);
-            });
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.IgnitionData;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.Map;
@@ -55,9 +56,25 @@ final class UserDataDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.UserData data = attempt.parameters(Params.UserData.class);
-    SecretBackend backend = SecretBackend.holding(id);
+    // Ignition cannot read these secrets, so its config is not stored here.
     return bootstrap
         .read(data.namespace(), data.secret())
+        .flatMap(
+            bytes ->
+                IgnitionData.version(bytes)
+                    .map(
+                        version ->
+                            PartOutcome.ready(
+                                written(attempt, id, 0),
+                                Map.of(IgnitionObjectDriver.VERSION, version)))
+                    .map(outcome -> Uni.createFrom().item(outcome))
+                    .orElseGet(() -> write(attempt, id, data, bytes)));
+  }
+
+  private Uni<PartOutcome> write(PartTry attempt, String id, Params.UserData data, byte[] content) {
+    SecretBackend backend = SecretBackend.holding(id);
+    return Uni.createFrom()
+        .item(content)
         .map(bytes -> UserData.chunks(UserData.gzip(bytes), backend.chunkSize()))
         .flatMap(
             chunks -> {

@@ -16,6 +16,7 @@ final class AwsConditions {
   static final String SECURITY_GROUPS = "ClusterSecurityGroupsReady";
   static final String LOAD_BALANCER = "LoadBalancerReady";
   static final String BASTION = "BastionHostReady";
+  static final String BUCKET = "S3BucketCreated";
 
   /** The conditions of the steps in which a network is built. */
   static final List<String> STEPS =
@@ -27,12 +28,11 @@ final class AwsConditions {
           ROUTE_TABLES,
           SECURITY_GROUPS,
           LOAD_BALANCER,
-          BASTION);
+          BASTION,
+          BUCKET);
 
   static final List<String> OF_CLUSTERS =
-      Stream.of(List.of(PRINCIPAL, CREDENTIALS), STEPS, List.of("S3BucketCreated"))
-          .flatMap(List::stream)
-          .toList();
+      Stream.of(List.of(PRINCIPAL, CREDENTIALS), STEPS).flatMap(List::stream).toList();
 
   static final String INSTANCE = "InstanceReady";
   static final String MACHINE_SECURITY_GROUPS = "SecurityGroupsReady";

@@ -60,6 +60,9 @@ final class ClusterReporting {
   }
 
   private boolean applies(ClusterStep step) {
+    if (step == ClusterStep.BUCKET) {
+      return object.getSpec().s3Bucket != null;
+    }
     return step == ClusterStep.BASTION
         ? BastionReport.wanted(object)
         : !(step.ofNetworkOwner() && ExistingNetwork.isUsed(object, parts));

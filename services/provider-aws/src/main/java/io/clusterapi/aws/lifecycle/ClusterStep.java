@@ -55,7 +55,14 @@ enum ClusterStep {
       "BastionCreationFailed",
       "the bastion",
       PartKinds.IMAGE,
-      PartKinds.INSTANCE);
+      PartKinds.INSTANCE),
+  BUCKET(
+      AwsConditions.BUCKET,
+      "Provisioning",
+      "S3BucketCreationFailed",
+      "the S3 bucket",
+      PartKinds.BUCKET_SURVEY,
+      PartKinds.BUCKET);
 
   final String condition;
 

@@ -42,8 +42,7 @@ final class Unsupported {
         .or(() -> loadBalancer(cluster, parts))
         .or(() -> exchanged(cluster, parts))
         .or(() -> rules(cluster, parts))
-        .or(() -> network(cluster, parts))
-        .or(() -> extras(spec));
+        .or(() -> network(cluster, parts));
   }
 
   private static Optional<Refusal> loadBalancer(AWSCluster cluster, Parts parts) {
@@ -316,13 +315,6 @@ final class Unsupported {
     if (rules != null) {
       all.put(path, rules);
     }
-  }
-
-  private static Optional<Refusal> extras(AWSClusterSpec spec) {
-    if (spec.s3Bucket != null) {
-      return refuse("S3BucketCreated", "spec.s3Bucket is not supported: leave it out");
-    }
-    return Optional.empty();
   }
 
   private static Optional<Refusal> refuse(String condition, String message) {

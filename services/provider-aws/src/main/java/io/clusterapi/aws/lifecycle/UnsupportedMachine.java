@@ -11,7 +11,6 @@ final class UnsupportedMachine {
 
   static Optional<String> in(AWSMachineSpec spec) {
     Map<String, Boolean> asked = new LinkedHashMap<>();
-    asked.put("ignition", spec.ignition != null);
     asked.put("elasticIpPool", spec.elasticIpPool != null);
     asked.put(
         "networkInterfaces", spec.networkInterfaces != null && !spec.networkInterfaces.isEmpty());

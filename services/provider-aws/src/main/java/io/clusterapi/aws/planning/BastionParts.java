@@ -66,6 +66,7 @@ final class BastionParts {
                     null,
                     true,
                     null,
+                    null,
                     null))
             .dependsOn(group)
             .after(KEY_IMAGE)

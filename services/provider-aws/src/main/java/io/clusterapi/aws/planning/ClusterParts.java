@@ -51,6 +51,10 @@ public final class ClusterParts {
   }
 
   public DesiredParts desired() {
+    return BucketParts.addTo(networkParts(), object, known, tags);
+  }
+
+  private DesiredParts networkParts() {
     VPCSpec vpc =
         Optional.ofNullable(object.getSpec().network).map(network -> network.vpc).orElse(null);
     int limit =

@@ -67,14 +67,12 @@ public final class MachineParts {
     }
     // The secrets contain the cluster's keys, so they are deleted once the node has joined or never
     // will.
-    boolean secrets = !raw() && !request.joined() && !failed;
-    if (secrets) {
-      specs.add(userData());
-    }
+    List<PartSpec> secrets = request.joined() || failed ? List.of() : storedData();
+    specs.addAll(secrets);
     PartSpec host = wanted;
     if (!made) {
-      host = host.after(KEY_IMAGE);
-      host = secrets ? host.after(KEY_USER_DATA) : host;
+      host =
+          host.after(KEY_IMAGE).after(secrets.stream().map(PartSpec::key).toArray(String[]::new));
     }
     specs.add(host.watched().irreplaceable());
     if (request.controlPlane()) {
@@ -97,8 +95,28 @@ public final class MachineParts {
         : instance.phase() == PartPhase.ABSENT && instance.incarnation() > 0;
   }
 
+  /** The places for the bootstrap data. Each stores it only if it has the right format. */
+  private List<PartSpec> storedData() {
+    List<PartSpec> places = new ArrayList<>();
+    if (!raw() && spec.ignition == null) {
+      places.add(userData());
+    }
+    if (cluster.getSpec().s3Bucket != null && !unencryptedIgnition()) {
+      places.add(
+          BucketParts.object(
+              cluster.getSpec().s3Bucket, machine, request.controlPlane(), request.dataSecret()));
+    }
+    return places;
+  }
+
+  private boolean unencryptedIgnition() {
+    return spec.ignition != null && "UnencryptedUserData".equals(spec.ignition.storageType);
+  }
+
   private boolean raw() {
-    return spec.cloudInit != null && Boolean.TRUE.equals(spec.cloudInit.insecureSkipSecretsManager);
+    return unencryptedIgnition()
+        || (spec.cloudInit != null
+            && Boolean.TRUE.equals(spec.cloudInit.insecureSkipSecretsManager));
   }
 
   private PartSpec image() {
@@ -165,7 +183,8 @@ public final class MachineParts {
             spot(),
             null,
             LaunchOptions.of(spec),
-            search());
+            search(),
+            spec.ignition);
     return PartSpec.of(KEY_INSTANCE, PartKinds.INSTANCE, parameters);
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import java.util.List;
 import java.util.Map;
 
@@ -139,6 +140,22 @@ public final class Params {
   public record UserData(
       String namespace, String secret, String prefix, Map<String, String> tags) {}
 
+  public record BucketSurvey(String name) {}
+
+  /**
+   * @param role the result of the survey
+   * @param readers the instance profiles that may read each folder
+   */
+  public record Bucket(
+      String name, String role, Map<String, List<String>> readers, Map<String, String> tags) {}
+
+  /**
+   * @param path bucket and key
+   * @param urlSeconds life of a presigned URL; null if the instance's role reads the object
+   */
+  public record IgnitionObject(
+      String namespace, String secret, String path, Integer urlSeconds, boolean bestEffortDelete) {}
+
   /** Bootstrap data passed as user data, without Secrets Manager. */
   public record RawUserData(String namespace, String secret, boolean gzip) {}
 
@@ -158,6 +175,7 @@ public final class Params {
    * @param bare whether the instance boots without user data; null for no
    * @param launch further options; null for none
    * @param search filters for subnet and groups; null for none
+   * @param ignition as the machine declares it; null for none
    */
   public record Instance(
       String type,
@@ -175,7 +193,8 @@ public final class Params {
       Spot spot,
       Boolean bare,
       Launch launch,
-      Search search) {
+      Search search,
+      AWSMachineSpec.Ignition ignition) {
 
     /** The same instance with this subnet and these security groups. */
     public Instance in(String subnet, List<String> securityGroups) {
@@ -195,7 +214,8 @@ public final class Params {
           spot,
           bare,
           launch,
-          search);
+          search,
+          ignition);
     }
   }
 

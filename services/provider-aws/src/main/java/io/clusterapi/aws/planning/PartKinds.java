@@ -19,6 +19,9 @@ public final class PartKinds {
   public static final String DNS = "aws/dns";
   public static final String IMAGE = "aws/image";
   public static final String USER_DATA = "aws/user-data";
+  public static final String BUCKET_SURVEY = "aws/bucket-survey";
+  public static final String BUCKET = "aws/bucket";
+  public static final String IGNITION_OBJECT = "aws/ignition-object";
   public static final String INSTANCE = "aws/instance";
   public static final String TARGET = "aws/target";
   public static final String CLASSIC_TARGET = "aws/classic-target";
@@ -36,6 +39,7 @@ public final class PartKinds {
   public static final String KEY_IMAGE = "image";
 
   public static final String KEY_USER_DATA = "user-data";
+  public static final String KEY_IGNITION = "ignition";
   public static final String KEY_INSTANCE = "instance";
   public static final String KEY_TARGET = "target";
   public static final String KEY_BASTION = "bastion";

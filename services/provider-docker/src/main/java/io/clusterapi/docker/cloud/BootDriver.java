@@ -16,6 +16,7 @@ import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.IgnitionData;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -80,6 +81,7 @@ final class BootDriver implements PartDriver {
     String instance = attempt.owner().uid();
     return bootstrap
         .read(attempt.owner().namespace(), boot.secret())
+        .invoke(BootDriver::refuseIgnition)
         .flatMap(
             data ->
                 engine
@@ -93,6 +95,15 @@ final class BootDriver implements PartDriver {
         .transform(failure -> OperationFailure.terminal(BootFailure.REASON, failure.getMessage()))
         .flatMap(files -> engine.writeFiles(id, files))
         .chain(() -> engine.startContainer(id));
+  }
+
+  private static void refuseIgnition(byte[] data) {
+    if (IgnitionData.version(data).isPresent()) {
+      throw OperationFailure.terminal(
+          BootFailure.REASON,
+          "The bootstrap data has the format ignition, and a container has no Ignition: set format to"
+              + " cloud-config in the KubeadmConfig");
+    }
   }
 
   /** Does nothing: the boot ends with its container. */

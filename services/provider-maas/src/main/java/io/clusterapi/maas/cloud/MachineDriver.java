@@ -18,6 +18,7 @@ import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.IgnitionData;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -161,6 +162,7 @@ final class MachineDriver extends DescribedDriver {
                         .with("capi-machine", host.namespace() + "/" + host.machine())))
         .flatMap(marked -> withoutSwap(attempt, id))
         .flatMap(ready -> bootstrap.read(host.namespace(), host.secret()))
+        .invoke(data -> refuseIgnition(host, data))
         .flatMap(
             data ->
                 maas.post(
@@ -171,6 +173,17 @@ final class MachineDriver extends DescribedDriver {
         .map(answer -> PartOutcome.pending(id, new HostView(answer).attributes()))
         .onFailure(failure -> CloudException.is(failure, Category.INVALID))
         .call(failure -> release(attempt, id));
+  }
+
+  private static void refuseIgnition(Params.Host host, byte[] data) {
+    if (IgnitionData.version(data).isPresent()) {
+      throw MaasFailures.exception(
+          Category.INVALID,
+          "",
+          ("The bootstrap data in Secret %s has the format ignition, and MAAS deploys only with"
+                  + " cloud-init: set format to cloud-config in the KubeadmConfig")
+              .formatted(host.secret()));
+    }
   }
 
   /** Fails while MAAS lacks the image: it would deploy another one instead. */

@@ -15,7 +15,11 @@ final class CloneSpec {
   /**
    * @param newest the newest version that vCenter supports
    */
-  static Xml of(Params.Machine machine, Placement placement, String userData, ApiVersion newest) {
+  static Xml of(
+      Params.Machine machine,
+      Placement placement,
+      Map<String, String> bootstrap,
+      ApiVersion newest) {
     Xml xml =
         new Xml()
             .reference("folder", placement.folder())
@@ -37,7 +41,7 @@ final class CloneSpec {
                     .text("profileId", policy)
                     .close("profile"));
     xml.close("location").text("template", false).open("config");
-    config(xml, machine, placement, userData);
+    config(xml, machine, placement, bootstrap);
     ftEncryption(xml, machine.hardware().ftEncryption(), newest);
     xml.close("config");
     // It is switched on after its metadata is written, which needs the MAC addresses from vCenter.
@@ -47,7 +51,7 @@ final class CloneSpec {
   }
 
   private static void config(
-      Xml xml, Params.Machine machine, Placement placement, String userData) {
+      Xml xml, Params.Machine machine, Placement placement, Map<String, String> bootstrap) {
     Params.Hardware hardware = machine.hardware();
     xml.text("instanceUuid", machine.instanceUuid())
         .open("flags")
@@ -67,8 +71,7 @@ final class CloneSpec {
     allocation(xml, "memoryAllocation", hardware.memoryAllocation());
     Map<String, String> options = new TreeMap<>(machine.options());
     options.putAll(machine.marks());
-    options.put("guestinfo.userdata", userData);
-    options.put("guestinfo.userdata.encoding", GuestMetadata.USER_DATA_ENCODING);
+    options.putAll(bootstrap);
     option(xml, options);
     // Otherwise cloud-init prefers the template's OVF settings and ignores the options above.
     xml.text("vAppConfigRemoved", true)

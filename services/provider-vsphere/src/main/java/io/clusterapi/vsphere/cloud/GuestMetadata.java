@@ -2,6 +2,7 @@ package io.clusterapi.vsphere.cloud;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterapi.provider.secret.IgnitionData;
 import io.clusterapi.vsphere.planning.Params;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,19 +17,27 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Builds what a guest reads about itself: cloud-init's metadata, with the network by MAC address,
- * and the bootstrap data. The text is JSON, which is also valid YAML.
+ * and the bootstrap data.
  */
 final class GuestMetadata {
-  static final String USER_DATA_ENCODING = "gzip+base64";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private GuestMetadata() {}
+
+  /** The options that hand the bootstrap data to cloud-init or to Ignition. */
+  static Map<String, String> bootstrapOptions(byte[] data) {
+    String key =
+        IgnitionData.version(data).isPresent()
+            ? "guestinfo.ignition.config.data"
+            : "guestinfo.userdata";
+    return Map.of(key, compressed(data), key + ".encoding", "gzip+base64");
+  }
 
   /**
    * Compresses the data: vCenter refuses options of more than 64 KB, and bootstrap data can be
    * nearly as large.
    */
-  static String userData(byte[] data) {
+  private static String compressed(byte[] data) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
       gzip.write(data);
@@ -65,9 +74,17 @@ final class GuestMetadata {
             "ipv4", machine.devices().stream().anyMatch(Params.Device::dhcp4),
             "ipv6", machine.devices().stream().anyMatch(Params.Device::dhcp6)));
     metadata.put("network", network);
+    return Base64.getEncoder().encodeToString(lines(metadata).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** YAML with one key in each line: Flatcar's units find the host name with grep and awk. */
+  private static String lines(Map<String, Object> metadata) {
     try {
-      byte[] json = JSON.writeValueAsString(metadata).getBytes(StandardCharsets.UTF_8);
-      return Base64.getEncoder().encodeToString(json);
+      StringBuilder text = new StringBuilder();
+      for (Map.Entry<String, Object> entry : metadata.entrySet()) {
+        text.append(entry.getKey() + ": " + JSON.writeValueAsString(entry.getValue()) + "\n");
+      }
+      return text.toString();
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("metadata could not be written", e);
     }

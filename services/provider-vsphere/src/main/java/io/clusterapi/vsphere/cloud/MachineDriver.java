@@ -108,7 +108,7 @@ final class MachineDriver implements PartDriver {
             placement ->
                 bootstrap
                     .read(machine.bootstrap().namespace(), machine.bootstrap().secret())
-                    .map(GuestMetadata::userData)
+                    .map(GuestMetadata::bootstrapOptions)
                     .flatMap(
                         data ->
                             version(attempt.account(), machine)

@@ -43,7 +43,7 @@ class CloneSpecTest {
             "w-0", "uuid", null, null, hardware, List.of(), List.of(), null, null, Map.of(),
             Map.of(), List.of()),
         PLACEMENT,
-        "",
+        Map.of(),
         newest);
   }
 

@@ -81,11 +81,7 @@ final class AWSClusterSpecRules {
       problems.forbidden(
           path + ".bastion.allowedCIDRBlocks", "cannot be set while disableIngressRules is true");
     }
-    if (spec.has("s3Bucket")) {
-      problems.forbidden(
-          path + ".s3Bucket",
-          "it serves bootstrap data of the format ignition, which is not supported");
-    }
+    AWSIgnitionRules.bucket(spec.path("s3Bucket"), path + ".s3Bucket", problems);
     network(spec.path("network"), path + ".network", problems);
     AWSLoadBalancerRules.check(spec, path, problems);
   }

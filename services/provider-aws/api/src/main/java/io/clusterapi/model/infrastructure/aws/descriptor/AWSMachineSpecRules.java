@@ -23,9 +23,7 @@ final class AWSMachineSpecRules {
     AWSFieldRules.sshKeyName(spec.path("sshKeyName"), path + ".sshKeyName", problems);
     securityGroups(spec.path("additionalSecurityGroups"), path, problems);
     cloudInit(spec.path("cloudInit"), path + ".cloudInit", problems);
-    if (spec.has("ignition")) {
-      problems.forbidden(path + ".ignition", "ignition is not supported; use cloudInit");
-    }
+    AWSIgnitionRules.machine(spec, path, problems);
     volume(spec.path("rootVolume"), path + ".rootVolume", problems);
     JsonNode volumes = spec.path("nonRootVolumes");
     for (int i = 0; i < volumes.size(); i++) {
