@@ -86,6 +86,11 @@ public class PanacheResourceStore implements ResourceStore {
   }
 
   @Override
+  public boolean isMoving(String namespace) {
+    return fence.stopsActs(namespace);
+  }
+
+  @Override
   public Uni<ResourcePage> list(ResourceQuery query) {
     return rows(query)
         .map(

@@ -28,6 +28,9 @@ public interface ResourceStore {
    */
   Uni<Map<String, StoredResource>> find(Kind kind, String namespace, Set<String> names);
 
+  /** Whether the namespace takes part in a move, so that a missing object may still arrive. */
+  boolean isMoving(String namespace);
+
   Uni<ResourcePage> list(ResourceQuery query);
 
   /**

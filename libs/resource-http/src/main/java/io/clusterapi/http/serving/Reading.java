@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.FieldSelector;
+import io.clusterapi.http.protocol.GarbageCollector;
 import io.clusterapi.http.protocol.LabelSelector;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.loop.persistence.ResourceQuery;
@@ -52,10 +53,19 @@ final class Reading {
   Uni<Answer> get(Call call) {
     return store
         .find(call.kind(), call.namespace(), call.name())
-        .map(
-            found ->
-                found.orElseThrow(() -> ApiFailure.notFound(call.kind(), call.name())).object())
+        .map(found -> found.orElseThrow(() -> describeAbsence(call)).object())
         .map(object -> Answer.ok(representing.one(call, object)));
+  }
+
+  // The services take a move's objects in turn, so a dependant may arrive before its owner.
+  private ApiFailure describeAbsence(Call call) {
+    return store.isMoving(call.namespace()) && GarbageCollector.hasSent(call.user(), call.agent())
+        ? ApiFailure.of(
+            503,
+            "ServiceUnavailable",
+            "%s %s may still arrive: the namespace %s takes part in a move"
+                .formatted(call.kind().kind(), call.name(), call.namespace()))
+        : ApiFailure.notFound(call.kind(), call.name());
   }
 
   Uni<Answer> list(Call call) {

@@ -52,6 +52,16 @@ public final class InMemoryStore implements ResourceStore, EventLog {
   private long oldest = 100;
   private RuntimeException away;
   private int reads;
+  private volatile boolean moving;
+
+  public void setMoving(boolean moving) {
+    this.moving = moving;
+  }
+
+  @Override
+  public boolean isMoving(String namespace) {
+    return moving;
+  }
 
   @Override
   public Uni<Optional<StoredResource>> find(Kind kind, String namespace, String name) {

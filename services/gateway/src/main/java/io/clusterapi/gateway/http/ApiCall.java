@@ -73,6 +73,11 @@ public record ApiCall(
     return new ApiCall(method, kind, path, changed, contentType, body, user, agent);
   }
 
+  /** A GET of the same user and agent, without a query. */
+  ApiCall read(Kind other, ApiPath otherPath) {
+    return new ApiCall("GET", other, otherPath, Map.of(), null, new byte[0], user, agent);
+  }
+
   /** Another request of the same user with the same query, and without a body. */
   ApiCall redirect(String newMethod, ApiPath newPath) {
     return new ApiCall(newMethod, kind, newPath, query, null, new byte[0], user, agent);

@@ -109,7 +109,9 @@ public final class Gateway {
     this.authentication = parts.authentication();
     this.authorization = parts.authorization();
     this.userReviews =
-        Stream.concat(Stream.of(new CreationRight(authorization)), parts.userReviews().stream())
+        Stream.concat(
+                Stream.of(new CreationRight(authorization), new OwnershipGuard(parts.forwarding())),
+                parts.userReviews().stream())
             .toList();
     this.documents = Documents.all(parts.vertx(), parts.owners());
     this.aggregatedDocuments =
