@@ -9,6 +9,8 @@
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId></dependency>
+    <!-- Plans of proposed changes. -->
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-messaging-kafka</artifactId></dependency>
     <!-- Paths, statuses, tables and documents of the API; the gateway has no store of its own. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId>
@@ -28,7 +30,6 @@
     <!-- Only the store's interface, for the in-memory services behind a gateway under test. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-embedded</artifactId><scope>test</scope></dependency>

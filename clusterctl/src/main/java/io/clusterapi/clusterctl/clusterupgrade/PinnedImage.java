@@ -22,11 +22,8 @@ record PinnedImage(String path, String value) {
 
   /** Empty when the provider looks the image up by the version. */
   static Optional<PinnedImage> of(JsonNode template) {
-    return ProviderCatalog.ofKind(template.path("kind").asText()).stream()
-        .flatMap(provider -> provider.imageFields().stream())
-        .map(path -> new PinnedImage(path, template.at(SPEC + path).asText()))
-        .filter(image -> !image.value.isEmpty() && !image.value.contains(".K8sVersion"))
-        .findFirst();
+    return ProviderCatalog.findPinnedImage(template)
+        .map(path -> new PinnedImage(path, template.at(SPEC + path).asText()));
   }
 
   /** The field as users write it. */

@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.command;
 
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.topology.proposal.ProposalRefused;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -87,6 +88,10 @@ public final class Clusterctl implements Runnable {
         });
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
+          if (failure instanceof ProposalRefused refused) {
+            terminal.err().println("error: " + refused.text());
+            return FAILED;
+          }
           if (!(failure instanceof Failure known)) {
             return broken(terminal, failure);
           }

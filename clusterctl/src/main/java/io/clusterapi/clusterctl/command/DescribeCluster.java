@@ -5,14 +5,15 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.generate.YamlText;
+import io.clusterapi.clusterctl.topology.ApiObjects;
 import io.clusterapi.clusterctl.topology.Explanation;
-import io.clusterapi.clusterctl.topology.StoredObjects;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.clusterctl.tree.ClusterTree;
 import io.clusterapi.clusterctl.tree.TreeDocument;
 import io.clusterapi.clusterctl.tree.TreeOptions;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.topology.proposal.StoredObjects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +127,7 @@ final class DescribeCluster implements Callable<Integer> {
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
     if (explain != null) {
-      StoredObjects stored = StoredObjects.of(api);
+      StoredObjects stored = new ApiObjects(api);
       ObjectNode cluster =
           stored
               .find(Kinds.of(Cluster.class), namespace, name)

@@ -5,16 +5,18 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
 import io.clusterapi.clusterctl.generate.YamlText;
+import io.clusterapi.clusterctl.topology.ApiObjects;
 import io.clusterapi.clusterctl.topology.PlanReport;
-import io.clusterapi.clusterctl.topology.PlannedCluster;
-import io.clusterapi.clusterctl.topology.Proposal;
-import io.clusterapi.clusterctl.topology.StoredObjects;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.topology.explain.TopologyChange;
+import io.clusterapi.topology.proposal.PlannedCluster;
+import io.clusterapi.topology.proposal.Proposal;
+import io.clusterapi.topology.proposal.ProposalRefused;
+import io.clusterapi.topology.proposal.StoredObjects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +77,7 @@ final class PlanTopology implements Callable<Integer> {
     List<ObjectNode> manifests = files.stream().flatMap(file -> read(file).stream()).toList();
     Optional<ApiClient> api =
         offline ? Optional.empty() : Optional.of(management.connect(terminal));
-    StoredObjects stored = api.map(StoredObjects::of).orElse(StoredObjects.NONE);
+    StoredObjects stored = api.<StoredObjects>map(ApiObjects::new).orElse(StoredObjects.NONE);
     Proposal proposal =
         new Proposal(
             stored,
@@ -112,7 +114,9 @@ final class PlanTopology implements Callable<Integer> {
           change.among(after).ifPresent(one -> written.put(Path.of("after", file), one));
         }
       } catch (Failure failure) {
-        report.add(cluster, failure);
+        report.addFailure(cluster, failure.text());
+      } catch (ProposalRefused refused) {
+        report.addFailure(cluster, refused.text());
       }
     }
     report.lines().forEach(terminal.out()::println);

@@ -1,9 +1,10 @@
 package io.clusterapi.clusterctl.topology;
 
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.UpgradeSteps;
+import io.clusterapi.topology.proposal.PlannedCluster;
+import io.clusterapi.topology.proposal.StoredObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,11 +38,11 @@ public final class PlanReport {
   }
 
   /** A Cluster that cannot take the change. */
-  public void add(Cluster cluster, Failure failure) {
+  public void addFailure(Cluster cluster, String reason) {
     clusters++;
     failed++;
     heading(cluster);
-    ("cannot be planned: " + failure.text()).lines().forEach(line -> lines.add(2, line));
+    ("cannot be planned: " + reason).lines().forEach(line -> lines.add(2, line));
     lines.add(0, "");
   }
 

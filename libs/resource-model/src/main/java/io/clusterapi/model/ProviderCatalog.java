@@ -1,5 +1,6 @@
 package io.clusterapi.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,21 @@ public final class ProviderCatalog {
   public static Optional<ProviderDescriptor> ofKind(String kind) {
     return ALL.stream()
         .filter(provider -> provider.kinds().stream().anyMatch(own -> own.kind().equals(kind)))
+        .findFirst();
+  }
+
+  /**
+   * The field in which a machine template names an image that does not follow the Machine's
+   * version, as a JSON pointer into the machine's spec.
+   */
+  public static Optional<String> findPinnedImage(JsonNode template) {
+    return ofKind(template.path("kind").asText()).stream()
+        .flatMap(provider -> provider.imageFields().stream())
+        .filter(
+            path -> {
+              String image = template.at("/spec/template/spec" + path).asText();
+              return !image.isEmpty() && !image.contains(".K8sVersion");
+            })
         .findFirst();
   }
 

@@ -14,6 +14,7 @@ import io.clusterapi.gateway.http.Writes;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
+import io.clusterapi.gateway.plan.Plans;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.gateway.reference.TopologyWriters;
@@ -105,6 +106,13 @@ public class GatewayRoutes {
                 audit,
                 host.host(),
                 maxBody));
+    gateway.servePlans(
+        new Plans(
+            vertx,
+            new Plans.Services(
+                gateway::tryAsUser,
+                connections.forwarding(),
+                (owner, request) -> connections.client().call(owner, "forecasts", request))));
     Gateway.PATHS.forEach(
         path ->
             router.route(path).handler(this::closeConnectionIfStopping).handler(gateway::handle));

@@ -22,6 +22,11 @@ public interface ServiceDefinition {
     return List.of();
   }
 
+  /** The forecasts of the kinds that own Machines, for plans. */
+  default List<MachineForecast<?>> forecasts() {
+    return List.of();
+  }
+
   List<Published<?>> published();
 
   /** State topics of other services whose records this service keeps. */

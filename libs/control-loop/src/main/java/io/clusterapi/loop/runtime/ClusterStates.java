@@ -148,6 +148,12 @@ class ClusterStates {
     return shared.computeIfAbsent(ClusterKey.shared(namespace), ClusterState::new);
   }
 
+  /** As {@link #shared}, but keeps no entry for a namespace without shared objects. */
+  ClusterState findShared(String namespace) {
+    ClusterKey key = ClusterKey.shared(namespace);
+    return shared.getOrDefault(key, new ClusterState(key));
+  }
+
   Set<ClusterKey> inMemory() {
     Set<ClusterKey> keys = new HashSet<>(shared.keySet());
     synchronized (loaded) {

@@ -77,6 +77,16 @@ public record TopologyChange(
     return all;
   }
 
+  /** The change from one state of an object to another. */
+  public static TopologyChange between(ObjectNode old, ObjectNode now) {
+    return new TopologyChange(
+        Action.CHANGE,
+        now.path("kind").asText(),
+        now.at("/metadata/name").asText(),
+        differences(old, now),
+        "");
+  }
+
   /** Finds the object with the same kind and name as {@code like}. */
   public static Optional<ObjectNode> same(List<ObjectNode> objects, JsonNode like) {
     return find(objects, like.path("kind").asText(), like.at("/metadata/name").asText());

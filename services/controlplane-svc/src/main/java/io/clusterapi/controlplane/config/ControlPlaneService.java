@@ -3,6 +3,7 @@ package io.clusterapi.controlplane.config;
 import io.clusterapi.controlplane.messaging.ControlPlaneEvents;
 import io.clusterapi.controlplane.planning.Adoption;
 import io.clusterapi.controlplane.planning.BootstrapCommands;
+import io.clusterapi.controlplane.planning.ControlPlaneForecast;
 import io.clusterapi.controlplane.planning.KubeadmConfigController;
 import io.clusterapi.controlplane.planning.KubeadmControlPlaneController;
 import io.clusterapi.controlplane.planning.MachineReports;
@@ -11,6 +12,7 @@ import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.MachineForecast;
 import io.clusterapi.loop.plan.Published;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Owner;
@@ -36,6 +38,11 @@ public class ControlPlaneService implements ServiceDefinition {
   @Override
   public Owner owner() {
     return Owner.CONTROLPLANE;
+  }
+
+  @Override
+  public List<MachineForecast<?>> forecasts() {
+    return List.of(new ControlPlaneForecast());
   }
 
   @Override

@@ -64,7 +64,8 @@ public final class Scaling {
     }
     Optional<EtcdObservation> etcd =
         scope.stackedEtcd() ? EtcdWatch.current(scope, purpose(scope)) : Optional.empty();
-    Optional<ControlPlaneMachine> victim = up ? Optional.empty() : Optional.of(chooseVictim(scope));
+    Optional<ControlPlaneMachine> victim =
+        up ? Optional.empty() : Optional.of(chooseVictim(scope.machines(), scope));
     List<String> blockers = Preflight.blockers(victim, etcd, scope);
     if (!blockers.isEmpty() && up && Remediation.isInProgress(scope)) {
       blockers = Preflight.blockersOfReplacement(etcd, scope);
@@ -176,9 +177,9 @@ public final class Scaling {
   }
 
   /** Chooses the Machine to delete, in upstream's order. */
-  private static ControlPlaneMachine chooseVictim(ControlPlaneScope scope) {
+  static ControlPlaneMachine chooseVictim(
+      List<ControlPlaneMachine> machines, ControlPlaneScope scope) {
     UpToDate upToDate = scope.upToDate();
-    List<ControlPlaneMachine> machines = scope.machines();
     List<Predicate<ControlPlaneMachine>> preferences =
         List.of(
             machine -> !upToDate.test(machine) && machine.hasAnnotation(Labels.DELETE_MACHINE),

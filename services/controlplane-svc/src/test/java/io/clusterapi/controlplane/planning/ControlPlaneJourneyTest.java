@@ -6,6 +6,7 @@ import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.planning.FixedPoint;
+import io.clusterapi.planning.MachineChange;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
@@ -68,6 +69,34 @@ class ControlPlaneJourneyTest {
     run(cluster, seed);
     assertThat(cluster.machines).isEmpty();
     assertThat(cluster.table.objects).isEmpty();
+  }
+
+  @Test
+  void theForecastNamesTheMachinesThatGo() {
+    FakeCluster cluster = new FakeCluster(5);
+    run(cluster, 1);
+
+    cluster.change(spec -> spec.replicas = 3);
+    List<MachineChange> shrinking = forecast(cluster);
+    run(cluster, 2);
+    assertThat(shrinking)
+        .hasSize(2)
+        .allMatch(change -> change.action() == MachineChange.Action.Delete)
+        .noneMatch(change -> cluster.machines.containsKey(change.name()));
+    assertThat(forecast(cluster)).isEmpty();
+
+    cluster.change(spec -> spec.version = "v1.35.4");
+    cluster.change(spec -> spec.replicas = 5);
+    assertThat(forecast(cluster))
+        .hasSize(4)
+        .endsWith(MachineChange.creation(2, "3 Machines exist, 5 wanted"))
+        .filteredOn(change -> change.reason().contains("v1.35.4 required"))
+        .extracting(MachineChange::name)
+        .containsExactlyElementsOf(cluster.machines.keySet());
+  }
+
+  private static List<MachineChange> forecast(FakeCluster cluster) {
+    return new ControlPlaneForecast().forecast(cluster.controlPlane(), cluster.table);
   }
 
   @Test

@@ -77,6 +77,7 @@ public final class Gateway {
   private final AccessLog accessLog;
   private final Host host;
   private final long maxBody;
+  private Optional<Endpoint> plans = Optional.empty();
 
   /** Records each write and each read of a Secret, after the answer. */
   public interface AccessLog {
@@ -128,6 +129,17 @@ public final class Gateway {
     this.accessLog = parts.accessLog();
     this.host = parts.host();
     this.maxBody = parts.maxBody();
+  }
+
+  /** Serves plans too. They need {@link #tryAsUser}, so they are added afterwards. */
+  public void servePlans(Endpoint endpoint) {
+    plans = Optional.of(endpoint);
+  }
+
+  /** Sends a read, or a write as a dry run, after all checks of a real request. */
+  public Future<Answer> tryAsUser(ApiCall call) {
+    return new DryRuns(authorization, host, namespaces, this::findUserReviews, forwarding, writes)
+        .send(call);
   }
 
   /** Handles a request under {@link #PATHS}. */
@@ -182,6 +194,8 @@ public final class Gateway {
       answerDocument(context, user);
     } else if (isSelfReview(path.get())) {
       answerSelfReview(context.request(), user, path.get());
+    } else if (plans.isPresent() && plans.get().serves(path.get())) {
+      answerPlan(context.request(), user, path.get());
     } else if (MoveSteps.isStep(path.get())) {
       forwardMoveStep(context, user, path.get());
     } else {
@@ -249,6 +263,17 @@ public final class Gateway {
         new byte[0],
         user,
         agent == null ? "" : agent);
+  }
+
+  private void answerPlan(HttpServerRequest request, User user, ApiPath path) {
+    if (!request.method().name().equals("POST")) {
+      throw ApiFailure.methodNotAllowed("plans are created, not read");
+    }
+    respond(
+        request,
+        Representation.JSON,
+        RequestBody.read(request, maxBody)
+            .compose(body -> plans.orElseThrow().answer(user, path, body)));
   }
 
   private void forwardMoveStep(RoutingContext context, User user, ApiPath path) {

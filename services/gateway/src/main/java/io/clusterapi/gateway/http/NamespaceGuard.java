@@ -19,6 +19,24 @@ final class NamespaceGuard {
     this.forwarding = forwarding;
   }
 
+  /** Checks a request, and records the use of its namespace if it creates an object. */
+  Future<Void> admit(RoutingContext context, ApiCall call) {
+    String namespace = call.namespace();
+    if (call.kind().namespaced()
+        && !namespace.isEmpty()
+        && call.mayCreate()
+        && !call.isDryRun()
+        && !namespaces.isTerminating(namespace)) {
+      context.addEndHandler(
+          done -> {
+            if (context.response().getStatusCode() < 300) {
+              namespaces.recordUse(namespace, call.kind().owner());
+            }
+          });
+    }
+    return check(call);
+  }
+
   /**
    * Checks a request before it is forwarded.
    *
@@ -26,7 +44,7 @@ final class NamespaceGuard {
    *     that is being deleted, 404 if there is no such namespace, 409 if the request would delete
    *     all objects of a kind too early
    */
-  Future<Void> admit(RoutingContext context, ApiCall call) {
+  Future<Void> check(ApiCall call) {
     Kind kind = call.kind();
     String namespace = call.namespace();
     if (!kind.namespaced() || namespace.isEmpty()) {
@@ -49,14 +67,6 @@ final class NamespaceGuard {
     }
     if (namespaces.isTerminating(namespace)) {
       return refuseCreation(call);
-    }
-    if (!call.isDryRun()) {
-      context.addEndHandler(
-          done -> {
-            if (context.response().getStatusCode() < 300) {
-              namespaces.recordUse(namespace, kind.owner());
-            }
-          });
     }
     return namespaces.checkExists(namespace);
   }

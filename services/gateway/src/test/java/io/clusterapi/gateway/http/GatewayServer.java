@@ -16,6 +16,7 @@ import io.clusterapi.gateway.host.client.HostSettings;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.namespace.NamespaceSource;
+import io.clusterapi.gateway.plan.Plans;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.gateway.reference.TopologyWriters;
@@ -58,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** A gateway with TLS on a free loopback port, and services over in-memory stores behind it. */
@@ -67,6 +69,7 @@ final class GatewayServer implements AutoCloseable {
   private final Vertx vertx;
   private final HttpServer server;
   private final Router router;
+  private final Gateway gateway;
   private final Authentication authentication;
   private final Authorization authorization;
   private final Map<Owner, ApiServer> services = new TreeMap<>();
@@ -188,7 +191,7 @@ final class GatewayServer implements AutoCloseable {
         new Authorization(
             Roles.read(Optional.of(folder.resolve("roles.yaml").toString())),
             hostCluster.map(HostCluster::authorizer));
-    Gateway gateway =
+    gateway =
         new Gateway(
             new Gateway.Parts(
                 new MoveSteps(known, client, Map.of()),
@@ -230,6 +233,14 @@ final class GatewayServer implements AutoCloseable {
             .toCompletionStage()
             .toCompletableFuture()
             .join();
+  }
+
+  /**
+   * @param forecasts stands for the planners of the owners
+   */
+  void servePlans(BiFunction<Owner, ObjectNode, Future<ObjectNode>> forecasts) {
+    gateway.servePlans(
+        new Plans(vertx, new Plans.Services(gateway::tryAsUser, forwarding, forecasts)));
   }
 
   private void audit(User user, Right right, int code) {

@@ -4,14 +4,17 @@ import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.MachineForecast;
 import io.clusterapi.loop.plan.Published;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.machine.messaging.MachineEvents;
+import io.clusterapi.machine.planning.DeploymentForecast;
 import io.clusterapi.machine.planning.MachineCommands;
 import io.clusterapi.machine.planning.MachineController;
 import io.clusterapi.machine.planning.MachineDeploymentController;
 import io.clusterapi.machine.planning.MachineHealthCheckController;
 import io.clusterapi.machine.planning.MachineSetController;
+import io.clusterapi.machine.planning.SetForecast;
 import io.clusterapi.machine.planning.WorkersSummary;
 import io.clusterapi.model.Owner;
 import io.clusterapi.schemas.Topic;
@@ -34,6 +37,11 @@ public class MachineService implements ServiceDefinition {
   @Override
   public Owner owner() {
     return Owner.MACHINE;
+  }
+
+  @Override
+  public List<MachineForecast<?>> forecasts() {
+    return List.of(new DeploymentForecast(), new SetForecast());
   }
 
   @Override

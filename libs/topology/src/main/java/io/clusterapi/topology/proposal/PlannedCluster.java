@@ -1,8 +1,7 @@
-package io.clusterapi.clusterctl.topology;
+package io.clusterapi.topology.proposal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.admission.Admission;
@@ -29,7 +28,7 @@ public record PlannedCluster(
   /**
    * The objects of the plan as their owners would store them.
    *
-   * @throws io.clusterapi.clusterctl.Failure when an owner would refuse one
+   * @throws ProposalRefused when an owner would refuse one
    */
   public List<ObjectNode> after(StoredObjects stored) {
     return plan.apply().stream()
@@ -42,7 +41,7 @@ public record PlannedCluster(
   }
 
   /** Names of the Machines that a change replaces or deletes. */
-  List<String> machines(StoredObjects stored, TopologyChange change) {
+  public List<String> machines(StoredObjects stored, TopologyChange change) {
     String selector = Groups.CLUSTER_NAME_LABEL + "=" + cluster.getMetadata().getName() + ",";
     if (change.kind().equals("MachineDeployment")) {
       JsonNode labels = change.among(before).orElseThrow().at("/metadata/labels");
@@ -68,7 +67,7 @@ public record PlannedCluster(
               FieldValidation.STRICT)
           .object();
     } catch (AdmissionRefused e) {
-      throw new Failure(e.getMessage() + ".", "");
+      throw new ProposalRefused(e.getMessage() + ".", "");
     }
   }
 

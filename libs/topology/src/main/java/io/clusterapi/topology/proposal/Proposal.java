@@ -1,8 +1,7 @@
-package io.clusterapi.clusterctl.topology;
+package io.clusterapi.topology.proposal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -49,7 +48,7 @@ public final class Proposal {
   /**
    * @param manifests those of other kinds are skipped
    * @param namespace of manifests that name none
-   * @throws Failure when the API would refuse one of them
+   * @throws ProposalRefused when the API would refuse one of them
    */
   public Proposal(StoredObjects stored, List<ObjectNode> manifests, String namespace) {
     this.stored = stored;
@@ -99,7 +98,7 @@ public final class Proposal {
   /**
    * The plan of one Cluster up to the end of its upgrade.
    *
-   * @throws Failure when it has none
+   * @throws ProposalRefused when it has none
    */
   public PlannedCluster plan(Cluster cluster) {
     ObjectNode tree = Mapper.toTree(cluster);
@@ -109,7 +108,7 @@ public final class Proposal {
             .map(Proposal::spec)
             .orElseThrow(
                 () ->
-                    new Failure(
+                    new ProposalRefused(
                         ClassInUse.describeMissing(cluster) + ".",
                         "Apply the class, or correct spec.topology.classRef."));
     Key key = Key.of(CLUSTER, tree);
@@ -227,7 +226,7 @@ public final class Proposal {
     }
   }
 
-  private static Failure refused(String why) {
-    return new Failure(why + ".", "Correct it and run the command again.");
+  private static ProposalRefused refused(String why) {
+    return new ProposalRefused(why + ".", "Correct it and run the command again.");
   }
 }

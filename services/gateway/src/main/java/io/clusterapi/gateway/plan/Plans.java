@@ -1,0 +1,99 @@
+package io.clusterapi.gateway.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.http.Answer;
+import io.clusterapi.gateway.http.ApiCall;
+import io.clusterapi.gateway.http.Endpoint;
+import io.clusterapi.gateway.http.Forwarding;
+import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.http.protocol.ApiPath;
+import io.clusterapi.http.protocol.Bodies;
+import io.clusterapi.model.Owner;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Serves plans. A user has one thread at a time, so costly classes do not hold up other users. */
+public final class Plans implements Endpoint {
+  private static final String API_VERSION = "plans.cluster.x-k8s.io/v1alpha1";
+  private static final int THREADS = 2;
+  private static final int MAX_PLANS_OF_USER = 4;
+  private static final int MAX_USERS = 8;
+
+  private final Services services;
+  private final WorkerExecutor threads;
+
+  /** The unfinished plans of each user, in their order. */
+  private final Map<String, Deque<Future<?>>> queues = new HashMap<>();
+
+  /**
+   * The ways to the owners.
+   *
+   * @param tryAsUser sends a read, or a write as a dry run, after all checks of a real request
+   * @param forecasts calls an owner's forecasts
+   */
+  public record Services(
+      Function<ApiCall, Future<Answer>> tryAsUser,
+      Forwarding forwarding,
+      BiFunction<Owner, ObjectNode, Future<ObjectNode>> forecasts) {}
+
+  public Plans(Vertx vertx, Services services) {
+    this.services = services;
+    this.threads = vertx.createSharedWorkerExecutor("capi-plans", THREADS);
+  }
+
+  @Override
+  public boolean serves(ApiPath path) {
+    return path.apiVersion().equals(API_VERSION)
+        && path.namespace().isPresent()
+        && path.resource().equals("plans")
+        && path.collection();
+  }
+
+  @Override
+  public Future<Answer> answer(User user, ApiPath path, byte[] body) {
+    return enqueue(
+        user.name(), () -> plan(user, path.namespace().orElseThrow(), Bodies.json(body)));
+  }
+
+  private Answer plan(User user, String namespace, JsonNode request) {
+    List<ProposedWrite> writes = ProposedWrite.readAll(request.path("changes"));
+    String cluster = request.path("cluster").asText();
+    // The owner judges the name of a new Cluster, and reports it at its field.
+    if (writes.stream().noneMatch(write -> write.creates() && write.name().equals(cluster))) {
+      ProposedWrite.checkName(cluster, "cluster");
+    }
+    return new Answer(
+        200, new Planning(new UserView(services, user), namespace, cluster).run(writes).toJson());
+  }
+
+  private synchronized Future<Answer> enqueue(String user, Callable<Answer> work) {
+    Deque<Future<?>> queue = queues.getOrDefault(user, new ArrayDeque<>());
+    if (queue.size() >= MAX_PLANS_OF_USER || (queue.isEmpty() && queues.size() >= MAX_USERS)) {
+      throw ApiFailure.of(429, "TooManyRequests", "too many plans are waiting; try again shortly");
+    }
+    Future<?> earlier = queue.isEmpty() ? Future.succeededFuture() : queue.getLast();
+    Future<Answer> result = earlier.transform(done -> threads.executeBlocking(work, false));
+    queue.add(result);
+    queues.put(user, queue);
+    return result.andThen(done -> dequeue(user, result));
+  }
+
+  private synchronized void dequeue(String user, Future<?> finished) {
+    Deque<Future<?>> queue = queues.get(user);
+    queue.remove(finished);
+    if (queue.isEmpty()) {
+      queues.remove(user);
+    }
+  }
+}

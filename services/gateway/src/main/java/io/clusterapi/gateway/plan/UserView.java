@@ -1,0 +1,144 @@
+package io.clusterapi.gateway.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.http.Answer;
+import io.clusterapi.gateway.http.ApiCall;
+import io.clusterapi.gateway.http.ApiPaths;
+import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.TopologyFailure;
+import io.clusterapi.topology.plan.TopologyLabels;
+import io.clusterapi.topology.proposal.StoredObjects;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The stored objects as one user may see them, for one plan. Each method blocks. */
+final class UserView implements StoredObjects {
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
+
+  private final Plans.Services services;
+  private final User user;
+  private final long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+  private final Map<String, Optional<ObjectNode>> read = new HashMap<>();
+
+  /** The user may not read an object that the plan needs. */
+  static final class Hidden extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Hidden(String refusal) {
+      super(refusal);
+    }
+  }
+
+  UserView(Plans.Services services, User user) {
+    this.services = services;
+    this.user = user;
+  }
+
+  /** Sends a write as a dry run. A refusal is an answer. */
+  Answer tryWrite(ProposedWrite write, String namespace) {
+    return awaitAnswer(services.tryAsUser().apply(write.toCall(namespace, user)));
+  }
+
+  @Override
+  public Optional<ObjectNode> find(Kind kind, String namespace, String name) {
+    return read.computeIfAbsent(
+        kind + "/" + namespace + "/" + name,
+        key ->
+            ProposedWrite.isName(name)
+                ? get(ApiCall.of("GET", kind, ApiPaths.of(kind, namespace, name), user))
+                : Optional.empty());
+  }
+
+  @Override
+  public List<ObjectNode> list(Kind kind, String namespace, String selector) {
+    ApiCall call = ApiCall.of("GET", kind, ApiPaths.of(kind, namespace, ""), user);
+    List<ObjectNode> items = new ArrayList<>();
+    for (JsonNode item :
+        get(call.withParameter("labelSelector", selector))
+            .map(list -> list.path("items"))
+            .orElseGet(Mapper.json()::createArrayNode)) {
+      items.add(((ObjectNode) item).put("apiVersion", kind.apiVersion()).put("kind", kind.kind()));
+    }
+    return items;
+  }
+
+  /**
+   * Needs no right to write, because cluster-svc would make this write. The result combines only
+   * objects that the user has read.
+   */
+  @Override
+  public ObjectNode tryApply(ObjectNode object) {
+    Kind kind = CurrentTopology.kind(object.path("kind").asText());
+    String namespace = object.at("/metadata/namespace").asText();
+    String name = object.at("/metadata/name").asText();
+    ApiCall apply =
+        ApiCall.of("PATCH", kind, ApiPaths.of(kind, namespace, name), user)
+            .withBody(ApiCall.APPLY, object)
+            .withParameter("dryRun", "All")
+            .withParameter("force", "true")
+            .withParameter("fieldManager", TopologyLabels.MANAGER);
+    Answer answer = awaitAnswer(services.forwarding().send(apply));
+    if (!answer.ok()) {
+      throw new TopologyFailure(answer.message());
+    }
+    return answer.body();
+  }
+
+  /** Asks an owner for its forecasts. The caller has checked the right to list Machines. */
+  ObjectNode forecast(Owner owner, ObjectNode request) {
+    return await(services.forecasts().apply(owner, request));
+  }
+
+  private Optional<ObjectNode> get(ApiCall call) {
+    Answer answer = awaitAnswer(services.tryAsUser().apply(call));
+    if (answer.code() == 403) {
+      throw new Hidden(answer.message());
+    }
+    if (answer.code() == 404) {
+      return Optional.empty();
+    }
+    if (!answer.ok()) {
+      throw ApiFailure.badRequest(answer.message());
+    }
+    return Optional.of(answer.body());
+  }
+
+  /** An outage fails the whole plan: a part of a plan would look like a harmless change. */
+  private Answer awaitAnswer(Future<Answer> call) {
+    Answer answer = await(call);
+    if (answer.code() >= 500) {
+      throw ApiFailure.unavailable(1, answer.message());
+    }
+    return answer;
+  }
+
+  private <T> T await(Future<T> call) {
+    try {
+      return call.toCompletionStage()
+          .toCompletableFuture()
+          .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof ApiFailure known ? known : new IllegalStateException(e);
+    } catch (TimeoutException e) {
+      throw ApiFailure.unavailable(
+          1, "the plan took more than %d s; try again".formatted(TIME_LIMIT.toSeconds()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ApiFailure.unavailable(1, "the gateway is stopping; try again");
+    }
+  }
+}
