@@ -12,6 +12,8 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.SecretRestriction;
+import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
 import java.util.List;
@@ -21,23 +23,41 @@ import java.util.Optional;
  * A Cluster with what its class makes of it.
  *
  * @param before the objects of its topology that are stored
+ * @param restriction present if a writer of the inputs may not read Secrets
  */
 public record PlannedCluster(
-    Cluster cluster, ClusterClassSpec clusterClass, TopologyPlan plan, List<ObjectNode> before) {
+    Cluster cluster,
+    ClusterClassSpec clusterClass,
+    TopologyPlan plan,
+    List<ObjectNode> before,
+    Optional<SecretRestriction> restriction) {
 
   /**
    * The objects of the plan as their owners would store them.
    *
-   * @throws ProposalRefused when an owner would refuse one
+   * @throws ProposalRefused when an owner or cluster-svc would refuse one
    */
   public List<ObjectNode> after(StoredObjects stored) {
-    return plan.apply().stream()
-        .map(
-            one ->
-                TopologyChange.same(before, one)
-                    .map(old -> changed(stored, old, one))
-                    .orElseGet(() -> created(one)))
-        .toList();
+    List<ObjectNode> after =
+        plan.apply().stream()
+            .map(
+                one ->
+                    TopologyChange.same(before, one)
+                        .map(old -> changed(stored, old, one))
+                        .orElseGet(() -> created(one)))
+            .toList();
+    restriction.ifPresent(found -> checkSecrets(found, after));
+    return after;
+  }
+
+  private void checkSecrets(SecretRestriction found, List<ObjectNode> after) {
+    try {
+      for (ObjectNode guarded : found.selectGuarded(plan)) {
+        found.requireUnchanged(TopologyChange.same(after, guarded).orElseThrow(), before);
+      }
+    } catch (TopologyFailure e) {
+      throw new ProposalRefused(e.getMessage() + ".", "");
+    }
   }
 
   /** Names of the Machines that a change replaces or deletes. */

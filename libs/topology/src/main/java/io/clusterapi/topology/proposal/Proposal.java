@@ -19,6 +19,7 @@ import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.SecretRestriction;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyNames;
@@ -128,13 +129,16 @@ public final class Proposal {
       find(templateKey(cluster, template))
           .ifPresent(one -> templates.put(template, Conversion.shown(one, template.apiVersion())));
     }
+    List<ObjectNode> inputs = new ArrayList<>(List.of(tree, find(classKey(cluster)).orElseThrow()));
+    inputs.addAll(templates.values());
     try {
       List<ObjectNode> before = objects(cluster, spec);
       return new PlannedCluster(
           cluster,
           spec,
           TopologyPlanner.planFinalState(cluster, spec, templates, CurrentTopology.of(before)),
-          before);
+          before,
+          SecretRestriction.find(inputs));
     } catch (TopologyFailure e) {
       throw refused(e.getMessage());
     }

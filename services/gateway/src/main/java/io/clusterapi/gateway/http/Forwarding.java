@@ -123,6 +123,7 @@ public final class Forwarding {
     HttpProxy.reverseProxy(requests)
         .origin(url.getPort(), url.getHost())
         .addInterceptor(new OutageReporting(kind.owner(), user))
+        .addInterceptor(new Compression(request, kind))
         .handle(request);
   }
 

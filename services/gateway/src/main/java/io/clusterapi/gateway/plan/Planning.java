@@ -289,7 +289,8 @@ final class Planning {
   }
 
   private static boolean isPaused(JsonNode cluster) {
-    return cluster.at("/spec/paused").asBoolean();
+    return cluster.at("/spec/paused").asBoolean()
+        || cluster.at("/metadata/annotations").has("cluster.x-k8s.io/paused");
   }
 
   static String kindOf(JsonNode object) {

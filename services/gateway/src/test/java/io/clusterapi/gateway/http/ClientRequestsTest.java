@@ -10,11 +10,14 @@ import io.clusterapi.gateway.http.GatewayClient.Reply;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,28 @@ class ClientRequestsTest {
   }
 
   /** Argo CD reads it before it compares anything; kubectl before it sends a List. */
+  @Test
+  void aLargeAnswerIsCompressedForClientsThatAcceptIt() throws IOException {
+    String clusters = "/apis/cluster.x-k8s.io/v1beta2/namespaces/large/clusters";
+    client.post(
+        clusters,
+        """
+        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"large","annotations":{"a":"%s"}},
+         "spec":{"infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"large"}}}
+        """
+            .formatted("text ".repeat(40_000)));
+
+    byte[] plain = client.get(clusters + "/large").bytes().getBytes();
+    GatewayClient.Reply packed = client.get(clusters + "/large", "Accept-Encoding", "gzip");
+    client.send("DELETE", clusters + "/large", GatewayClient.ADMIN, null);
+
+    assertThat(packed.response().getHeader("Content-Encoding")).isEqualTo("gzip");
+    assertThat(packed.bytes().length()).isLessThan(plain.length / 10);
+    assertThat(new GZIPInputStream(new ByteArrayInputStream(packed.bytes().getBytes())))
+        .hasBinaryContent(plain);
+    assertThat(client.get(clusters, "Accept-Encoding", "gzip").body().has("items")).isTrue();
+  }
+
   @Test
   void clientGoReadsTheSchemasOfAllKinds() throws Exception {
     Reply reply =

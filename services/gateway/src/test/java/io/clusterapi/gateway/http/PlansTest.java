@@ -12,6 +12,7 @@ import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.planning.MachineChange;
@@ -176,6 +177,25 @@ class PlansTest {
     assertThat(plan.path("complete").asBoolean()).isFalse();
     assertThat(plan.path("notes").toString()).contains("you may not read", "platform");
     assertThat(summarize(plan, "objects", "kind")).containsExactly("Create Cluster");
+  }
+
+  @Test
+  void aTopologyThatNamesASecretIsRefusedIfAWriterOfItMayNotReadSecrets() {
+    String addFile =
+        """
+        {"action":"patch","apiVersion":"bootstrap.cluster.x-k8s.io/v1beta2","kind":"KubeadmConfigTemplate","name":"aws-worker",
+         "patch":{"spec":{"template":{"spec":{"files":[{"path":"/key","contentFrom":{"secret":{"name":"key","key":"a"}}}]}}}}}
+        """;
+    ObjectNode marked = shop.deepCopy();
+    marked.withObject("/metadata/annotations").put(UsedSecrets.RESTRICTED_BY, "edith");
+
+    assertThat(plan(ADMIN, "shop", create(shop) + "," + addFile).body().path("refusals")).isEmpty();
+    assertThat(
+            plan(ADMIN, "shop", create(marked) + "," + addFile)
+                .body()
+                .at("/refusals/0/message")
+                .asText())
+        .contains("Secret default/key", "edith");
   }
 
   @Test
