@@ -59,6 +59,7 @@ public final class Bench implements Runnable {
         new ScaleBenchmark(),
         new WatchBenchmark(),
         new ListBenchmark(),
+        new FleetBenchmark(),
         new RestartBenchmark(),
         new IdleBenchmark(),
         new MachinesBenchmark(),

@@ -48,7 +48,9 @@ final class HttpApi {
         client.send(
             request(path)
                 .timeout(PATIENCE)
-                .header("Content-Type", "application/json")
+                .header(
+                    "Content-Type",
+                    method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
                 .method(
                     method,
                     body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
