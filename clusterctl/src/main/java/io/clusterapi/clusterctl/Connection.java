@@ -122,6 +122,13 @@ final class Connection {
       return interrupted();
     }
     Optional<SSLException> refusal = cause(failure, SSLException.class);
+    // The JDK's words for a peer that hangs up without an alert. It has no type for that.
+    if (refusal
+        .filter(tls -> String.valueOf(tls.getMessage()).startsWith("Remote host "))
+        .isPresent()) {
+      return unreachable(
+          "it hung up during the TLS handshake, as a load balancer does that has no working server");
+    }
     if (refusal.isPresent()) {
       return new Failure(
           "The management API at %s could not prove who it is, or does not accept our certificate: %s."

@@ -133,6 +133,28 @@ class TlsTest {
   }
 
   @Test
+  void aLoadBalancerWithoutAServerIsNoFaultOfCertificates() throws IOException {
+    stop();
+    try (ServerSocket balancer = new ServerSocket(port(), 8, InetAddress.getLoopbackAddress())) {
+      new Thread(() -> hangUp(balancer)).start();
+
+      assertThatThrownBy(() -> client(TRUST, USER).serverVersion())
+          .hasMessageContaining("cannot be reached: it hung up during the TLS handshake");
+    }
+  }
+
+  private static void hangUp(ServerSocket balancer) {
+    while (!balancer.isClosed()) {
+      try (Socket client = balancer.accept()) {
+        client.shutdownOutput();
+        client.getInputStream().readAllBytes();
+      } catch (IOException e) {
+        // The client or the test has closed its socket.
+      }
+    }
+  }
+
+  @Test
   void aDeadFirstAddressOfANameIsPassedOver() throws IOException {
     ServerAddress named =
         new ServerAddress(URI.create("https://api.example.org:" + port()), Optional.empty());
