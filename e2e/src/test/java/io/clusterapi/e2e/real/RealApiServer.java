@@ -61,7 +61,7 @@ final class RealApiServer implements AutoCloseable {
   }
 
   /** Issues a certificate for 127.0.0.1. */
-  Issued issueServerCertificate(String name) {
+  private Issued issueServerCertificate(String name) {
     return authority.issue(
         "CN=" + name, Use.SERVER, List.of("127.0.0.1"), Duration.ofDays(1), Instant.now());
   }

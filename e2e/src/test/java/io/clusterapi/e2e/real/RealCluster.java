@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.StateFolder;
+import io.clusterapi.local.bootstrap.BootstrapFolder;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
@@ -27,7 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The cluster that {@code ./capi quickstart --infrastructure docker} makes, and its engine. */
+/** The cluster that the quick start or a bootstrap makes on docker, and its engine. */
 final class RealCluster implements AutoCloseable {
   static final String CORE = "cluster.x-k8s.io/v1beta2";
   static final String CONTROL_PLANE = "controlplane.cluster.x-k8s.io/v1beta2";
@@ -40,6 +42,7 @@ final class RealCluster implements AutoCloseable {
 
   private final StateFolder state;
   private final String socket;
+  private String name = "demo";
   private ApiClient api;
   private ApiClient workload;
 
@@ -59,8 +62,30 @@ final class RealCluster implements AutoCloseable {
     command.addAll(List.of(options));
     String output = capi(command);
     api = ApiClient.of(state.adminKubeconfig());
-    workload = ApiClient.of(state.clusterKubeconfig(NAMESPACE, "demo"));
+    workload = ApiClient.of(state.clusterKubeconfig(NAMESPACE, name));
     return output;
+  }
+
+  /** Runs the manual's command, and answers what it printed. The cluster is then its own plane. */
+  String bootstrap() {
+    name = "management";
+    String output =
+        capi(List.of("bootstrap", "--infrastructure=docker", "--timeout=" + PATIENCE.toSeconds()));
+    api = ApiClient.of(bootstrapFolder().kubeconfig());
+    workload = api;
+    return output;
+  }
+
+  BootstrapFolder bootstrapFolder() {
+    return BootstrapFolder.of(state, NAMESPACE, name);
+  }
+
+  /** Starts a plane on this machine, and has the bootstrapped cluster hand itself over. */
+  void moveToThisMachine() {
+    capi(List.of("up", "--detach", "--cloud=real", "--infrastructure=docker"));
+    Commands.clusterctl(
+        bootstrapFolder().kubeconfig(), 0, "move --to-kubeconfig=" + state.adminKubeconfig());
+    api = ApiClient.of(state.adminKubeconfig());
   }
 
   ApiClient api() {
@@ -91,7 +116,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   List<ObjectNode> workers() {
-    return machines("cluster.x-k8s.io/deployment-name=demo-md-0");
+    return machines("cluster.x-k8s.io/deployment-name=" + name + "-md-0");
   }
 
   List<ObjectNode> machines(String selector) {
@@ -134,7 +159,7 @@ final class RealCluster implements AutoCloseable {
             areReady(controlPlane(), controlPlane)
                 && areReady(workers(), workers)
                 && areReady(nodes(), controlPlane + workers)
-                && is(api.get(CORE, "Cluster", NAMESPACE, "demo").orElseThrow(), "Available"));
+                && is(api.get(CORE, "Cluster", NAMESPACE, name).orElseThrow(), "Available"));
   }
 
   private static boolean areReady(List<ObjectNode> objects, int count) {
@@ -161,8 +186,8 @@ final class RealCluster implements AutoCloseable {
   /** Deletes the Cluster, and checks that neither the API nor the engine has anything of it. */
   void deleteAndCheck() {
     assertThat(inEngine()).isNotEmpty();
-    api.delete(CORE, "Cluster", NAMESPACE, "demo");
-    until("the cluster is gone", () -> api.get(CORE, "Cluster", NAMESPACE, "demo").isEmpty());
+    api.delete(CORE, "Cluster", NAMESPACE, name);
+    until("the cluster is gone", () -> api.get(CORE, "Cluster", NAMESPACE, name).isEmpty());
     assertThat(inEngine()).as("containers, volumes and networks").isEmpty();
     until(
         "its Machines and Secrets are gone",
@@ -177,6 +202,22 @@ final class RealCluster implements AutoCloseable {
     engine("POST", "/containers/" + container + "/kill");
   }
 
+  /** The address of this machine in the cluster's network. */
+  String findHostAddress() {
+    return elements(engine("GET", "/networks"))
+        .filter(network -> network.path("Name").asText().contains(name))
+        .map(network -> network.at("/IPAM/Config/0/Gateway").asText())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Containers that a failed test has left would take the processors from later tests. */
+  void removeContainers() {
+    elements(engine("GET", "/containers/json?all=true"))
+        .filter(one -> one.at("/Labels/io.clusterapi.cluster").asText().equals(name))
+        .forEach(one -> engine("DELETE", "/containers/" + one.path("Id").asText() + "?force=true"));
+  }
+
   // Other tests may have left resources in the engine, so those of this cluster count. A volume
   // without labels would be one that an image asked for.
   private List<String> inEngine() {
@@ -185,7 +226,7 @@ final class RealCluster implements AutoCloseable {
             engine("GET", "/volumes").path("Volumes"),
             engine("GET", "/networks"))
         .flatMap(RealCluster::elements)
-        .filter(one -> one.toString().contains("demo") || isAnonymousVolume(one))
+        .filter(one -> one.toString().contains(name) || isAnonymousVolume(one))
         .map(one -> one.has("Names") ? one.path("Names").toString() : one.path("Name").asText())
         .toList();
   }

@@ -3,27 +3,16 @@ package io.clusterapi.e2e.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import io.clusterapi.certificates.CertificateAuthority.Issued;
-import io.clusterapi.certificates.Tls;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
-import io.clusterapi.model.Mapper;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
@@ -240,15 +229,7 @@ class RealHostTest {
 
   @Test
   void webhooksChangeAndRefuseACluster() throws Exception {
-    String authority = Files.readString(host.authorityFile());
-    Issued certificate = host.issueServerCertificate("webhook");
-    HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    server.setHttpsConfigurator(
-        new HttpsConfigurator(
-            Tls.context(authority, certificate.certificate(), certificate.key())));
-    server.createContext("/", RealHostTest::review);
-    server.start();
-    try {
+    try (Webhook webhook = new Webhook("127.0.0.1", "127.0.0.1")) {
       host.ok("create", "namespace", "hooked");
       for (String type : new String[] {"Mutating", "Validating"}) {
         host.ok(
@@ -266,12 +247,7 @@ class RealHostTest {
                   namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: hooked}}
                   clientConfig: {url: "https://127.0.0.1:%d/%s", caBundle: %s}
                 """
-                    .formatted(
-                        type,
-                        CLUSTER_RULES,
-                        server.getAddress().getPort(),
-                        type,
-                        encode(authority))));
+                    .formatted(type, CLUSTER_RULES, webhook.port(), type, webhook.caBundle())));
       }
 
       eventually(
@@ -292,36 +268,30 @@ class RealHostTest {
           .isEqualTo("admin");
       assertThat(host.run("label", "cl/small", "-n", "hooked", "size=big").output())
           .contains("too big");
-    } finally {
-      server.stop(0);
     }
   }
 
-  /** Names the user in an annotation, or refuses a Cluster whose name or size is big. */
-  private static void review(HttpExchange exchange) throws IOException {
-    ObjectNode review =
-        (ObjectNode) Mapper.json().readTree(exchange.getRequestBody().readAllBytes());
-    JsonNode request = review.remove("request");
-    ObjectNode response =
-        review.putObject("response").put("uid", request.path("uid").asText()).put("allowed", true);
-    if (exchange.getRequestURI().getPath().equals("/Mutating")) {
-      String patch =
-          "[{\"op\": \"add\", \"path\": \"/metadata/annotations\", \"value\": {\"owner\": %s}}]";
-      response
-          .put("patchType", "JSONPatch")
-          .put("patch", encode(patch.formatted(request.at("/userInfo/username"))));
-    } else if (request.path("name").asText().equals("big")
-        || request.at("/object/metadata/labels").has("size")) {
-      response.put("allowed", false).putObject("status").put("message", "too big");
+  @Test
+  void theGarbageCollectorDeletesAnObjectWithItsLastOwner() throws Exception {
+    host.ok("create", "namespace", "owned");
+    StringJoiner owners = new StringJoiner(", ", "t, ownerReferences: [", "]");
+    for (String name : new String[] {"a", "b"}) {
+      String uid = host.ok("create", "cm", name, "-n", "owned", "-o", "jsonpath={.metadata.uid}");
+      owners.add("{apiVersion: v1, kind: ConfigMap, name: %s, uid: '%s'}".formatted(name, uid));
     }
-    byte[] body = Mapper.toBytes(review);
-    exchange.sendResponseHeaders(200, body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
-  }
+    host.ok("create", "-n", "owned", host.file(TEMPLATE.formatted(owners)));
+    String[] readOwners = {
+      "get", "awsmachinetemplates", "-n", "owned", "-o", "jsonpath={..ownerReferences[*].name}"
+    };
 
-  private static String encode(String text) {
-    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    host.ok("delete", "cm/a", "-n", "owned");
+    eventually(() -> assertThat(host.ok(readOwners)).isEqualTo("b"));
+
+    host.ok("delete", "cm/b", "-n", "owned");
+    eventually(
+        () ->
+            assertThat(host.run("get", "awsmachinetemplate/t", "-n", "owned").output())
+                .contains("NotFound"));
   }
 
   @Test
