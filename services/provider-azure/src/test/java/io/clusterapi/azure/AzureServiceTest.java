@@ -1,11 +1,8 @@
 package io.clusterapi.azure;
 
-import static org.awaitility.Awaitility.await;
-
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.testing.HttpApiContract;
-import io.clusterapi.model.Kinds;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
@@ -72,19 +69,8 @@ class AzureServiceTest extends HttpApiContract {
     String host = "Microsoft.Compute/virtualMachines";
     life.clusterComes();
     life.machineComes(host, ".+/virtualMachines/cp-0");
-    await().atMost(ServiceLife.PATIENCE).until(() -> cpusOfTemplate().equals("2"));
+    life.awaitCapacity("2");
     life.machineGoes(host);
     life.clusterGoes();
-  }
-
-  private String cpusOfTemplate() {
-    return store
-        .find(Kinds.of(AzureMachineTemplate.class), "default", "demo")
-        .await()
-        .atMost(ServiceLife.PATIENCE)
-        .orElseThrow()
-        .object()
-        .at("/status/capacity/cpu")
-        .asText();
   }
 }

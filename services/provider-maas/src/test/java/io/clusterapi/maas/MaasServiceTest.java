@@ -54,6 +54,7 @@ class MaasServiceTest extends HttpApiContract {
             "az2");
     life.declare(MaasCluster.class, CLUSTER);
     life.declare(MaasMachineTemplate.class, TEMPLATE);
+    life.awaitCapacity("4");
     life.comesAndGoes("machine", "maas:///az2/.+");
   }
 }

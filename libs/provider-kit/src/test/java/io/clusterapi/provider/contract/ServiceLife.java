@@ -118,6 +118,23 @@ public final class ServiceLife {
     assertThat(machine.at("/spec/providerID").asText()).matches(providerId);
   }
 
+  /** Waits until the machine template reports this many CPUs. */
+  public void awaitCapacity(String cpus) {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                all(templateType).stream()
+                    .anyMatch(
+                        template ->
+                            template.name().equals("demo")
+                                && template
+                                    .object()
+                                    .at("/status/capacity/cpu")
+                                    .asText()
+                                    .equals(cpus)));
+  }
+
   public void machineGoes(String host) throws Exception {
     publish(commands(), Kinds.of(machineType).kind(), deprovision());
     await().atMost(PATIENCE).until(() -> all(machineType).isEmpty());
