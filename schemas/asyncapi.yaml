@@ -510,6 +510,22 @@ channels:
           retention.ms: 604800000
         bindingVersion: 0.5.0
     x-dead-letters: capi.audit.v1.dlq
+  capi.history.v1:
+    address: capi.history.v1
+    title: "Every change of a cluster's objects, without values that could hold a secret"
+    description: "Log: events or submissions, kept for a week."
+    messages:
+      ObjectChanged:
+        $ref: "#/components/messages/ObjectChanged"
+    bindings:
+      kafka:
+        topic: capi.history.v1
+        topicConfiguration:
+          cleanup.policy:
+            - delete
+          retention.ms: 604800000
+        bindingVersion: 0.5.0
+    x-dead-letters: capi.history.v1.dlq
   capi.provisioning.commands.v1:
     address: "capi.provisioning.{provider}.commands.v1"
     title: "Requests to the provider {provider} for hosts"
@@ -651,6 +667,10 @@ operations:
     action: send
     channel:
       $ref: "#/channels/capi.audit.v1"
+  send.capi.history.v1:
+    action: send
+    channel:
+      $ref: "#/channels/capi.history.v1"
 components:
   messages:
     ClusterDesired:
@@ -5246,6 +5266,97 @@ components:
             - name: code
               type: int
               doc: HTTP status of the answer.
+    ObjectChanged:
+      name: io.clusterapi.events.ObjectChanged
+      title: ObjectChanged
+      summary: "One change of an object that belongs to a cluster, or the deletion of a Namespace. Topic capi.history.v1."
+      contentType: application/avro
+      headers:
+        $ref: "#/components/schemas/OrderedEvent"
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: namespace/cluster/kind/name; an empty cluster stands for none
+            pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
+          bindingVersion: 0.5.0
+      payload:
+        schemaFormat: application/vnd.apache.avro+json;version=1.12.0
+        schema:
+          type: record
+          name: ObjectChanged
+          namespace: io.clusterapi.events
+          doc: "One change of an object that belongs to a cluster, or the deletion of a Namespace. Topic capi.history.v1."
+          fields:
+            - name: at
+              type:
+                type: long
+                logicalType: timestamp-millis
+              doc: Time of the commit.
+            - name: type
+              type:
+                type: enum
+                name: ChangeType
+                doc: |-
+                  How an object changed. FOUND: it existed before, without a history or on another management plane.
+                  LEFT: it still exists, in another cluster or on another management plane.
+                symbols:
+                  - CREATED
+                  - CHANGED
+                  - DELETED
+                  - FOUND
+                  - LEFT
+                default: CHANGED
+              doc: How it changed.
+              default: CHANGED
+            - name: namespace
+              type: string
+              doc: Namespace; the name of a Namespace.
+            - name: cluster
+              type: string
+              doc: Name of its Cluster; empty for a Namespace.
+            - name: uid
+              type: string
+              doc: UID of the object.
+            - name: resourceVersion
+              type: long
+              doc: Revision at which its owner stored this change. Ignore a record that is not newer than the last of its cluster and UID.
+            - name: service
+              type: string
+              doc: The service that owns the object.
+            - name: acts
+              type:
+                type: array
+                items:
+                  type: record
+                  name: Act
+                  doc: The reason of an automatic or requested change.
+                  fields:
+                    - name: reason
+                      type: string
+                      doc: "CamelCase code from the owner's list, for programs."
+                    - name: message
+                      type: string
+                      doc: "One sentence, for people."
+              doc: Reasons of the change.
+              default: []
+            - name: user
+              type: string
+              doc: User of the request; empty if a controller of the owner made the change.
+              default: ""
+            - name: manager
+              type: string
+              doc: Field manager of the request.
+              default: ""
+            - name: object
+              type: string
+              doc: "The object after the change, as JSON. \"(hidden)\" replaces each value that could hold a secret."
+            - name: hiddenChanges
+              type:
+                type: array
+                items: string
+              doc: "Paths of the hidden values that changed, as far as the owner knows them."
+              default: []
     ManifestText:
       name: ManifestText
       title: Manifest as text

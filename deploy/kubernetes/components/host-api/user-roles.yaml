@@ -12,6 +12,7 @@ rules:
   - infrastructure.cluster.x-k8s.io
   - addons.cluster.x-k8s.io
   - clusterctl.cluster.x-k8s.io
+  # This includes clusterhistories.
   resources: ["*"]
   verbs: [get, list, watch]
 ---

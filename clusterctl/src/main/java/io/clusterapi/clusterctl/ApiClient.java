@@ -233,6 +233,15 @@ public final class ApiClient {
   }
 
   /**
+   * Reads a path that is no stored object.
+   *
+   * @param subject the action, for the message of a failure
+   */
+  public ObjectNode read(String path, String subject) {
+    return connection.callForJson(subject, client -> client.raw(path, "GET", null));
+  }
+
+  /**
    * Posts to a path that is no collection of objects.
    *
    * @param subject the action, for the message of a failure

@@ -136,6 +136,11 @@ class ReleasedStoreTest {
         () -> clusters(api).stream().filter(ReleasedStoreTest::isAvailable).count() == clusters);
     assertSameObjects(api, stored);
     assertNoMachineIsReplaced(api, stored);
+    // The history begins with the objects that are older than it.
+    String moment = "/apis/" + CORE + "/namespaces/default/clusterhistories/azure/moment?at=0s";
+    assertThat(api.read(moment, "read the history").path("items"))
+        .extracting(object -> object.path("kind").asText())
+        .contains("Cluster", "KubeadmControlPlane", "KubeadmConfig", "Machine", "AzureMachine");
     assertThat(upgrade(1, "rollback"))
         .contains("no longer matches the clouds", "default/demo-md-0");
 

@@ -2,8 +2,10 @@ package io.clusterapi.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.StateFolder;
@@ -13,17 +15,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** What opens a cluster is where its owner asks for it, and nowhere else. */
 @OnTheStack
 class SecretsStayInsideTest {
   private static final Pattern TOKEN = Pattern.compile("\\b[a-z0-9]{6}\\.([a-z0-9]{16})\\b");
+
+  /** A user writes it into a spec. Only the owner's tables and the bootstrap data may hold it. */
+  private static final String INLINE = "inline-password-7f3a9c1e5b";
+
+  private static final String HISTORY =
+      "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusterhistories/secretive";
 
   private final Stack stack;
   private final TestCluster cluster;
@@ -37,8 +47,10 @@ class SecretsStayInsideTest {
   void keysTokensAndKubeconfigsAreInNoRecordNoLogAndNoReadableColumn()
       throws InterruptedException, IOException, SQLException {
     Bundle bundle = cluster.builtIn(1, 1);
+    bundle.objects().forEach(SecretsStayInsideTest::addInlineSecret);
     bundle.apply(stack.api(), line -> {});
     cluster.awaitReady(1, 1);
+    Instant ready = Instant.now();
     Map<String, String> canaries = canaries();
     assertThat(canaries)
         .containsKeys("ca", "etcd", "proxy", "sa", "kubeconfig", "internal token")
@@ -58,6 +70,31 @@ class SecretsStayInsideTest {
     assertThat(leaks.inFiles(stack.local().options().state().logs()))
         .as("in logs, at its end")
         .isEmpty();
+    canaries.put("inline", INLINE);
+    assertNothingInTheHistory(new Leaks(canaries), ready);
+  }
+
+  private static void addInlineSecret(ObjectNode object) {
+    if (object.path("kind").asText().equals("KubeadmControlPlane")) {
+      object.withObject("/metadata/annotations").put("example.com/original", INLINE);
+      ObjectNode file = object.withArray("/spec/kubeadmConfigSpec/files").addObject();
+      file.put("path", "/etc/registry-login").put("content", INLINE);
+    }
+  }
+
+  private void assertNothingInTheHistory(Leaks leaks, Instant ready) throws SQLException {
+    Awaitility.await("the deletion in the history")
+        .atMost(Settings.patience())
+        .until(
+            () -> stack.api().read(HISTORY + "?limit=1", "read").path("cluster").has("deletedAt"));
+    String timeline = stack.api().read(HISTORY + "?limit=500", "read").toString();
+    String moment = stack.api().read(HISTORY + "/moment?at=" + ready, "read").toString();
+
+    assertThat(timeline).contains("DeletionRequested");
+    assertThat(moment).contains("/etc/registry-login", "KubeadmConfig", "AWSMachine");
+    assertThat(leaks.finds((timeline + moment).getBytes(StandardCharsets.UTF_8))).isEmpty();
+    assertThat(leaks.inRecords(stack.events().records())).as("in Kafka, inline").isEmpty();
+    assertThat(leaks.inDatabase(stack.local())).noneMatch(leak -> leak.contains(".history_"));
   }
 
   /** A part of each secret that is long enough to be found nowhere by chance. */

@@ -30,6 +30,7 @@ import io.clusterapi.events.MachineSetObserved;
 import io.clusterapi.events.ManifestResult;
 import io.clusterapi.events.ManifestSubmitted;
 import io.clusterapi.events.NodeObserved;
+import io.clusterapi.events.ObjectChanged;
 import io.clusterapi.events.PrepareBootstrap;
 import io.clusterapi.events.ProvisionMachine;
 import io.clusterapi.events.ResourceChanged;
@@ -162,6 +163,12 @@ public final class Topics {
           "Result of each submitted object, with the reason of a refusal");
   public static final Topic AUDIT =
       new Topic("capi.audit.v1", LOG, List.of(Audited.class), "Who changed what");
+  public static final Topic HISTORY =
+      new Topic(
+          "capi.history.v1",
+          LOG,
+          List.of(ObjectChanged.class),
+          "Every change of a cluster's objects, without values that could hold a secret");
 
   private static final List<Topic> CONSTANTS =
       List.of(
@@ -194,7 +201,8 @@ public final class Topics {
           PROVISIONING_MAAS,
           MANIFESTS,
           MANIFEST_RESULTS,
-          AUDIT);
+          AUDIT,
+          HISTORY);
 
   /** All topics: the constants, then the topics of further providers on the class path. */
   public static final List<Topic> ALL =

@@ -5,6 +5,8 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.generate.YamlText;
+import io.clusterapi.clusterctl.history.HistoryClient;
+import io.clusterapi.clusterctl.history.Timeline;
 import io.clusterapi.clusterctl.topology.ApiObjects;
 import io.clusterapi.clusterctl.topology.Explanation;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
@@ -15,6 +17,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.topology.proposal.StoredObjects;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,6 +36,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  clusterctl describe cluster demo --watch",
+      "  clusterctl describe cluster demo --at 2h",
+      "  clusterctl describe cluster demo --history",
       "  clusterctl describe cluster demo --explain instanceType",
       "  clusterctl describe cluster demo --show-conditions Machine/demo-md-0-abcde",
       "  clusterctl describe cluster demo --grouping=false -o json"
@@ -43,6 +48,8 @@ final class DescribeCluster implements Callable<Integer> {
   private final Terminal terminal;
 
   @Mixin private Management management;
+
+  @Mixin private HistoryOptions history;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the cluster.")
   private String name;
@@ -124,8 +131,15 @@ final class DescribeCluster implements Callable<Integer> {
     if (explain != null && (watch || !output.isEmpty())) {
       throw new Failure("--explain prints text, once.", "Omit --watch and --output.");
     }
+    history.check();
+    if (history.isUsed() && (watch || explain != null)) {
+      throw new Failure("--at and --history print the past, once.", "Omit --watch and --explain.");
+    }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
+    if (history.isUsed()) {
+      return printPast(new HistoryClient(api, namespace, name));
+    }
     if (explain != null) {
       StoredObjects stored = new ApiObjects(api);
       ObjectNode cluster =
@@ -141,8 +155,26 @@ final class DescribeCluster implements Callable<Integer> {
     if (watch && output.isEmpty()) {
       return follow(api, namespace, objects);
     }
-    print(objects);
+    print(objects, terminal.clock().instant());
     return code(objects);
+  }
+
+  private int printPast(HistoryClient client) {
+    if (history.timeline) {
+      ObjectNode timeline = history.readTimeline(client);
+      if (output.isEmpty()) {
+        Timeline.render(timeline, history.showsStatus()).forEach(terminal.out()::println);
+      } else {
+        printData(timeline);
+      }
+      return 0;
+    }
+    HistoryClient.Moment moment = client.readMoment(history.at);
+    if (output.isEmpty()) {
+      terminal.out().println("At " + moment.at() + ":");
+    }
+    print(moment.objects(), moment.at());
+    return code(moment.objects());
   }
 
   private int follow(ApiClient api, String namespace, ClusterObjects first)
@@ -183,21 +215,20 @@ final class DescribeCluster implements Callable<Integer> {
         .toList();
   }
 
-  private void print(ClusterObjects objects) {
-    switch (output) {
-      case "json" ->
-          terminal
-              .out()
-              .println(TreeDocument.of(ClusterTree.of(objects, options())).toPrettyString());
-      case "yaml" -> {
-        terminal
-            .out()
-            .print(YamlText.of(List.of(TreeDocument.of(ClusterTree.of(objects, options())))));
-        terminal.out().flush();
-      }
-      default ->
-          ClusterTree.render(objects, options(), terminal.clock().instant())
-              .forEach(terminal.out()::println);
+  private void print(ClusterObjects objects, Instant now) {
+    if (output.isEmpty()) {
+      ClusterTree.render(objects, options(), now).forEach(terminal.out()::println);
+    } else {
+      printData(TreeDocument.of(ClusterTree.of(objects, options())));
+    }
+  }
+
+  private void printData(ObjectNode document) {
+    if (output.equals("json")) {
+      terminal.out().println(document.toPrettyString());
+    } else {
+      terminal.out().print(YamlText.of(List.of(document)));
+      terminal.out().flush();
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,32 @@ public record ClusterObjects(
     }
   }
 
+  /** Sorts the objects of a past moment; empty when the Cluster is not among them. */
+  public static Optional<ClusterObjects> among(List<ObjectNode> objects) {
+    List<ObjectNode> sorted = objects.stream().sorted(Comparator.comparing(Rows::name)).toList();
+    List<String> resourceSets =
+        ofKind(sorted, "ClusterResourceSetBinding").stream()
+            .flatMap(binding -> binding.findValuesAsText("clusterResourceSetName").stream())
+            .toList();
+    return ofKind(sorted, "Cluster").stream()
+        .findFirst()
+        .map(
+            cluster ->
+                new ClusterObjects(
+                    cluster,
+                    find(sorted, cluster.at("/spec/infrastructureRef")),
+                    find(sorted, cluster.at("/spec/controlPlaneRef")),
+                    ofKind(sorted, "MachineDeployment"),
+                    ofKind(sorted, "MachineSet"),
+                    ofKind(sorted, "Machine"),
+                    sorted,
+                    resourceSets));
+  }
+
+  private static List<ObjectNode> ofKind(List<ObjectNode> objects, String kind) {
+    return objects.stream().filter(object -> object.path("kind").asText().equals(kind)).toList();
+  }
+
   /** Whether the Cluster's Available condition is True. */
   public boolean available() {
     return Rows.condition(cluster, "Available")
@@ -77,7 +104,11 @@ public record ClusterObjects(
 
   /** The infrastructure or bootstrap object of a machine, by kind and name. */
   Optional<ObjectNode> referenced(JsonNode reference) {
-    return referenced.stream()
+    return find(referenced, reference);
+  }
+
+  private static Optional<ObjectNode> find(List<ObjectNode> objects, JsonNode reference) {
+    return objects.stream()
         .filter(
             object ->
                 object.path("kind").asText().equals(reference.path("kind").asText())

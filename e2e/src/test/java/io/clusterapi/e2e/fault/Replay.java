@@ -35,7 +35,7 @@ final class Replay {
         Admin.create(
             Map.<String, Object>of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, stack.kafkaAddress()))) {
-      for (String group : List.of(service, service + "-commands")) {
+      for (String group : List.of(service, service + "-commands", service + "-history")) {
         Map<TopicPartition, OffsetAndMetadata> offsets =
             admin
                 .listConsumerGroupOffsets(group)

@@ -2,6 +2,7 @@ package io.clusterapi.e2e.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
@@ -43,6 +44,7 @@ class ReplayTest {
     run.converge(Duration.ofSeconds(60), cluster);
     run.awaitQuiet(quiet);
     Map<String, String> before = StateHash.of(stack, run.namespace());
+    JsonNode timeline = readTimeline(run, cluster);
     int entries = stack.ledger().history(cluster.name()).size();
     List<ConsumerRecord<String, byte[]>> heard =
         stack.events().records().stream()
@@ -61,6 +63,7 @@ class ReplayTest {
     }
     run.awaitQuiet(quiet);
     unchanged(run, cluster, before, entries, "offsets set to 0");
+    assertThat(readTimeline(run, cluster)).as("the history").isNotEmpty().isEqualTo(timeline);
 
     for (int time = 0; time < times; time++) {
       int sent = replay.publishAgain(heard, 2, run.random("order " + time));
@@ -72,6 +75,13 @@ class ReplayTest {
     cluster.scale(1, 2);
     run.converge(Duration.ofSeconds(60), cluster);
     cluster.delete().awaitGone();
+  }
+
+  private static JsonNode readTimeline(Recording run, FaultCluster cluster) {
+    String path =
+        "/apis/cluster.x-k8s.io/v1beta2/namespaces/%s/clusterhistories/%s?limit=500"
+            .formatted(run.namespace(), cluster.name());
+    return run.stack().api().read(path, "read the history").path("entries");
   }
 
   private static void unchanged(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -24,6 +25,9 @@ class Channels {
   static final String STATES = "states";
 
   static final String COMMANDS = "commands";
+
+  /** The service that keeps the history configures this channel itself. */
+  static final String HISTORY = "history";
 
   private final ServiceDefinition definition;
   private final Config config;
@@ -54,11 +58,15 @@ class Channels {
 
   /** The consumer groups of this service. */
   List<String> groups() {
-    return List.of(
-        group(STATES, definition.name()), group(COMMANDS, definition.name() + "-commands"));
+    return Stream.of(
+            group(STATES, definition.name()),
+            group(COMMANDS, definition.name() + "-commands"),
+            group(HISTORY, ""))
+        .filter(group -> !group.isEmpty())
+        .toList();
   }
 
-  /** The topics of each consumer group. */
+  /** The topics of each consumer group that planners depend on. */
   Map<String, Set<Topic>> topics() {
     List<String> groups = groups();
     Map<String, Set<Topic>> topics = new HashMap<>();

@@ -17,9 +17,9 @@ public class Consumers {
   }
 
   public void start() {
-    for (String name : new String[] {Channels.STATES, Channels.COMMANDS}) {
+    for (String name : new String[] {Channels.STATES, Channels.COMMANDS, Channels.HISTORY}) {
       PausableChannel channel = channels.getPausable(name);
-      // A service may take no commands.
+      // A service may take no commands, and only one service keeps the history.
       if (channel != null) {
         channel.resume();
       }

@@ -42,7 +42,7 @@ public class DeadLetters {
             .register(metrics);
   }
 
-  Uni<Void> send(ConsumerRecord<String, byte[]> record, String reason) {
+  public Uni<Void> send(ConsumerRecord<String, byte[]> record, String reason) {
     Topic topic = Topics.named(record.topic());
     String target = topic == null ? record.topic() + ".dlq" : topic.deadLetters();
     LOG.errorf(

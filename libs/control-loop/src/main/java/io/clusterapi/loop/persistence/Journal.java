@@ -229,7 +229,7 @@ public class Journal {
   public Uni<Integer> prune(Duration age) {
     return pool.preparedQuery(
             "delete from journal where committed_at < clock_timestamp() - $1::int * interval '1 second'"
-                + " and revision <= (select position from relay)")
+                + " and revision <= (select least(position, history) from relay)")
         .execute(Tuple.of((int) age.toSeconds()))
         .map(rows -> rows.rowCount())
         .call(

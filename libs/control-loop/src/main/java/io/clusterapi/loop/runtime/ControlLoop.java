@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.messaging.HistoryRelay;
 import io.clusterapi.loop.messaging.Relay;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Journal;
@@ -41,6 +42,7 @@ class ControlLoop {
   private final Journal journal;
   private final JournalStart journalStart;
   private final Relay relay;
+  private final HistoryRelay history;
   private final ClusterRows rows;
   private final Seniority seniority;
   private final ClusterStates clusters;
@@ -58,6 +60,7 @@ class ControlLoop {
       Journal journal,
       JournalStart journalStart,
       Relay relay,
+      HistoryRelay history,
       ClusterRows rows,
       Seniority seniority,
       ClusterStates clusters,
@@ -73,6 +76,7 @@ class ControlLoop {
     this.journal = journal;
     this.journalStart = journalStart;
     this.relay = relay;
+    this.history = history;
     this.rows = rows;
     this.seniority = seniority;
     this.clusters = clusters;
@@ -121,6 +125,7 @@ class ControlLoop {
       }
     }
     relay.start(positions[1]);
+    history.start(positions[0]);
     keys.forEach(queue::replan);
     queue.start();
     vertx.setPeriodic(PRUNE_EVERY_MS, timer -> prune());
@@ -141,6 +146,7 @@ class ControlLoop {
       // After a restart, the relay sends again what it sent since the last save. Receivers drop it.
       LOG.debugf("the relay's position was not saved: %s", e.getMessage());
     }
+    history.stop();
     leadership.release();
   }
 

@@ -109,6 +109,7 @@ class WatchTest {
     await().atMost(PATIENCE).until(() -> get(journal.positions())[1] >= journal.newest());
     long newest = journal.newest();
     // As if a crash had lost the position of the last three.
+    get(pool.query("update relay set history = " + newest).execute());
     get(pool.query("update relay set position = " + (newest - 3)).execute());
     get(pool.query("update journal set committed_at = now() - interval '1 hour'").execute());
     get(journal.prune(Duration.ofMinutes(1)));
@@ -193,6 +194,8 @@ class WatchTest {
   private void prune() {
     // The relay keeps what it has not sent.
     await().atMost(PATIENCE).until(() -> get(journal.positions())[1] >= journal.newest());
+    // The history's relay saves its position only every few seconds.
+    get(pool.query("update relay set history = position").execute());
     get(pool.query("update journal set committed_at = now() - interval '1 hour'").execute());
     get(journal.prune(Duration.ofMinutes(1)));
   }

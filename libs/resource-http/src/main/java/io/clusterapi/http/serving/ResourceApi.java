@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
@@ -54,6 +55,7 @@ public final class ResourceApi {
   private final Eventing eventing;
   private final Supplier<Duration> outage;
   private final OpenWatches watches = new OpenWatches();
+  private final List<ExtraResource> extras = new CopyOnWriteArrayList<>();
 
   /**
    * The API over a store.
@@ -126,6 +128,13 @@ public final class ResourceApi {
         events(request, path);
         return;
       }
+      for (ExtraResource extra : extras) {
+        if (extra.serves(path)) {
+          extra.handle(
+              new ExtraResource.Request(request, path, query(request), watches, this::explain));
+          return;
+        }
+      }
       Kind kind = kinds.get(path.group() + "/" + path.resource());
       if (kind == null || !kind.serves(path.version())) {
         throw ApiFailure.noSuchResource(path, kind == null ? List.of() : kind.servedVersions());
@@ -149,6 +158,10 @@ public final class ResourceApi {
     } catch (RuntimeException e) {
       ResponseWriter.failure(request.response(), representation, explain(e));
     }
+  }
+
+  void add(ExtraResource extra) {
+    extras.add(extra);
   }
 
   OpenWatches watches() {

@@ -96,7 +96,8 @@ public class ResourceRoutes {
       @Observes Router router,
       MoveParticipant participant,
       LeaderAddress leader,
-      Instance<InternalCall> offered) {
+      Instance<InternalCall> offered,
+      Instance<ExtraResource> extras) {
     ServiceInfo.mount(router, service.name(), version);
     ResourceApi api =
         new ResourceApi(
@@ -110,6 +111,7 @@ public class ResourceRoutes {
             maxBody,
             Clock.systemUTC(),
             leadership::outage);
+    extras.forEach(api::add);
     watches = api.watches();
     MoveApi moves = new MoveApi(vertx, participant, InternalToken.read(tokenFile), maxBody);
     InternalCalls calls =

@@ -50,6 +50,10 @@ public final class ApiServer implements AutoCloseable {
             .join();
   }
 
+  public void add(ExtraResource extra) {
+    api.add(extra);
+  }
+
   public InMemoryStore store() {
     return store;
   }

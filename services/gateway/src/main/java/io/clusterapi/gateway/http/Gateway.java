@@ -11,6 +11,7 @@ import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.protocol.Events;
+import io.clusterapi.http.protocol.HistoryProtocol;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.RequestBody;
 import io.clusterapi.http.protocol.ResponseWriter;
@@ -73,6 +74,7 @@ public final class Gateway {
   private final InstallationReader installation;
   private final Impersonation impersonation;
   private final EventLists events;
+  private final Histories histories;
   private final MoveSteps moves;
   private final AccessLog accessLog;
   private final Host host;
@@ -125,6 +127,7 @@ public final class Gateway {
     this.namespaces = new NamespaceGuard(parts.namespaces(), parts.forwarding());
     this.installation = parts.installation();
     this.events = parts.events();
+    this.histories = new Histories(authorization, owners, forwarding);
     this.moves = parts.moves();
     this.accessLog = parts.accessLog();
     this.host = parts.host();
@@ -225,6 +228,13 @@ public final class Gateway {
     }
     Map<String, String> query = new LinkedHashMap<>();
     request.params().forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
+    if (HistoryProtocol.isHistory(path)) {
+      continueAfter(
+          context,
+          histories.authorize(request.method().name(), path, query, user),
+          kinds -> histories.forward(request, query, user, kinds));
+      return;
+    }
     Optional<Kind> anyVersion =
         Kinds.find(path.group(), path.resource())
             .filter(found -> found.plural().equals(path.resource()));

@@ -1,0 +1,107 @@
+package io.clusterapi.clusterctl.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Renders a timeline of the API as text, oldest entry first. Pure. */
+public final class Timeline {
+  private static final String INDENT = "    ";
+  private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\p{Cf}]+");
+
+  private Timeline() {}
+
+  /**
+   * @param withStatus whether to show the fields of a status that controllers changed
+   */
+  public static List<String> render(JsonNode timeline, boolean withStatus) {
+    List<String> lines = new ArrayList<>();
+    JsonNode cluster = timeline.path("cluster");
+    lines.add(
+        "Cluster %s/%s, %s. The history is kept from %s, for at most %s."
+            .formatted(
+                timeline.at("/metadata/namespace").asText(),
+                timeline.at("/metadata/name").asText(),
+                describeLife(cluster),
+                timeline.path("keptSince").asText(),
+                timeline.path("retention").asText()));
+    for (JsonNode other : timeline.path("clusters")) {
+      if (!other.equals(cluster)) {
+        lines.add(
+            "Another cluster had this name %s: see --uid %s."
+                .formatted(describeLife(other), other.path("uid").asText()));
+      }
+    }
+    if (timeline.path("metadata").has("continue")) {
+      lines.add("There are earlier entries: raise --limit.");
+    }
+    lines.add("");
+    JsonNode entries = timeline.path("entries");
+    for (int i = entries.size() - 1; i >= 0; i--) {
+      addEntry(lines, entries.get(i), withStatus);
+    }
+    // Users choose names and messages. They must not steer the terminal or forge lines.
+    return lines.stream().map(line -> CONTROL_CHARACTERS.matcher(line).replaceAll(" ")).toList();
+  }
+
+  static String describeLife(JsonNode cluster) {
+    String begin = cluster.path("createdAt").asText();
+    return cluster.has("deletedAt")
+        ? "from " + begin + " to " + cluster.path("deletedAt").asText()
+        : "since " + begin;
+  }
+
+  private static void addEntry(List<String> lines, JsonNode entry, boolean withStatus) {
+    JsonNode by = entry.path("by");
+    JsonNode cause = entry.path("cause");
+    String actor =
+        by.has("user")
+            ? by.path("user").asText() + " with " + by.path("manager").asText()
+            : by.path("controller").asText();
+    if (cause.isObject()) {
+      actor +=
+          ", for %s (%s %s)"
+              .formatted(cause.path("user").asText(), cause.path("reason").asText(), nameOf(cause));
+    }
+    String verb =
+        switch (entry.path("type").asText()) {
+          case "Created" -> "created by";
+          case "Deleted" -> "deleted by";
+          case "Found" -> "first reported by";
+          case "Left" -> "removed from here by";
+          default -> "changed by";
+        };
+    lines.add("%s  %s %s %s".formatted(entry.path("at").asText(), nameOf(entry), verb, actor));
+    for (JsonNode act : entry.path("acts")) {
+      // The message of a request repeats the user.
+      String message = by.has("user") ? "" : ": " + act.path("message").asText();
+      lines.add(INDENT + act.path("reason").asText() + message);
+    }
+    boolean all = withStatus || by.has("user");
+    for (JsonNode change : entry.path("changes")) {
+      if (all || !change.path("path").asText().startsWith("status")) {
+        lines.add(INDENT + describeChange(change));
+      }
+    }
+    if (all && entry.has("moreChanges")) {
+      lines.add(INDENT + "and " + entry.path("moreChanges").asInt() + " more fields");
+    }
+  }
+
+  private static String describeChange(JsonNode change) {
+    String values =
+        change.path("hidden").asBoolean()
+            ? "changed (the history hides its value)"
+            : valueOf(change.path("before")) + " -> " + valueOf(change.path("after"));
+    return change.path("path").asText() + ": " + values;
+  }
+
+  private static String valueOf(JsonNode value) {
+    return value.isMissingNode() ? "none" : value.toString();
+  }
+
+  private static String nameOf(JsonNode entry) {
+    return entry.at("/object/kind").asText() + "/" + entry.at("/object/name").asText();
+  }
+}

@@ -1,0 +1,170 @@
+package io.clusterapi.loop.history;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.events.Act;
+import io.clusterapi.events.ChangeType;
+import io.clusterapi.events.ObjectChanged;
+import io.clusterapi.loop.persistence.JournalEntry;
+import io.clusterapi.loop.persistence.MoveReason;
+import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.schemas.RecordKey;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Makes the history's records from journal entries. */
+public final class ChangeRecords {
+  /** Of a larger object, the history keeps only the metadata and, if it fits, the status. */
+  static final int MAX_OBJECT_BYTES = 256 << 10;
+
+  private static final int MAX_ACTS = 16;
+  private static final int MAX_TEXT = 1_000;
+
+  /** The API notes each request with one of these reasons, and a message of the form below. */
+  private static final Set<String> API_REASONS =
+      Set.of("Created", "Updated", "StatusUpdated", "Applied", "Scaled", "DeletionRequested");
+
+  /** The user's name ends at the first "with", since the user chooses the manager's name. */
+  private static final Pattern REQUEST = Pattern.compile("by (.+?) with (.*)", Pattern.DOTALL);
+
+  /** A record with its key. */
+  public record Keyed(RecordKey key, ObjectChanged change) {}
+
+  private final String service;
+
+  public ChangeRecords(String service) {
+    this.service = service;
+  }
+
+  /** Whether a request to the API made this change of a cluster's object. */
+  public static boolean isRequest(JournalEntry entry) {
+    return entry.isResource() && hasHistory(entry.resource()) && findRequest(entry).isPresent();
+  }
+
+  /** Secrets and ConfigMaps never have a history, even if a label names their cluster. */
+  private static boolean hasHistory(StoredResource resource) {
+    return !resource.kind().group().isEmpty();
+  }
+
+  /** The records of an entry; none unless it concerns the object of a cluster. */
+  public List<Keyed> of(JournalEntry entry) {
+    StoredResource resource = entry.resource();
+    if (resource == null) {
+      return List.of();
+    }
+    if (resource.kind().kind().equals("Namespace") && entry.isDeletion()) {
+      ObjectChanged.Builder end =
+          newRecord(resource, entry.at(), ChangeType.DELETED, "{}")
+              .setNamespace(resource.name())
+              .setResourceVersion(entry.revision());
+      return List.of(withKey(resource, end.build()));
+    }
+    String former = entry.formerCluster() == null ? "" : entry.formerCluster();
+    if (!hasHistory(resource) || (resource.cluster().isEmpty() && former.isEmpty())) {
+      return List.of();
+    }
+    ObjectNode object = resource.object();
+    ObjectNode redacted = Redaction.apply(object);
+    ObjectChanged.Builder change =
+        newRecord(resource, entry.at(), typeOf(entry), toText(redacted))
+            .setResourceVersion(entry.revision())
+            .setActs(
+                entry.acts().stream()
+                    .limit(MAX_ACTS)
+                    .map(act -> new Act(act.reason(), shorten(act.message())))
+                    .toList());
+    findRequest(entry)
+        .ifPresent(by -> change.setUser(shorten(by.group(1))).setManager(shorten(by.group(2))));
+    if (entry.previous() != null && (entry.aspects() & JournalEntry.DESIRED) != 0) {
+      change.setHiddenChanges(
+          Redaction.findHiddenChanges(entry.previous().object(), object, redacted).stream()
+              .map(ChangeRecords::shorten)
+              .toList());
+    }
+    List<Keyed> records = new ArrayList<>();
+    if (!resource.cluster().isEmpty()) {
+      records.add(withKey(resource, change.build()));
+    }
+    if (!former.isEmpty()) {
+      records.add(withKey(resource, change.setCluster(former).setType(ChangeType.LEFT).build()));
+    }
+    return records;
+  }
+
+  /** The record of an object that is older than the history. */
+  public Optional<Keyed> ofExisting(StoredResource resource, Instant now) {
+    if (!hasHistory(resource) || resource.cluster().isEmpty()) {
+      return Optional.empty();
+    }
+    String object = toText(Redaction.apply(resource.object()));
+    return Optional.of(
+        withKey(resource, newRecord(resource, now, ChangeType.FOUND, object).build()));
+  }
+
+  private ObjectChanged.Builder newRecord(
+      StoredResource resource, Instant at, ChangeType type, String object) {
+    return ObjectChanged.newBuilder()
+        .setAt(at)
+        .setType(type)
+        .setNamespace(resource.namespace())
+        .setCluster(resource.cluster())
+        .setUid(resource.uid())
+        .setResourceVersion(resource.revision())
+        .setService(service)
+        .setObject(object);
+  }
+
+  private static Keyed withKey(StoredResource resource, ObjectChanged change) {
+    return new Keyed(
+        new RecordKey(
+            change.getNamespace(), change.getCluster(), resource.kind().kind(), resource.name()),
+        change);
+  }
+
+  private static ChangeType typeOf(JournalEntry entry) {
+    return switch (entry.change()) {
+      case ADDED ->
+          entry.acts().stream().anyMatch(act -> act.reason().equals(MoveReason.MovedIn.name()))
+              ? ChangeType.FOUND
+              : ChangeType.CREATED;
+      case DELETED -> entry.isDeletion() ? ChangeType.DELETED : ChangeType.LEFT;
+      default -> ChangeType.CHANGED;
+    };
+  }
+
+  private static Optional<Matcher> findRequest(JournalEntry entry) {
+    return entry.acts().stream()
+        .filter(act -> API_REASONS.contains(act.reason()))
+        .map(act -> REQUEST.matcher(act.message()))
+        .filter(Matcher::matches)
+        .findFirst();
+  }
+
+  /** Writes a redacted object, and removes parts from it until it fits. */
+  private static String toText(ObjectNode redacted) {
+    byte[] text = Mapper.toBytes(redacted);
+    if (text.length > MAX_OBJECT_BYTES) {
+      text = Mapper.toBytes(redacted.without("spec"));
+    }
+    if (text.length > MAX_OBJECT_BYTES) {
+      ((ObjectNode) redacted.get("metadata")).retain("name", "namespace", "uid", "generation");
+      text = Mapper.toBytes(redacted.without("status"));
+    }
+    return new String(text, StandardCharsets.UTF_8);
+  }
+
+  /** Cuts a text that is too long for the timeline. */
+  public static String shorten(String text) {
+    if (text.length() <= MAX_TEXT) {
+      return text;
+    }
+    int end = Character.isHighSurrogate(text.charAt(MAX_TEXT - 1)) ? MAX_TEXT - 1 : MAX_TEXT;
+    return text.substring(0, end) + "...";
+  }
+}

@@ -1,0 +1,45 @@
+package io.clusterapi.cluster.history;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
+import java.time.Instant;
+
+/**
+ * A new row of the history.
+ *
+ * @param kind as {@code Kind.group}
+ * @param state the object after the change
+ * @param shown the entry as the timeline shows it, without its id
+ */
+public record Entry(ObjectKey key, String kind, Level level, State state, ObjectNode shown) {
+
+  /**
+   * An object after one of its changes.
+   *
+   * @param born the time of its first entry
+   * @param cause the user's change that it is carrying out; null if there is none
+   */
+  public record State(
+      long revision, Instant at, Instant born, boolean gone, ObjectNode object, Cause cause) {}
+
+  /** The kind of an object or a reference, as {@code Kind.group}. */
+  public static String kindOf(JsonNode object) {
+    return object.path("kind").asText() + "." + object.path("apiVersion").asText().split("/", 2)[0];
+  }
+
+  /**
+   * @throws IllegalArgumentException if the text is not a JSON object
+   */
+  public static ObjectNode parse(String text) {
+    try {
+      if (Mapper.json().readTree(text) instanceof ObjectNode object) {
+        return object;
+      }
+    } catch (JsonProcessingException e) {
+      // The parser's message quotes its input, so it must not reach a log.
+    }
+    throw new IllegalArgumentException("the record's object is not a JSON object");
+  }
+}

@@ -1,0 +1,37 @@
+package io.clusterapi.cluster.history.store;
+
+import io.clusterapi.loop.plan.ClusterKey;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Wakes the watches of a cluster when it has new entries. */
+@ApplicationScoped
+public class HistoryWatchers {
+  private final Map<ClusterKey, Set<Runnable>> watchers = new HashMap<>();
+
+  /**
+   * Adds a watcher. It must not block, since the writer calls it.
+   *
+   * @return removes the watcher
+   */
+  public synchronized Runnable add(ClusterKey cluster, Runnable watcher) {
+    watchers.computeIfAbsent(cluster, key -> new HashSet<>()).add(watcher);
+    return () -> remove(cluster, watcher);
+  }
+
+  private synchronized void remove(ClusterKey cluster, Runnable watcher) {
+    watchers.computeIfPresent(
+        cluster,
+        (key, present) -> {
+          present.remove(watcher);
+          return present.isEmpty() ? null : present;
+        });
+  }
+
+  synchronized void wake(ClusterKey cluster) {
+    watchers.getOrDefault(cluster, Set.of()).forEach(Runnable::run);
+  }
+}
