@@ -37,6 +37,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AwsFixture> {
     assertThat(count("vpc")).isEqualTo(1);
     assertThat(count("subnet")).isEqualTo(6);
     assertThat(count("natgateway")).isEqualTo(3);
+    run.tick(); // Looks up the capacity of the template.
     assertThat(run.snapshot().operations).isEmpty();
   }
 

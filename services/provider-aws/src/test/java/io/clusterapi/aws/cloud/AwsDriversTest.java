@@ -20,6 +20,9 @@ class AwsDriversTest {
           PartKinds.DNS,
           PartKinds.IMAGE,
           PartKinds.USER_DATA,
+          PartKinds.BUCKET_SURVEY,
+          PartKinds.BUCKET,
+          PartKinds.IGNITION_OBJECT,
           BootWatch.KIND,
           Capacity.KIND);
 
