@@ -108,3 +108,33 @@ spec:
   groupPriorityMinimum: 1100
   versionPriority: 20
   service: {namespace: capi-system, name: gateway, port: 443}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata: {name: v1beta2.ipam.cluster.x-k8s.io}
+spec:
+  group: ipam.cluster.x-k8s.io
+  version: v1beta2
+  groupPriorityMinimum: 1100
+  versionPriority: 20
+  service: {namespace: capi-system, name: gateway, port: 443}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata: {name: v1beta1.ipam.cluster.x-k8s.io}
+spec:
+  group: ipam.cluster.x-k8s.io
+  version: v1beta1
+  groupPriorityMinimum: 1100
+  versionPriority: 15
+  service: {namespace: capi-system, name: gateway, port: 443}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata: {name: v1alpha2.ipam.cluster.x-k8s.io}
+spec:
+  group: ipam.cluster.x-k8s.io
+  version: v1alpha2
+  groupPriorityMinimum: 1100
+  versionPriority: 10
+  service: {namespace: capi-system, name: gateway, port: 443}

@@ -11,6 +11,7 @@ rules:
   - bootstrap.cluster.x-k8s.io
   - infrastructure.cluster.x-k8s.io
   - addons.cluster.x-k8s.io
+  - ipam.cluster.x-k8s.io
   - clusterctl.cluster.x-k8s.io
   # This includes clusterhistories.
   resources: ["*"]
@@ -37,6 +38,9 @@ rules:
 - apiGroups: [addons.cluster.x-k8s.io]
   resources: [clusterresourcesets, clusterresourcesetbindings]
   verbs: [create, update, patch, delete, deletecollection]
+- apiGroups: [ipam.cluster.x-k8s.io]
+  resources: [inclusterippools, ipaddressclaims, ipaddresses]
+  verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: [
     awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates,
@@ -45,7 +49,7 @@ rules:
     maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,
     vsphereclusters, vsphereclustertemplates, vspheremachines, vspheremachinetemplates, vspherevms]
   verbs: [create, update, patch, delete, deletecollection]
-- apiGroups: [cluster.x-k8s.io, controlplane.cluster.x-k8s.io, bootstrap.cluster.x-k8s.io, infrastructure.cluster.x-k8s.io, addons.cluster.x-k8s.io]
+- apiGroups: [cluster.x-k8s.io, controlplane.cluster.x-k8s.io, bootstrap.cluster.x-k8s.io, infrastructure.cluster.x-k8s.io, addons.cluster.x-k8s.io, ipam.cluster.x-k8s.io]
   resources: ["*/scale", "*/finalizers"]
   verbs: [update, patch]
 ---

@@ -44,6 +44,17 @@ class UpstreamFlavorsTest {
   private static final Pattern REFUSAL =
       Pattern.compile("(spec|Configuration)\\.\\w+.*(not supported|only .* supported)");
 
+  /** The flavor node-ipam names a pool, and leaves it to the user to create it. */
+  private static final String POOL =
+      """
+
+      ---
+      apiVersion: ipam.cluster.x-k8s.io/v1alpha2
+      kind: InClusterIPPool
+      metadata: {name: pool, namespace: %s}
+      spec: {addresses: [10.9.0.10-10.9.0.11], prefix: 24, gateway: 10.9.0.1}
+      """;
+
   /** How a flavor ends: {@code ready}, {@code api} or {@code condition}, and the refusal. */
   private record Outcome(String end, String refusal) {}
 
@@ -164,7 +175,8 @@ class UpstreamFlavorsTest {
                 "--control-plane-machine-count=1",
                 "--worker-machine-count=1");
     assertThat(printed.code()).as(printed.err()).isZero();
-    return Manifests.read(printed.out(), Limits.DEFAULT).stream()
+    String pool = cluster.name().endsWith("node-ipam") ? POOL.formatted(cluster.namespace()) : "";
+    return Manifests.read(printed.out() + pool, Limits.DEFAULT).stream()
         .map(ManifestObject::tree)
         .toList();
   }

@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a source has to say about a move.
  *
  * @param problems what forbids it
+ * @param poolProblems what forbids it unless the source keeps its clusters
  */
-record Departure(MovePlan plan, List<String> problems) {
+record Departure(MovePlan plan, List<String> problems, List<String> poolProblems) {
   /**
    * @param wanted the namespaces; empty for all
    */
@@ -36,6 +38,7 @@ record Departure(MovePlan plan, List<String> problems) {
     Map<String, Set<String>> uses = new HashMap<>();
     Map<String, JsonNode> stored = new HashMap<>();
     List<String> problems = new ArrayList<>();
+    Set<String> pausedPools = new HashSet<>();
     for (List<MoveEntry> page : Pages.of(entries.stream().filter(Departure::decides).toList())) {
       for (MoveItem item : source.read(page)) {
         MoveEntry entry = item.entry();
@@ -46,6 +49,8 @@ record Departure(MovePlan plan, List<String> problems) {
               && item.content().path("metadata").has("deletionTimestamp")) {
             problems.add(entry.key() + " is being deleted.\nWait until it is gone.");
           }
+        } else if (GlobalPools.isPool(entry) && GlobalPools.isPaused(item)) {
+          pausedPools.add(entry.key());
         } else if (MovePlan.isCluster(entry) && namespaces.contains(entry.namespace())) {
           missingProvider(source, item).ifPresent(problems::add);
         }
@@ -65,18 +70,28 @@ record Departure(MovePlan plan, List<String> problems) {
                 problems.add(
                     "%s has the annotation\n%s. Remove it when the object may move."
                         .formatted(entry.key(), MoveEntry.BLOCK_MOVE)));
-    return new Departure(plan, problems);
+    return new Departure(plan, problems, GlobalPools.problems(plan, entries, uses, pausedPools));
   }
 
   /** The plan, unless something forbids it. */
   MovePlan checked() {
-    Refusal.ifAny(problems);
+    return checked(true);
+  }
+
+  /**
+   * @param leaves false for a backup
+   */
+  MovePlan checked(boolean leaves) {
+    Refusal.ifAny(
+        leaves ? Stream.concat(problems.stream(), poolProblems.stream()).toList() : problems);
     return plan;
   }
 
   private static boolean decides(MoveEntry entry) {
     return entry.type() == MoveEntry.Type.OBJECT
-        && (References.existIn(entry) || entry.kind().equals("Namespace"));
+        && (References.existIn(entry)
+            || GlobalPools.isPool(entry)
+            || entry.kind().equals("Namespace"));
   }
 
   /**

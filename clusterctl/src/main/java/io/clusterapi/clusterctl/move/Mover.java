@@ -92,7 +92,7 @@ public final class Mover {
           "Restore the newest state of that database.");
     }
     if (!incoming.phase().decided()) {
-      copy(source, target, incoming, stop(source, outgoing));
+      copy(source, target, incoming, stop(source, outgoing, true));
       outgoing = source.advance(outgoing, Phase.OFFERED);
       incoming =
           target.advance(
@@ -124,7 +124,7 @@ public final class Mover {
           "Name another folder with --to-directory.");
     }
     if (open.isEmpty()) {
-      MovePlan plan = nonEmpty(source, Departure.read(source, namespaces).checked());
+      MovePlan plan = nonEmpty(source, Departure.read(source, namespaces).checked(remove));
       announce(plan, List.of());
       open = created(Side.SOURCE, file.toString(), file.toString(), plan);
     }
@@ -133,7 +133,7 @@ public final class Mover {
             guarded(
                 () -> {
                   if (!written && !move.phase().decided()) {
-                    MovePlan plan = stop(source, move);
+                    MovePlan plan = stop(source, move, remove);
                     out.accept("Writing the archive");
                     Archive.write(directory, passphrase, move.id(), source, plan);
                   }
@@ -224,11 +224,11 @@ public final class Mover {
     return move;
   }
 
-  private MovePlan stop(Plane source, Move move) {
+  private MovePlan stop(Plane source, Move move, boolean leaves) {
     out.accept("Stopping the source's work on the clusters");
     source.hold(move);
     source.settle(move);
-    return Departure.read(source, move.namespaces()).checked();
+    return Departure.read(source, move.namespaces()).checked(leaves);
   }
 
   private void copy(Store source, Plane target, Move move, MovePlan plan) {

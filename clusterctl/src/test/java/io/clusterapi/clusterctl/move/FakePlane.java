@@ -39,6 +39,11 @@ final class FakePlane {
         .forEach(owner -> services.put(owner, new FakeService()));
   }
 
+  /** Lets the plane run one more service. */
+  void start(Owner owner) {
+    services.put(owner, new FakeService());
+  }
+
   Plane plane() {
     return new Plane(
         "https://" + name,

@@ -115,6 +115,30 @@ class MoverTest {
   }
 
   @Test
+  void aGlobalPoolMovesOnlyPausedAndWithAllItsAddresses() {
+    source.start(Owner.provider("vsphere"));
+    target.start(Owner.provider("vsphere"));
+    String address = "{'spec':{'poolRef':{'kind':'GlobalInClusterIPPool','name':'nodes'}}}";
+    source
+        .put("GlobalInClusterIPPool", "//nodes", "{}")
+        .put("IPAddress", "team//web-0", address)
+        .put("IPAddress", "other//db-0", address);
+
+    assertThatThrownBy(this::move)
+        .hasMessageContaining("GlobalInClusterIPPool nodes also has addresses in other")
+        .hasMessageContaining("Annotate it with cluster.x-k8s.io/paused");
+    mover.toDirectory(source.plane(), folder.resolve("backup"), PASSPHRASE, TEAM, false);
+
+    source.put(
+        "GlobalInClusterIPPool",
+        "//nodes",
+        "{'metadata':{'annotations':{'cluster.x-k8s.io/paused':''}}}");
+    mover.move(source.plane(), target.plane(), List.of("other", "team"));
+    assertThat(target.keys())
+        .contains("GlobalInClusterIPPool nodes", "IPAddress team/web-0", "IPAddress other/db-0");
+  }
+
+  @Test
   void anObjectOfTheTargetsHostWithOtherContentRefusesTheMove() {
     source.put("ConfigMap", "team//cni", "{'data':{'manifest':'ours'},'binaryData':{}}");
     ObjectNode own =

@@ -7,10 +7,12 @@ public final class Groups {
   public static final String CONTROL_PLANE = "controlplane.cluster.x-k8s.io";
   public static final String ADDONS = "addons.cluster.x-k8s.io";
   public static final String INFRASTRUCTURE = "infrastructure.cluster.x-k8s.io";
+  public static final String IPAM = "ipam.cluster.x-k8s.io";
 
   /** The group of Secret, ConfigMap and Namespace has no name. */
   public static final String CORE = "";
 
+  public static final String V1ALPHA2 = "v1alpha2";
   public static final String V1BETA1 = "v1beta1";
   public static final String V1BETA2 = "v1beta2";
   public static final String V1 = "v1";

@@ -84,6 +84,12 @@ public final class KindEntry {
     return this;
   }
 
+  public KindEntry onlyVersion(String version) {
+    storageVersion = version;
+    servedVersions = List.of(version);
+    return this;
+  }
+
   public KindEntry clusterScoped() {
     namespaced = false;
     return this;

@@ -16,6 +16,7 @@ import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.plan.Plans;
 import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.gateway.reference.PoolRights;
 import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.gateway.reference.TopologyWriters;
 import io.clusterapi.http.OpenWatches;
@@ -86,6 +87,7 @@ public class GatewayRoutes {
                 checkReferences
                     ? List.of(
                         new ReferenceRights(authorization, naming),
+                        new PoolRights(authorization),
                         new TopologyWriters(authorization))
                     : List.of(),
                 connections.owners(),

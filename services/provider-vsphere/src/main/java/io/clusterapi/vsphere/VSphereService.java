@@ -6,6 +6,8 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
+import io.clusterapi.model.ipam.GlobalInClusterIPPool;
+import io.clusterapi.model.ipam.InClusterIPPool;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
@@ -21,6 +23,9 @@ import io.clusterapi.vsphere.lifecycle.VSphereMachineCloning;
 import io.clusterapi.vsphere.lifecycle.VSphereMachineController;
 import io.clusterapi.vsphere.lifecycle.VSphereMachineTemplateController;
 import io.clusterapi.vsphere.lifecycle.ZoneKeeping;
+import io.clusterapi.vsphere.planning.ipam.AddressController;
+import io.clusterapi.vsphere.planning.ipam.ClaimController;
+import io.clusterapi.vsphere.planning.ipam.PoolController;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,17 +61,22 @@ public class VSphereService
   }
 
   @Override
+  protected List<Controller<?>> furtherControllers() {
+    return List.of(
+        new VSphereMachineTemplateController(),
+        new ClaimController(),
+        new AddressController(),
+        new PoolController<>(InClusterIPPool.class),
+        new PoolController<>(GlobalInClusterIPPool.class));
+  }
+
+  @Override
   public List<ClusterPlanner> clusterPlanners() {
     List<ClusterPlanner> all = new ArrayList<>(super.clusterPlanners());
     all.add(new ZoneKeeping());
     all.add(new DomainOwnership());
     all.add(new IdentityKeeping());
     return List.copyOf(all);
-  }
-
-  @Override
-  protected List<Controller<?>> furtherControllers() {
-    return List.of(new VSphereMachineTemplateController());
   }
 
   @Override

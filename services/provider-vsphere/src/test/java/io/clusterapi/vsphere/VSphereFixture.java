@@ -45,7 +45,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** vSphere for the contract suite. */
-final class VSphereFixture implements ProviderFixture {
+class VSphereFixture implements ProviderFixture {
   private final Vertx vertx = Vertx.vertx();
   private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
   private final Duration cloneDelay;

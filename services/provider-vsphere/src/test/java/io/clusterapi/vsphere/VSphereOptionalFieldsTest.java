@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere;
 
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentitySpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterTemplate;
@@ -8,12 +9,20 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomain;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.infrastructure.vsphere.VSphereVM;
 import io.clusterapi.model.infrastructure.vsphere.VSphereVMSpec;
+import io.clusterapi.model.ipam.GlobalInClusterIPPool;
+import io.clusterapi.model.ipam.IPAddress;
+import io.clusterapi.model.ipam.IPAddressSpec;
+import io.clusterapi.model.ipam.IPPoolSpec;
+import io.clusterapi.model.ipam.IPPoolStatus;
+import io.clusterapi.model.ipam.InClusterIPPool;
+import io.clusterapi.model.ipam.NameReference;
 import io.clusterapi.provider.contract.OptionalFieldsContract;
 import io.clusterapi.provider.part.PartRequest;
 import io.clusterapi.vsphere.planning.PartKinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +31,7 @@ import java.util.Set;
 /** Every optional field of the vSphere kinds may be left out. */
 class VSphereOptionalFieldsTest extends OptionalFieldsContract {
   private static final String THUMBPRINT = "\"" + "AB:".repeat(19) + "AB\"";
+  private static final String POOLS = "[" + Mapper.valueToTree(IpamObjects.reference()) + "]";
   private static final String EXPRESSIONS =
       "[{\"key\":\"use\",\"operator\":\"In\",\"values\":[\"clusters\"]}]";
 
@@ -35,11 +45,32 @@ class VSphereOptionalFieldsTest extends OptionalFieldsContract {
             ZoneObjects.zone("zone-a", "zone-a"),
             identity(),
             clusterTemplate(),
-            virtualMachine()));
+            virtualMachine(),
+            withoutGateway(new InClusterIPPool()),
+            withoutGateway(new GlobalInClusterIPPool()),
+            IpamObjects.claim("default", "any", "InClusterIPPool"),
+            address()));
   }
 
   private static ObjectMeta named(String name) {
     return new ObjectMetaBuilder().withName(name).build();
+  }
+
+  private static HasMetadata withoutGateway(CustomResource<IPPoolSpec, IPPoolStatus> pool) {
+    IpamObjects.pool(pool, "10.9.0.0/24").getSpec().gateway = null;
+    return pool;
+  }
+
+  private static HasMetadata address() {
+    IPAddress address = new IPAddress();
+    address.setMetadata(named("reserved"));
+    address.setSpec(new IPAddressSpec());
+    address.getSpec().claimRef = NameReference.to("reserved");
+    address.getSpec().poolRef =
+        IpamObjects.claim("default", "reserved", "InClusterIPPool").getSpec().poolRef;
+    address.getSpec().address = "10.9.0.200";
+    address.getSpec().prefix = 24;
+    return address;
   }
 
   private static HasMetadata identity() {
@@ -97,7 +128,15 @@ class VSphereOptionalFieldsTest extends OptionalFieldsContract {
             "VSphereVM spec.")) {
       values.put(spec + "thumbprint", THUMBPRINT);
       values.put(spec + "hardwareVersion", "\"vmx-19\"");
+      values.put(spec + "network.devices.addressesFromPools", POOLS);
     }
+    values.put(
+        "VSphereFailureDomain spec.topology.networkConfigurations.addressesFromPools", POOLS);
+    for (String pool : List.of("InClusterIPPool", "GlobalInClusterIPPool")) {
+      values.put(pool + " spec.gateway", "\"10.9.0.1\"");
+      values.put(pool + " spec.excludedAddresses", "[\"10.9.0.2\"]");
+    }
+    values.put("IPAddress spec.gateway", "\"10.9.0.1\"");
     values.put(
         "VSphereClusterIdentity spec.allowedNamespaces.selector.matchExpressions", EXPRESSIONS);
     return values;

@@ -1,22 +1,36 @@
 package io.clusterapi.vsphere;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.embedded.test.EmbeddedStack;
+import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.testing.HttpApiContract;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZone;
 import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomain;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
+import io.clusterapi.model.ipam.GlobalInClusterIPPool;
+import io.clusterapi.model.ipam.IPAddress;
+import io.clusterapi.model.ipam.IPAddressClaim;
 import io.clusterapi.provider.contract.ServiceLife;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -116,6 +130,82 @@ class VSphereServiceTest extends HttpApiContract {
                     .extracting(StoredResource::name)
                     .containsExactly("zone-a"));
     life.clusterGoes();
+  }
+
+  /** Six namespaces race for a global pool that has fewer addresses than they want. */
+  @Test
+  void aGlobalPoolGivesNoAddressTwice() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    Random random = new Random(seed);
+    create(IpamObjects.pool(new GlobalInClusterIPPool(), "10.9.0.10-10.9.0.29"))
+        .await()
+        .indefinitely();
+    for (int round = 0; round < 3; round++) {
+      List<Uni<StoredResource>> claims = new ArrayList<>();
+      for (int i = 0; i < 24; i++) {
+        claims.add(
+            create(
+                IpamObjects.claim(
+                    "team-" + random.nextInt(6), "c-" + round + "-" + i, "GlobalInClusterIPPool")));
+      }
+      Uni.join().all(claims).andFailFast().await().indefinitely();
+      awaitTwentyAddresses(seed);
+      all(IPAddressClaim.class).stream()
+          .filter(claim -> random.nextBoolean())
+          .forEach(this::deleteAndAwaitGone);
+    }
+
+    StoredResource taken = all(IPAddress.class).get(0);
+    ObjectNode twin = taken.object().deepCopy();
+    twin.putObject("metadata").put("namespace", "another").put("name", "twin");
+    assertThatThrownBy(() -> store.create(taken.kind(), twin, List.of()).await().indefinitely())
+        .isInstanceOf(ResourceStore.AlreadyExists.class);
+
+    all(IPAddressClaim.class).forEach(this::deleteAndAwaitGone);
+    all(GlobalInClusterIPPool.class).forEach(this::deleteAndAwaitGone);
+    assertThat(all(IPAddress.class)).isEmpty();
+  }
+
+  private void awaitTwentyAddresses(long seed) {
+    await()
+        .atMost(ServiceLife.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(all(IPAddress.class))
+                    .as("with -Dseed=%d", seed)
+                    .extracting(address -> address.object().at("/spec/address").asText())
+                    .doesNotHaveDuplicates()
+                    .hasSize(20));
+  }
+
+  private Uni<StoredResource> create(HasMetadata object) {
+    return store.create(Kinds.of(object.getClass()), Mapper.toTree(object), List.of());
+  }
+
+  private List<StoredResource> all(Class<? extends HasMetadata> type) {
+    return store
+        .list(new ResourceQuery(Kinds.of(type), Optional.empty(), 0, Optional.empty()))
+        .await()
+        .indefinitely()
+        .items();
+  }
+
+  private void deleteAndAwaitGone(StoredResource object) {
+    await()
+        .atMost(ServiceLife.PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(10))
+        .ignoreException(ResourceStore.Conflict.class)
+        .until(
+            () -> {
+              Optional<StoredResource> found =
+                  store
+                      .find(object.kind(), object.namespace(), object.name())
+                      .await()
+                      .indefinitely();
+              found.ifPresent(stored -> store.delete(stored, List.of()).await().indefinitely());
+              return found.isEmpty();
+            });
   }
 
   private int finalizers(String zone) {

@@ -53,8 +53,9 @@ public final class ObjectShape {
    * spec.clusterName}, else the label, else empty. Objects outside namespaces belong to no Cluster,
    * even if a chart labels them with one: a service would not find a labelled identity, and its
    * restrictions would not apply. Templates and identities in a namespace belong to none either,
-   * since several Clusters may refer to them. Infrastructure and control plane belong to the
-   * Cluster that owns them.
+   * since several Clusters may refer to them. Nor do address pools, claims and addresses: one
+   * planner must see them all. Infrastructure and control plane belong to the Cluster that owns
+   * them.
    */
   public static String cluster(Kind kind, JsonNode object) {
     if (!kind.namespaced() || isForAll(kind)) {
@@ -103,7 +104,8 @@ public final class ObjectShape {
   private static boolean isForAll(Kind kind) {
     return kind.kind().endsWith("Template")
         || kind.kind().endsWith("Identity")
-        || kind.kind().equals("ClusterClass");
+        || kind.kind().equals("ClusterClass")
+        || kind.group().equals(Groups.IPAM);
   }
 
   /** Equal except for resourceVersion and the timestamps of managedFields. */

@@ -66,6 +66,14 @@ public interface ClusterSnapshot {
   /** Published state of one of the namespace's objects that belong to no cluster. */
   <V extends SpecificRecord> Optional<V> sharedView(Class<V> record, String kind, String name);
 
+  /**
+   * Own objects of this kind in all namespaces that belong to no cluster. Those of other namespaces
+   * may lag, so a decision that rests on them needs a constraint in the database.
+   */
+  default <T extends HasMetadata> List<T> sharedEverywhere(Class<T> type) {
+    return shared(type);
+  }
+
   /** An object of any namespace that belongs to no cluster, such as a Cluster's class. */
   default <T extends HasMetadata> Optional<T> sharedIn(
       String namespace, Class<T> type, String name) {

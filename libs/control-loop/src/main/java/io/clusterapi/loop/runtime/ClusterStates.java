@@ -9,6 +9,7 @@ import io.clusterapi.model.Kinds;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -152,6 +153,10 @@ class ClusterStates {
   ClusterState findShared(String namespace) {
     ClusterKey key = ClusterKey.shared(namespace);
     return shared.getOrDefault(key, new ClusterState(key));
+  }
+
+  Collection<ClusterState> allShared() {
+    return shared.values();
   }
 
   Set<ClusterKey> inMemory() {

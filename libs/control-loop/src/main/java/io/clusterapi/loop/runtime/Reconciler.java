@@ -302,6 +302,7 @@ class Reconciler {
             state.key().isShared() ? state : clusters.shared(namespace),
             clusters.shared(""),
             clusters::shared,
+            clusters::allShared,
             readers,
             clock.instant(),
             UUID::randomUUID);

@@ -28,11 +28,18 @@ class SharedReaders {
     add(reader, id(namespace, type, ANY));
   }
 
+  /** A cluster read all shared objects of a type in all namespaces. */
+  void everywhere(ClusterKey reader, Class<?> type) {
+    add(reader, id(ANY, type, ANY));
+  }
+
   /** The clusters to wake when this object changes. */
   Set<ClusterKey> of(String namespace, Class<?> type, String name) {
-    Set<ClusterKey> both = new HashSet<>(readers.getOrDefault(id(namespace, type, name), Set.of()));
-    both.addAll(readers.getOrDefault(id(namespace, type, ANY), Set.of()));
-    return both;
+    Set<ClusterKey> woken =
+        new HashSet<>(readers.getOrDefault(id(namespace, type, name), Set.of()));
+    woken.addAll(readers.getOrDefault(id(namespace, type, ANY), Set.of()));
+    woken.addAll(readers.getOrDefault(id(ANY, type, ANY), Set.of()));
+    return woken;
   }
 
   /**

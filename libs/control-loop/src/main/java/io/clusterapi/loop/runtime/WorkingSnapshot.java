@@ -16,6 +16,7 @@ import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
   private final ClusterState shared;
   private final ClusterState clusterScoped;
   private final Function<String, ClusterState> sharedOf;
+  private final Supplier<Collection<ClusterState>> allShared;
   private final SharedReaders readers;
   private final Instant now;
   private final Supplier<UUID> uids;
@@ -62,6 +64,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
         shared,
         clusterScoped,
         namespace -> new ClusterState(ClusterKey.shared(namespace)),
+        () -> List.of(shared),
         readers,
         now,
         uids);
@@ -69,6 +72,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
 
   /**
    * @param sharedOf the shared objects of another namespace
+   * @param allShared the shared objects of all namespaces
    * @param uids of the objects that planners create
    */
   WorkingSnapshot(
@@ -76,11 +80,13 @@ final class WorkingSnapshot implements ClusterSnapshot {
       ClusterState shared,
       ClusterState clusterScoped,
       Function<String, ClusterState> sharedOf,
+      Supplier<Collection<ClusterState>> allShared,
       SharedReaders readers,
       Instant now,
       Supplier<UUID> uids) {
     this.uids = uids;
     this.sharedOf = sharedOf;
+    this.allShared = allShared;
     this.base = base;
     this.shared = shared;
     this.clusterScoped = clusterScoped;
@@ -178,6 +184,16 @@ final class WorkingSnapshot implements ClusterSnapshot {
     readers.named(key(), namespace(), record, name);
     return Optional.ofNullable(shared.views(record).get(kind + "/" + name))
         .map(seen -> record.cast(seen.state()));
+  }
+
+  @Override
+  public <T extends HasMetadata> List<T> sharedEverywhere(Class<T> type) {
+    readers.everywhere(key(), type);
+    List<LoadedObject> all = new ArrayList<>(held(shared, type).values());
+    allShared.get().stream()
+        .filter(other -> !other.key().equals(shared.key()))
+        .forEach(other -> all.addAll(other.objects(type).values()));
+    return all.stream().map(held -> type.cast(held.typed())).toList();
   }
 
   @Override

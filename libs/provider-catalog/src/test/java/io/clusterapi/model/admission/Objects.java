@@ -249,6 +249,31 @@ final class Objects {
               metadata: {name: account}
               spec: {secretName: account, allowedNamespaces: {selector: {}}}
               ---
+              apiVersion: ipam.cluster.x-k8s.io/v1alpha2
+              kind: InClusterIPPool
+              metadata: {name: pool, namespace: default}
+              spec: {addresses: [10.0.0.10-10.0.0.20], prefix: 24, gateway: 10.0.0.1}
+              ---
+              apiVersion: ipam.cluster.x-k8s.io/v1alpha2
+              kind: GlobalInClusterIPPool
+              metadata: {name: pool}
+              spec: {addresses: ["fd00::/64"], prefix: 64}
+              ---
+              apiVersion: ipam.cluster.x-k8s.io/v1beta2
+              kind: IPAddressClaim
+              metadata: {name: claim, namespace: default}
+              spec:
+                poolRef: {apiGroup: ipam.cluster.x-k8s.io, kind: InClusterIPPool, name: pool}
+              ---
+              apiVersion: ipam.cluster.x-k8s.io/v1beta2
+              kind: IPAddress
+              metadata: {name: claim, namespace: default}
+              spec:
+                claimRef: {name: claim}
+                poolRef: {apiGroup: ipam.cluster.x-k8s.io, kind: InClusterIPPool, name: pool}
+                address: 10.0.0.10
+                prefix: 24
+              ---
               apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
               kind: AzureCluster
               metadata: {name: c1, namespace: default}

@@ -46,6 +46,21 @@ class VSphereRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
+        "InClusterIPPool | spec.addresses | [10.0.0.9-10.0.0.1] | spec.addresses[0]: Invalid value",
+        "InClusterIPPool | spec.addresses | [10.0.0.5, 10.0.1.5] | must be in the network 10.0.0.0/24",
+        "InClusterIPPool | spec.prefix | 33 | must be from 0 to 32",
+        "GlobalInClusterIPPool | spec.gateway | 10.0.0.1 | must be an IPv6 address",
+        "GlobalInClusterIPPool | spec.excludedAddresses | [none] | spec.excludedAddresses[0]: Invalid value",
+        "IPAddress | spec.address | example.com | must be an IPv4 or IPv6 address"
+      })
+  void addressesMustFitTheirNetwork(String kind, String field, String value, String error) {
+    assertThat(refusals(with(kind, field, value))).singleElement().asString().contains(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
         "VSphereCluster | spec.server | null | spec.server",
         "VSphereCluster | spec.thumbprint | AB:CD | spec.thumbprint",
         "VSphereCluster | spec.identityRef.kind | ConfigMap | spec.identityRef.kind",

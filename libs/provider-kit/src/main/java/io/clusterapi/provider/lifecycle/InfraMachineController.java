@@ -80,6 +80,30 @@ public abstract class InfraMachineController<
 
   protected abstract DesiredParts desired(M object, HostContext<C> context, Parts parts);
 
+  /** The same, for a provider that has to read other objects. */
+  protected DesiredParts desired(
+      M object, HostContext<C> context, Parts parts, ClusterSnapshot snapshot) {
+    return desired(object, context, parts);
+  }
+
+  /**
+   * Claims objects that the host needs before its parts, such as addresses. Returns whether it has
+   * them all; if not, it has reported why.
+   */
+  protected boolean claim(
+      M object,
+      HostContext<C> context,
+      Parts parts,
+      ClusterSnapshot snapshot,
+      ResourcePlan.Builder<M> plan) {
+    return true;
+  }
+
+  /** Releases the claimed objects once the parts are gone. Returns whether it is done. */
+  protected boolean release(M object, ClusterSnapshot snapshot, ResourcePlan.Builder<M> plan) {
+    return true;
+  }
+
   /**
    * When to read the boot log of an overdue host; empty if the cloud has none. A provider with a
    * watch has a {@code BootLogDriver}, and reports {@link BootWatch#failure}.
@@ -197,13 +221,16 @@ public abstract class InfraMachineController<
             snapshot.memory(cluster, Parts.class).orElse(Parts.NONE),
             request,
             snapshot.cluster());
+    if (!claim(object, context, remembered, snapshot, plan)) {
+      return plan.build();
+    }
     PartGraph graph = graph(object, account(object, cluster, snapshot), remembered, snapshot);
     BootWatch.Plan boot =
         bootWatch()
             .map(watch -> watch.plan(graph.parts(), request.joined(), snapshot.now()))
             .orElse(BootWatch.Plan.NOTHING);
     boot.wakeAt().ifPresent(plan::wakeAt);
-    DesiredParts desired = desired(object, context, graph.parts());
+    DesiredParts desired = desired(object, context, graph.parts(), snapshot);
     PartPlan parts = graph.plan(boot.reading().map(desired::with).orElse(desired));
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
@@ -246,6 +273,9 @@ public abstract class InfraMachineController<
       }
     }
     plan.effect(new Effect.Remember(object, null));
+    if (!release(object, snapshot, plan)) {
+      return plan.build();
+    }
     Marks.removeFinalizer(object, finalizer());
     plan.because(
         Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));

@@ -54,7 +54,12 @@ public abstract class OptionalFieldsContract {
     String model = service.controllers().get(0).type().getPackageName();
     this.guide = FieldsPage.of(model.substring(model.lastIndexOf('.') + 1));
     this.kinds =
-        Kinds.all().stream().filter(kind -> kind.type().getPackageName().equals(model)).toList();
+        Kinds.all().stream()
+            .filter(
+                kind ->
+                    kind.type().getPackageName().equals(model)
+                        || declared.stream().anyMatch(kind.type()::isInstance))
+            .toList();
   }
 
   /** The cloud's description of a created part, as far as planners read it. */

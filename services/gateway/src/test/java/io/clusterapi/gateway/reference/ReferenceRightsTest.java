@@ -11,6 +11,7 @@ import io.clusterapi.gateway.access.Roles;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.http.ApiCall;
 import io.clusterapi.gateway.http.ApiPaths;
+import io.clusterapi.gateway.http.UserReview;
 import io.clusterapi.gateway.http.WriteReview.Change;
 import io.clusterapi.gateway.http.WriteReview.Operation;
 import io.clusterapi.model.Groups;
@@ -55,6 +56,8 @@ class ReferenceRightsTest {
               "(AWS|Azure)\\w+ .*/(identityRef|sourceIdentityRef)",
               // A class, whose annotation cluster-svc checks.
               "Cluster .*/classRef",
+              // Address pools, which PoolRights checks.
+              "IPAddress(Claim)? /spec/poolRef",
               // Objects of the same namespace: these fields cannot name another.
               ".*/(configRef|controlPlaneRef|infrastructureRef|templateRef)"));
 
@@ -73,6 +76,8 @@ class ReferenceRightsTest {
               "VSphere(Machine|MachineTemplate|VM) .*/(resources|taskRef|vmRef)",
               // An identity's own list of its users.
               "\\w+Identity /spec/allowedNamespaces",
+              // The link between a claim and its address, which are in one namespace.
+              "IPAddress /spec/claimRef|IPAddressClaim /status/addressRef",
               // No service reads the named object.
               "AzureClusterIdentity /spec/userAssignedIdentityCredentials.*",
               "DevCluster(Template)? .*/customHAProxyConfigTemplateRef",
@@ -92,6 +97,7 @@ class ReferenceRightsTest {
 
   @TempDir static Path folder;
   private static ReferenceRights rights;
+  private static PoolRights pools;
   private static List<Field> references;
 
   @BeforeAll
@@ -119,10 +125,10 @@ class ReferenceRightsTest {
             """);
     Map<Owner, String> identities =
         Owner.values().stream().collect(Collectors.toMap(owner -> owner, owner -> "identities"));
-    rights =
-        new ReferenceRights(
-            new Authorization(Roles.read(Optional.of(roles.toString())), Optional.empty()),
-            new NamedSources(identities));
+    Authorization authorization =
+        new Authorization(Roles.read(Optional.of(roles.toString())), Optional.empty());
+    rights = new ReferenceRights(authorization, new NamedSources(identities));
+    pools = new PoolRights(authorization);
   }
 
   private record Field(Kind kind, String pointer, JsonNode schema) {
@@ -207,6 +213,27 @@ class ReferenceRightsTest {
         .contains(UsedSecrets.BOOTSTRAP_DATA + " names Secret team/private");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "IPAddressClaim, /spec/poolRef",
+    "IPAddress, /spec/poolRef",
+    "VSphereMachine, /spec/network/devices/0/addressesFromPools/0",
+    "VSphereMachineTemplate, /spec/template/spec/network/devices/0/addressesFromPools/0"
+  })
+  void aPoolNeedsTheRightToReadIt(String name, String pointer) {
+    Kind kind = Kinds.findByArgument(name).orElseThrow();
+    ObjectNode object = empty(kind);
+    ObjectNode pool = object.withObject(pointer).put("apiGroup", Groups.IPAM).put("name", "nodes");
+    pool.put("kind", "InClusterIPPool");
+    assertThat(refusal(pools, READER, kind, object, null)).isEmpty();
+
+    pool.put("kind", "GlobalInClusterIPPool");
+    assertThat(refusal(pools, READER, kind, object, null))
+        .contains("address pool nodes", "cannot get");
+    assertThat(refusal(pools, READER, kind, object, object)).as("an unchanged reference").isEmpty();
+    assertThat(refusal(pools, WRITER, kind, object, null)).isEmpty();
+  }
+
   @Test
   void theRightMustCoverTheNamespaceOfTheSecret() {
     Kind kind = Kinds.find(Groups.INFRASTRUCTURE, "AzureClusterIdentity").orElseThrow();
@@ -288,6 +315,11 @@ class ReferenceRightsTest {
 
   /** The message of the refusal; empty if the write is allowed. */
   private static String refusal(User user, Kind kind, ObjectNode object, ObjectNode old) {
+    return refusal(rights, user, kind, object, old);
+  }
+
+  private static String refusal(
+      UserReview check, User user, Kind kind, ObjectNode object, ObjectNode old) {
     ApiCall call =
         ApiCall.of(
             old == null ? "POST" : "PUT",
@@ -297,7 +329,7 @@ class ReferenceRightsTest {
     Change change =
         new Change(call, old == null ? Operation.CREATE : Operation.UPDATE, object, old, List.of());
     Future<Void> verdict =
-        rights
+        check
             .find(call)
             .compose(
                 review ->

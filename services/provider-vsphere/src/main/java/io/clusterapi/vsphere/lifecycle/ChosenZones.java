@@ -21,7 +21,6 @@ import java.util.Optional;
  */
 final class ChosenZones {
   static final String UNKNOWN_DOMAIN = "FailureDomainNotFound";
-  static final String NOT_SUPPORTED = "NotSupported";
 
   private final VSphereCluster cluster;
   private final ClusterSnapshot snapshot;
@@ -113,14 +112,7 @@ final class ChosenZones {
               "spec.failureDomain: wanted VSphereFailureDomain %s, found none: create it"
                   .formatted(zone.getSpec().failureDomain)));
     }
-    return Unsupported.in(domain.get())
-        .map(
-            message ->
-                new Finding(
-                    Finding.State.NOT_READY,
-                    NOT_SUPPORTED,
-                    "VSphereFailureDomain %s: %s"
-                        .formatted(domain.get().getMetadata().getName(), message)));
+    return Optional.empty();
   }
 
   /** Whether vCenter has answered for each of them. */

@@ -2,9 +2,9 @@ package io.clusterapi.vsphere.lifecycle;
 
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
-import io.clusterapi.model.infrastructure.vsphere.VSphereFailureDomain;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
+import io.clusterapi.vsphere.planning.PoolAddresses;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,32 +38,12 @@ final class Unsupported {
     return Optional.of(new Refusal(condition, "NotSupported", message));
   }
 
-  static Optional<String> in(VSphereFailureDomain domain) {
-    var networks = domain.getSpec().topology.networkConfigurations;
-    boolean pools =
-        networks != null
-            && networks.stream()
-                .anyMatch(
-                    one -> one.addressesFromPools != null && !one.addressesFromPools.isEmpty());
-    return pools
-        ? Optional.of(
-            "spec.topology.networkConfigurations[].addressesFromPools is not supported: leave it"
-                + " out in another failure domain")
-        : Optional.empty();
-  }
-
   static Optional<String> in(VSphereMachineSpec spec) {
     Map<String, Boolean> asked = new LinkedHashMap<>();
     asked.put("pciDevices", spec.pciDevices != null && !spec.pciDevices.isEmpty());
     asked.put("cryptoKeyID", given(spec.cryptoKeyID));
     asked.put("cryptoProfile", given(spec.cryptoProfile));
     asked.put("os Windows", "Windows".equals(spec.os));
-    asked.put(
-        "network.devices[].addressesFromPools",
-        spec.network.devices.stream()
-            .anyMatch(
-                device ->
-                    device.addressesFromPools != null && !device.addressesFromPools.isEmpty()));
     Optional<String> field =
         asked.entrySet().stream()
             .filter(Map.Entry::getValue)
@@ -79,9 +59,12 @@ final class Unsupported {
       var device = spec.network.devices.get(i);
       boolean dhcp = Boolean.TRUE.equals(device.dhcp4) || Boolean.TRUE.equals(device.dhcp6);
       boolean fixed = device.ipAddrs != null && !device.ipAddrs.isEmpty();
-      if (!dhcp && !fixed && !Boolean.TRUE.equals(device.skipIPAllocation)) {
+      if (!dhcp
+          && !fixed
+          && !PoolAddresses.areUsedBy(device)
+          && !Boolean.TRUE.equals(device.skipIPAllocation)) {
         return Optional.of(
-            "spec.network.devices[%d] has no way to an address: set dhcp4, dhcp6, ipAddrs or"
+            "spec.network.devices[%d] has no way to an address: set dhcp4, dhcp6, ipAddrs, addressesFromPools or"
                     .formatted(i)
                 + " skipIPAllocation");
       }

@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere.lifecycle;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.core.FailureDomain;
 import io.clusterapi.model.core.V1Beta1Condition;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
@@ -19,6 +20,7 @@ import io.clusterapi.provider.part.Parts;
 import io.clusterapi.vsphere.planning.DeploymentZones;
 import io.clusterapi.vsphere.planning.MachineParts;
 import io.clusterapi.vsphere.planning.PartKinds;
+import io.clusterapi.vsphere.planning.PoolAddresses;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +97,39 @@ public final class VSphereMachineController
   @Override
   protected DesiredParts desired(
       VSphereMachine object, HostContext<VSphereCluster> context, Parts parts) {
-    return new MachineParts(object, context, parts).desired();
+    return new MachineParts(object, context, parts).desired(PoolAddresses.NONE);
+  }
+
+  @Override
+  protected DesiredParts desired(
+      VSphereMachine object,
+      HostContext<VSphereCluster> context,
+      Parts parts,
+      ClusterSnapshot snapshot) {
+    MachineParts machine = new MachineParts(object, context, parts);
+    return machine.desired(new AddressClaims(object, snapshot).addresses(machine.placed()));
+  }
+
+  @Override
+  protected boolean claim(
+      VSphereMachine object,
+      HostContext<VSphereCluster> context,
+      Parts parts,
+      ClusterSnapshot snapshot,
+      ResourcePlan.Builder<VSphereMachine> plan) {
+    MachineParts machine = new MachineParts(object, context, parts);
+    if (machine.isCloned()) {
+      return true;
+    }
+    Optional<String> waiting = new AddressClaims(object, snapshot).claim(machine.placed(), plan);
+    waiting.ifPresent(message -> reportWaiting(object, "WaitingForIPAddress", message, snapshot));
+    return waiting.isEmpty();
+  }
+
+  @Override
+  protected boolean release(
+      VSphereMachine object, ClusterSnapshot snapshot, ResourcePlan.Builder<VSphereMachine> plan) {
+    return new AddressClaims(object, snapshot).release(plan);
   }
 
   @Override

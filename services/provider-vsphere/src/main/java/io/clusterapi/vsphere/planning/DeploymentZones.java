@@ -56,7 +56,7 @@ public final class DeploymentZones {
     List<Params.Network> networks = new ArrayList<>();
     if (topology.networks != null) {
       topology.networks.forEach(
-          name -> networks.add(new Params.Network(name, null, null, null, null, null, null)));
+          name -> networks.add(new Params.Network(name, null, null, null, null, null, null, null)));
     }
     if (topology.networkConfigurations != null) {
       for (VSphereFailureDomainSpec.NetworkConfiguration one : topology.networkConfigurations) {
@@ -68,7 +68,10 @@ public final class DeploymentZones {
                 one.nameservers,
                 one.searchDomains,
                 given(one.dhcp4Overrides),
-                given(one.dhcp6Overrides)));
+                given(one.dhcp6Overrides),
+                one.addressesFromPools == null || one.addressesFromPools.isEmpty()
+                    ? null
+                    : one.addressesFromPools));
       }
     }
     return networks;
@@ -138,6 +141,7 @@ public final class DeploymentZones {
 
   private static void connect(VSphereNetworkSpec.NetworkDevice device, Params.Network network) {
     device.networkName = network.name();
+    device.addressesFromPools = or(network.pools(), device.addressesFromPools);
     device.dhcp4 = or(network.dhcp4(), device.dhcp4);
     device.dhcp6 = or(network.dhcp6(), device.dhcp6);
     device.nameservers = or(network.nameservers(), device.nameservers);

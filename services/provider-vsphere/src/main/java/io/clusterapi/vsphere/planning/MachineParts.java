@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The part of one machine: its virtual machine. */
 public final class MachineParts {
@@ -53,15 +54,24 @@ public final class MachineParts {
    * Irreplaceable: if the virtual machine is gone, the Machine has failed and its owner replaces
    * it.
    */
-  public DesiredParts desired() {
+  public DesiredParts desired(PoolAddresses addresses) {
     return DesiredParts.all(
         List.of(
-            PartSpec.of(PartKinds.KEY_MACHINE, PartKinds.MACHINE, parameters())
+            PartSpec.of(PartKinds.KEY_MACHINE, PartKinds.MACHINE, parameters(addresses))
                 .watched()
                 .irreplaceable()));
   }
 
-  private Params.Machine parameters() {
+  /** The machine's spec in its failure domain. */
+  public VSphereMachineSpec placed() {
+    return spec;
+  }
+
+  public boolean isCloned() {
+    return before.isPresent();
+  }
+
+  private Params.Machine parameters(PoolAddresses addresses) {
     String namespace = machine.getMetadata().getNamespace();
     return new Params.Machine(
         name(machine, context.request().machine()),
@@ -70,7 +80,7 @@ public final class MachineParts {
             spec.template, "fullClone".equals(spec.cloneMode), emptyToNull(spec.snapshot)),
         placement(),
         hardware(),
-        devices(),
+        devices(addresses),
         routes(spec.network.routes),
         new Params.Bootstrap(namespace, context.request().dataSecret()),
         new Params.PowerOff(
@@ -101,10 +111,17 @@ public final class MachineParts {
             emptyToNull(spec.storagePolicyName));
   }
 
-  private List<Params.Device> devices() {
-    return zoneForgotten()
-        ? before.get().devices()
-        : spec.network.devices.stream().map(MachineParts::device).toList();
+  /**
+   * A virtual machine keeps the addresses that it got from pools, whatever happens to its claims.
+   */
+  private List<Params.Device> devices(PoolAddresses addresses) {
+    List<VSphereNetworkSpec.NetworkDevice> declared = spec.network.devices;
+    if (zoneForgotten() || (isCloned() && declared.stream().anyMatch(PoolAddresses::areUsedBy))) {
+      return before.get().devices();
+    }
+    return IntStream.range(0, declared.size())
+        .mapToObj(i -> device(addresses.addTo(declared.get(i), i)))
+        .toList();
   }
 
   /** Name of the virtual machine of a VSphereMachine. */

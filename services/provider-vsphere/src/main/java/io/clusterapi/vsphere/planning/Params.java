@@ -1,6 +1,7 @@
 package io.clusterapi.vsphere.planning;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec;
 import java.util.List;
 import java.util.Map;
 
@@ -75,7 +76,8 @@ public final class Params {
       List<String> nameservers,
       List<String> searchDomains,
       Map<String, Object> dhcp4Overrides,
-      Map<String, Object> dhcp6Overrides) {}
+      Map<String, Object> dhcp6Overrides,
+      List<VSphereNetworkSpec.IPPoolReference> pools) {}
 
   /**
    * A deployment zone with its failure domain.

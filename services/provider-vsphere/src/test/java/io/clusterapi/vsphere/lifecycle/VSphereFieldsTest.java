@@ -44,8 +44,8 @@ class VSphereFieldsTest extends FieldsContract {
 
   @Override
   protected Optional<String> refusal(HasMetadata object) {
-    if (object instanceof VSphereFailureDomain domain) {
-      return Unsupported.in(domain);
+    if (object instanceof VSphereFailureDomain) {
+      return Optional.empty();
     }
     return object instanceof VSphereMachine machine
         ? Unsupported.in(machine.getSpec())

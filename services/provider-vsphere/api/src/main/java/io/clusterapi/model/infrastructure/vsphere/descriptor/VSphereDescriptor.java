@@ -12,6 +12,7 @@ import io.clusterapi.model.conversion.VersionPair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Describes the provider for VMware vSphere. */
 public final class VSphereDescriptor
@@ -35,26 +36,23 @@ public final class VSphereDescriptor
 
   @Override
   public List<Kind> kinds() {
-    return VSphereKinds.ALL;
+    return Stream.concat(VSphereKinds.ALL.stream(), IpamKinds.ALL.stream()).toList();
   }
 
   @Override
   public Map<String, Rules> rules() {
-    return Map.of(
-        "VSphereCluster",
-        new VSphereClusterRules("spec"),
-        "VSphereClusterTemplate",
-        new VSphereClusterRules("spec.template.spec"),
-        "VSphereMachine",
-        new VSphereMachineRules(),
-        "VSphereMachineTemplate",
-        new VSphereMachineTemplateRules(),
-        "VSphereVM",
-        new VSphereVMRules(),
-        "VSphereFailureDomain",
-        new VSphereFailureDomainRules(),
-        "VSphereClusterIdentity",
-        new VSphereClusterIdentityRules());
+    return Map.ofEntries(
+        Map.entry("VSphereCluster", new VSphereClusterRules("spec")),
+        Map.entry("VSphereClusterTemplate", new VSphereClusterRules("spec.template.spec")),
+        Map.entry("VSphereMachine", new VSphereMachineRules()),
+        Map.entry("VSphereMachineTemplate", new VSphereMachineTemplateRules()),
+        Map.entry("VSphereVM", new VSphereVMRules()),
+        Map.entry("VSphereFailureDomain", new VSphereFailureDomainRules()),
+        Map.entry("VSphereClusterIdentity", new VSphereClusterIdentityRules()),
+        Map.entry("IPAddressClaim", new IpamRules.Claim()),
+        Map.entry("IPAddress", new IpamRules.Address()),
+        Map.entry("InClusterIPPool", new IpamRules.Pool()),
+        Map.entry("GlobalInClusterIPPool", new IpamRules.Pool()));
   }
 
   @Override
@@ -69,7 +67,8 @@ public final class VSphereDescriptor
         "VSphereMachine",
         "VSphereVM",
         "VSphereDeploymentZone",
-        "VSphereClusterIdentity");
+        "VSphereClusterIdentity",
+        "IPAddressClaim");
   }
 
   /** They contain one address for the API server, so a second cluster needs another. */
@@ -124,7 +123,14 @@ public final class VSphereDescriptor
     UsedObject.Reader ofZone =
         (spec, namespace, identities) ->
             List.of(UsedObject.clusterScoped("VSphereFailureDomain", spec.path("failureDomain")));
+    UsedObject.Reader ofPoolUser = (spec, namespace, identities) -> IpamKinds.globalPools(spec);
     return Map.of(
+        "VSphereMachineTemplate",
+        ofPoolUser,
+        "IPAddressClaim",
+        ofPoolUser,
+        "IPAddress",
+        ofPoolUser,
         "VSphereCluster",
         ofCluster,
         "VSphereClusterTemplate",

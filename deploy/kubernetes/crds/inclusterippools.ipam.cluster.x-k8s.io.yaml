@@ -1,0 +1,109 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha2
+  name: inclusterippools.ipam.cluster.x-k8s.io
+spec:
+  group: ipam.cluster.x-k8s.io
+  names:
+    kind: InClusterIPPool
+    categories:
+      - cluster-api
+    listKind: InClusterIPPoolList
+    plural: inclusterippools
+    singular: inclusterippool
+  scope: Namespaced
+  versions:
+    - additionalPrinterColumns:
+        - jsonPath: .status.ipAddresses.total
+          name: Total
+          type: integer
+        - jsonPath: .status.ipAddresses.free
+          name: Free
+          type: integer
+        - jsonPath: .status.ipAddresses.used
+          name: Used
+          type: integer
+        - jsonPath: .metadata.creationTimestamp
+          name: Age
+          type: date
+      name: v1alpha2
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                addressReuseGracePeriodSeconds:
+                  description: How long a released address stays unused.
+                  format: int32
+                  minimum: 0.0
+                  type: integer
+                addresses:
+                  description: "Single addresses, ranges such as 10.0.0.5-10.0.0.9, and CIDR ranges."
+                  items:
+                    maxLength: 100
+                    type: string
+                  maxItems: 1000
+                  minItems: 1
+                  type: array
+                allocateReservedIPAddresses:
+                  description: "Whether claims may get the network's first address, and the broadcast address of IPv4."
+                  type: boolean
+                excludedAddresses:
+                  description: Addresses and ranges that no claim gets.
+                  items:
+                    maxLength: 100
+                    type: string
+                  maxItems: 1000
+                  type: array
+                gateway:
+                  description: The network's gateway. No claim gets this address.
+                  maxLength: 39
+                  type: string
+                prefix:
+                  description: Length of the network's prefix.
+                  format: int32
+                  maximum: 128.0
+                  minimum: 0.0
+                  type: integer
+              required:
+                - addresses
+                - prefix
+              type: object
+            status:
+              properties:
+                ipAddresses:
+                  description: Numbers of addresses. None is higher than 2^63 - 1.
+                  properties:
+                    free:
+                      description: Addresses that no claim has.
+                      format: int64
+                      type: integer
+                    outOfRange:
+                      description: Used addresses that the pool no longer contains.
+                      format: int64
+                      type: integer
+                    total:
+                      description: Addresses that claims can get.
+                      format: int64
+                      type: integer
+                    used:
+                      description: Addresses that claims have.
+                      format: int64
+                      type: integer
+                  type: object
+              type: object
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+          required:
+            - spec
+          type: object
+      served: true
+      storage: true
+      subresources:
+        status: {}

@@ -1,0 +1,31 @@
+package io.clusterapi.model.ipam;
+
+import io.clusterapi.model.Groups;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Categories;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+
+/** An address that a pool has given to a claim. */
+@Group(Groups.IPAM)
+@Version(Groups.V1BETA2)
+@Kind("IPAddress")
+@Plural("ipaddresses")
+@Singular("ipaddress")
+@Categories(Groups.CATEGORY)
+public class IPAddress extends CustomResource<IPAddressSpec, Void> implements Namespaced {
+  /** Keeps an absent spec absent. A new empty one would be returned to clients as if declared. */
+  @Override
+  protected IPAddressSpec initSpec() {
+    return null;
+  }
+
+  @Override
+  protected Void initStatus() {
+    return null;
+  }
+}

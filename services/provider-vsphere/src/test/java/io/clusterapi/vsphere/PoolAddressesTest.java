@@ -1,0 +1,73 @@
+package io.clusterapi.vsphere;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
+import io.clusterapi.model.ipam.IPAddress;
+import io.clusterapi.model.ipam.IPAddressClaim;
+import io.clusterapi.model.ipam.InClusterIPPool;
+import io.clusterapi.provider.contract.OnSimulator;
+import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.simulator.cloud.Fault;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Machines with {@code addressesFromPools}, and a pool of one address. */
+class PoolAddressesTest extends OnSimulator<VSphereFixture> {
+  private final VSphereMachineTemplate template = IpamObjects.usingPool(VSphereFixture.template());
+
+  PoolAddressesTest() {
+    super(new VSphereFixture());
+  }
+
+  private ProviderRun withWorker() {
+    ProviderRun run =
+        provisioned(
+            VSphereFixture.cluster(),
+            template,
+            IpamObjects.pool(new InClusterIPPool(), "10.9.0.10"));
+    run.provision("w-0", false, "");
+    return run;
+  }
+
+  private static void awaitAddress(ProviderRun run, String machine) {
+    run.until("it is provisioned", () -> run.provisioned(machine));
+    assertThat(run.machine(machine).getAddresses())
+        .anyMatch(address -> address.getAddress().equals("10.9.0.10"));
+  }
+
+  @Test
+  void theNextMachineGetsTheAddressOnlyAfterTheVirtualMachineIsGone() {
+    ProviderRun run = withWorker();
+    awaitAddress(run, "w-0");
+    run.provision("w-1", false, "");
+    untilSaid(run, "devices[0].addressesFromPools", "InClusterIPPool nodes has no free address");
+
+    faults(fault("vsphere:Destroy_Task", Fault.Kind.THROTTLE, 1, 0));
+    run.snapshot().delete(run.object(IPAddressClaim.class, "w-0-0-0"));
+    run.deprovision("w-0");
+    run.restart();
+    run.during(Duration.ofMinutes(1));
+    assertThat(run.snapshot().all(IPAddress.class))
+        .extracting(one -> one.getMetadata().getName())
+        .containsExactly("w-0-0-0");
+    assertThat(made("virtual-machine")).isEqualTo(1);
+
+    faults();
+    awaitAddress(run, "w-1");
+    run.delete();
+    assertThat(run.snapshot().all(IPAddressClaim.class)).isEmpty();
+    assertThat(run.snapshot().all(IPAddress.class)).isEmpty();
+  }
+
+  @Test
+  void gatewaysThatDisagreeAreNamedBeforeTheClone() {
+    template.getSpec().template.spec.network.devices.get(0).gateway4 = "10.9.0.254";
+    ProviderRun run = withWorker();
+
+    untilSaid(run, "has the gateway 10.9.0.254, but InClusterIPPool nodes has 10.9.0.1");
+    assertThat(made("virtual-machine")).isZero();
+    run.delete();
+    assertThat(run.snapshot().all(IPAddress.class)).isEmpty();
+  }
+}
