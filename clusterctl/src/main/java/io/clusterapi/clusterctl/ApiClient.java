@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.UnservedKinds;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListMeta;
@@ -357,19 +358,24 @@ public final class ApiClient {
   }
 
   private ResourceType required(String apiVersion, String kind) {
-    return type(apiVersion, kind)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "The management API at "
-                        + server()
-                        + " does not know the kind "
-                        + kind
-                        + " of "
-                        + apiVersion
-                        + ".",
-                    "Check the spelling of apiVersion and kind, and that the provider of the kind"
-                        + " is installed."));
+    Optional<ResourceType> type = type(apiVersion, kind);
+    Optional<String> refusal =
+        type.isEmpty() ? UnservedKinds.refusal(apiVersion, kind) : Optional.empty();
+    if (refusal.isPresent()) {
+      throw new Failure(refusal.get() + ".", "");
+    }
+    return type.orElseThrow(
+        () ->
+            new Failure(
+                "The management API at "
+                    + server()
+                    + " does not know the kind "
+                    + kind
+                    + " of "
+                    + apiVersion
+                    + ".",
+                "Check the spelling of apiVersion and kind, and that the provider of the kind"
+                    + " is installed."));
   }
 
   /**

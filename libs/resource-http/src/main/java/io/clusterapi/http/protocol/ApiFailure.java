@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.admission.AdmissionRefused;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -83,8 +84,10 @@ public final class ApiFailure extends RuntimeException {
         "the server could not find the requested resource: %s"
             .formatted(
                 served.isEmpty()
-                    ? "there is no \"%s\" in %s; \"kubectl api-resources\" lists what there is"
-                        .formatted(what, path.apiVersion())
+                    ? UnservedKinds.refusal(path.group(), path.resource())
+                        .orElse(
+                            "there is no \"%s\" in %s; \"kubectl api-resources\" lists what there is"
+                                .formatted(what, path.apiVersion()))
                     : "\"%s\" is served as %s, not as %s"
                         .formatted(what, String.join(" and ", served), path.version())),
         details(path.group(), path.resource(), path.name()));

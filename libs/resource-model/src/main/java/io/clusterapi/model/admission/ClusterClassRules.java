@@ -7,6 +7,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.NameTemplate;
 import io.clusterapi.model.Schemas;
+import io.clusterapi.model.UnservedKinds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,8 @@ final class ClusterClassRules implements Rules {
       problems.invalid(
           path,
           apiVersion + " " + kind,
-          "must be a kind that is served here; see kubectl api-resources");
+          UnservedKinds.refusal(apiVersion, kind)
+              .orElse("must be a kind that is served here; see kubectl api-resources"));
     } else if (!found.get().group().equals(group) || !kind.endsWith(ending)) {
       problems.invalid(
           path + ".kind", kind, "must be a kind of " + group + " that ends in " + ending);

@@ -1,6 +1,8 @@
 package io.clusterapi.model.admission;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.UnservedKinds;
 import java.util.Optional;
 
 /** Upstream's webhook for Cluster, as far as it looks at the Cluster alone. */
@@ -24,6 +26,11 @@ final class ClusterRules implements Rules {
       boolean had = existing.filter(old -> old.path("spec").has(reference)).isPresent();
       if (had && !object.path("spec").has(reference)) {
         problems.forbidden("spec." + reference, "cannot be removed once set");
+      }
+      JsonNode named = object.path("spec").path(reference);
+      if (existing.filter(old -> old.path("spec").path(reference).equals(named)).isEmpty()) {
+        UnservedKinds.refusal(named.path("apiGroup").asText(), named.path("kind").asText())
+            .ifPresent(refusal -> problems.forbidden("spec." + reference, refusal));
       }
     }
     if (object.has("spec")

@@ -19,6 +19,7 @@ import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
@@ -152,8 +153,10 @@ final class ManifestApplier {
           result,
           404,
           "NotFound",
-          "no kind \"%s\" is served in version \"%s\""
-              .formatted(object.kind(), object.apiVersion()));
+          UnservedKinds.refusal(object.apiVersion(), object.kind())
+              .orElse(
+                  "no kind \"%s\" is served in version \"%s\""
+                      .formatted(object.kind(), object.apiVersion())));
     }
     Kind kind = found.get();
     if (kind.group().equals(Groups.CORE) && kind.kind().equals("Secret")) {

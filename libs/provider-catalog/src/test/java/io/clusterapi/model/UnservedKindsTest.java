@@ -1,0 +1,58 @@
+package io.clusterapi.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.admission.Admission;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.schema.FieldValidation;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UnservedKindsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "infrastructure.cluster.x-k8s.io/v1beta1, AzureASOManagedControlPlaneTemplate, AKS",
+    "infrastructure.cluster.x-k8s.io, azuremanagedmachinepools, AKS",
+    "controlplane.cluster.x-k8s.io/v1beta2, ROSAControlPlane, ROSA",
+    "bootstrap.cluster.x-k8s.io/v1beta2, RKE2ConfigTemplate, RKE2",
+    "vmware.infrastructure.cluster.x-k8s.io/v1beta2, VSphereCluster, the supervisor mode"
+  })
+  void theRefusalNamesKindAndFeature(String group, String name, String feature) {
+    assertThat(UnservedKinds.refusal(group, name).orElseThrow())
+        .startsWith(name + " belongs to " + feature);
+  }
+
+  @Test
+  void noServedKindIsRefused() {
+    assertThat(Kinds.all())
+        .noneMatch(kind -> UnservedKinds.refusal(kind.group(), kind.kind()).isPresent());
+  }
+
+  /** kubectl sends no object of an unknown kind, so only the Cluster lets the server say why. */
+  @Test
+  void aClusterMayNotBeginToReferToSuchAKind() {
+    ObjectNode cluster =
+        Mapper.json()
+            .createObjectNode()
+            .put("apiVersion", "cluster.x-k8s.io/v1beta2")
+            .put("kind", "Cluster");
+    cluster.putObject("metadata").put("namespace", "default").put("name", "c");
+    cluster
+        .withObject("/spec/infrastructureRef")
+        .put("apiGroup", Groups.INFRASTRUCTURE)
+        .put("kind", "ROSACluster")
+        .put("name", "c");
+    Kind kind = Kinds.of(Cluster.class);
+
+    assertThatThrownBy(
+            () -> Admission.admit(kind, cluster, Optional.empty(), FieldValidation.STRICT))
+        .hasMessageContaining("spec.infrastructureRef: Forbidden: ROSACluster belongs to ROSA");
+    assertThat(
+            Admission.admit(kind, cluster, Optional.of(cluster), FieldValidation.STRICT).warnings())
+        .isEmpty();
+  }
+}

@@ -1,0 +1,58 @@
+package io.clusterapi.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Upstream's kinds that this API leaves out on purpose, so that a refusal can say why. */
+public final class UnservedKinds {
+  /**
+   * @param names matches {@code group/name}, where the name is a kind or its plural
+   */
+  private record Family(Pattern names, String feature, String remedy) {
+    Family(String names, String feature, String remedy) {
+      this(Pattern.compile(names, Pattern.CASE_INSENSITIVE), feature, remedy);
+    }
+  }
+
+  private static final String GROUPS =
+      "(infrastructure|controlplane|bootstrap)\\.cluster\\.x-k8s\\.io/";
+
+  private static final List<Family> FAMILIES =
+      List.of(
+          new Family(
+              GROUPS + "Azure(ASO)?Managed(Cluster|ControlPlane|MachinePool)(Template)?s?",
+              "AKS",
+              "use an AzureCluster with a KubeadmControlPlane"),
+          new Family(
+              GROUPS + "ROSA(Cluster|ControlPlane|MachinePool|Network|RoleConfig)s?",
+              "ROSA",
+              "use an AWSCluster with a KubeadmControlPlane"),
+          new Family(
+              GROUPS + "RKE2(ControlPlane|Config)(Template)?s?",
+              "RKE2",
+              "use a KubeadmControlPlane and KubeadmConfigTemplates"),
+          new Family(
+              "vmware\\." + GROUPS + "[a-z]{1,63}",
+              "the supervisor mode of vSphere",
+              "use the kinds of " + Groups.INFRASTRUCTURE));
+
+  private UnservedKinds() {}
+
+  /**
+   * The refusal of such a kind, without a full stop; empty for any other.
+   *
+   * @param groupOrApiVersion with or without a version
+   * @param name the kind or its plural
+   */
+  public static Optional<String> refusal(String groupOrApiVersion, String name) {
+    String key = groupOrApiVersion.replaceFirst("/.*", "") + "/" + name;
+    return FAMILIES.stream()
+        .filter(family -> family.names().matcher(key).matches())
+        .findFirst()
+        .map(
+            family ->
+                "%s belongs to %s, which is not supported: %s"
+                    .formatted(name, family.feature(), family.remedy()));
+  }
+}
