@@ -125,12 +125,16 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
     for (String machine : List.of("AWSMachine spec", "AWSMachineTemplate spec.template.spec")) {
       String disk = "{\"deviceName\":\"/dev/sdb\",\"size\":20,\"type\":\"gp3\",\"throughput\":125}";
       values.put(machine + ".hostID", "\"h-0123456789abcdef0\"");
+      values.put(machine + ".ignition", "{\"version\":\"3.1\"}");
       values.put(machine + ".rootVolume", disk);
       values.put(machine + ".nonRootVolumes", "[" + disk + "]");
     }
     values.put(
         "AWSCluster spec.identityRef",
         "{\"kind\":\"AWSClusterControllerIdentity\",\"name\":\"default\"}");
+    values.put(
+        "AWSClusterTemplate spec.template.spec.s3Bucket",
+        "{\"name\":\"bucket\",\"presignedURLDuration\":\"1h\"}");
     values.put("AWSMachine spec.cloudInit", "{\"secretCount\":1,\"secretPrefix\":\"demo\"}");
     return values;
   }
