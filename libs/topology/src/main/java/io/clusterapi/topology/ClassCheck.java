@@ -3,6 +3,8 @@ package io.clusterapi.topology;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterClassSpec.JsonPatch;
 import io.clusterapi.model.core.ClusterClassSpec.Patch;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.template.GoTemplate;
@@ -26,6 +28,18 @@ public final class ClassCheck {
     ClassCheck check = new ClassCheck();
     check.run(spec);
     return check.errors;
+  }
+
+  /** Loads CEL, which takes about a second, so that the first rule of a user is checked at once. */
+  public static void warmUp() {
+    ClusterClassSpec.Variable variable = new ClusterClassSpec.Variable();
+    variable.name = "sample";
+    variable.schema = new ClusterClassSpec.VariableSchema();
+    variable.schema.openAPIV3Schema =
+        Manifests.value(
+            "{type: integer, default: 1, x-kubernetes-validations: [{rule: '[self].all(n, n > 0)'}]}",
+            Limits.DEFAULT);
+    VariableType.problems(variable, "sample", new Budget());
   }
 
   private void run(ClusterClassSpec spec) {

@@ -1,10 +1,14 @@
 package io.clusterapi.cluster.operation;
 
+import io.clusterapi.topology.ClassCheck;
+import io.quarkus.runtime.StartupEvent;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,6 +70,11 @@ public class TopologyThreads {
             },
             threads)
         .copy();
+  }
+
+  /** Runs after the other observers, and the start does not wait for its work. */
+  void warmUp(@Observes @Priority(Integer.MAX_VALUE) StartupEvent event) {
+    threads.execute(ClassCheck::warmUp);
   }
 
   @PreDestroy
