@@ -1,11 +1,9 @@
 package io.clusterapi.local.command;
 
 import io.clusterapi.local.cluster.Bundle;
-import io.clusterapi.local.cluster.Values;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -16,19 +14,7 @@ import picocli.CommandLine.ParentCommand;
     mixinStandardHelpOptions = true)
 final class ApplyCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
-
-  @Option(
-      names = {"-f", "--file"},
-      required = true,
-      paramLabel = "FILE",
-      description = "The manifests; - for standard input.")
-  private String file;
-
-  @Option(
-      names = "--env",
-      paramLabel = "FILE",
-      description = "KEY=VALUE lines for the variables; the environment wins.")
-  private Path values;
+  @Mixin private ManifestFile manifests;
 
   @Option(
       names = "--dry-run",
@@ -37,9 +23,7 @@ final class ApplyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Bundle bundle =
-        Bundle.read(
-            Bundle.text(file), Values.from(List.of(System.getenv(), Values.ofFile(values))));
+    Bundle bundle = manifests.read();
     if (dryRun) {
       bundle.tryOut(ManagementApi.connect(capi), capi.terminal()::line);
     } else {
