@@ -69,6 +69,10 @@ class ClusterctlScriptTest {
     Run second = run("describe", "cluster", "idle", "-n", NAMESPACE);
     assertThat(second.code()).as(second.output()).isEqualTo(3);
     assertThat(second.output()).contains("Cluster", "idle").doesNotContain("archive");
+    String example = Settings.root().resolve("examples/aws-topology.yaml").toString();
+    assertThat(run("alpha", "topology", "plan", "--offline", "-f", example).output())
+        .contains("Cluster default/shop")
+        .doesNotContain("SLF4J");
     ObjectNode going = JsonNodeFactory.instance.objectNode();
     going.putObject("spec").putNull("paused");
     stack.api().patch(TestCluster.CORE, "Cluster", NAMESPACE, "idle", going);
