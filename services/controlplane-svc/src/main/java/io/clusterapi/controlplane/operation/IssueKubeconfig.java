@@ -9,26 +9,16 @@ import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.KeyAlgorithm;
 import io.clusterapi.controlplane.planning.KubeconfigUpkeep;
 import io.clusterapi.loop.operation.OperationFailure;
-import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
-import io.clusterapi.loop.operation.OperationTry;
-import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 
 /** Makes or renews the administrator's kubeconfig of a cluster. */
-@ApplicationScoped
-class IssueKubeconfig implements OperationHandler {
-  private final OwnSecrets secrets;
-  private final Keys keys;
-  private final Clock clock;
-
+@Singleton
+class IssueKubeconfig extends KeyOperation {
   IssueKubeconfig(OwnSecrets secrets, Keys keys, Clock clock) {
-    this.secrets = secrets;
-    this.keys = keys;
-    this.clock = clock;
+    super(secrets, keys, clock);
   }
 
   @Override
@@ -37,20 +27,7 @@ class IssueKubeconfig implements OperationHandler {
   }
 
   @Override
-  public int atOnce() {
-    return Keys.MADE_AT_ONCE;
-  }
-
-  @Override
-  public Uni<OperationResult> run(OperationTry attempt) {
-    Request request = Request.of(attempt);
-    return secrets
-        .certificates(request.namespace(), request.cluster())
-        .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(certificates -> issue(request, certificates));
-  }
-
-  private OperationResult issue(Request request, ClusterCertificates certificates) {
+  OperationResult generate(Request request, ClusterCertificates certificates) {
     try {
       CertificateAuthority authority =
           CertificateAuthority.from(
