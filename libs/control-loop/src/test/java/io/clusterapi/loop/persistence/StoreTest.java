@@ -10,7 +10,6 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.micrometer.core.instrument.Counter;
@@ -21,7 +20,6 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -43,20 +41,15 @@ import org.junit.jupiter.api.Test;
 /** Writes and reads of one service against a real database. */
 @QuarkusTest
 @QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
-class StoreTest {
-  static final Kind MAP = Kinds.of(ConfigMap.class);
+class StoreTest extends StoreFixture {
   private static final Kind SECRET = Kinds.of(Secret.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  @Inject ResourceStore store;
   @Inject EventLog events;
   @Inject Commits commits;
   @Inject Journal journal;
   @Inject Pool pool;
   @Inject ClusterRows rows;
   @Inject MeterRegistry metrics;
-
-  private final String cluster = "c-" + UUID.randomUUID();
 
   @Test
   void aStoredObjectHasWhatTheSystemOwns() {
@@ -443,69 +436,10 @@ class StoreTest {
     await(store.delete(secret, List.of()));
   }
 
-  private ObjectNode secret(String name, String encoded) {
-    return Mapper.toTree(
-        new SecretBuilder()
-            .withNewMetadata()
-            .withName(name(name))
-            .withNamespace("default")
-            .endMetadata()
-            .addToData("key", encoded)
-            .build());
-  }
-
   private static JournalEntry entryOf(List<JournalEntry> entries, StoredResource resource) {
     return entries.stream()
         .filter(entry -> entry.isResource() && entry.resource().uid().equals(resource.uid()))
         .findFirst()
         .orElseThrow();
-  }
-
-  private Transition taking(String id, String name) {
-    ObjectNode born =
-        SystemMetadata.born(
-            tree(name, Map.of()), UUID.randomUUID().toString(), java.time.Instant.now());
-    return new Transition(
-        List.of(
-            new Transition.ResourceWrite(
-                ResourceChange.Type.ADDED,
-                MAP,
-                born.at("/metadata/uid").asText(),
-                born,
-                null,
-                null,
-                List.of())),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(id));
-  }
-
-  private Optional<StoredResource> find(String name) {
-    return await(store.find(MAP, "default", name(name)));
-  }
-
-  private StoredResource create(String name, Map<String, String> data) {
-    return await(store.create(MAP, tree(name, data), List.of(ConfigMapService.BECAUSE)));
-  }
-
-  private StoredResource replace(StoredResource before, Map<String, String> data) {
-    ObjectNode next = before.object().deepCopy();
-    next.set("data", Mapper.json().valueToTree(data));
-    return await(store.replace(before, next, List.of(ConfigMapService.BECAUSE)));
-  }
-
-  private ObjectNode tree(String name, Map<String, String> data) {
-    return Mapper.toTree(ConfigMapService.map(cluster, name(name), data));
-  }
-
-  private String name(String name) {
-    return name + "." + cluster;
-  }
-
-  private static <T> T await(Uni<T> uni) {
-    return uni.await().atMost(PATIENCE);
   }
 }

@@ -173,7 +173,7 @@ class WatchTest {
                 i ->
                     store
                         .create(
-                            StoreTest.MAP,
+                            StoreFixture.MAP,
                             Mapper.toTree(ConfigMapService.map(run, "same." + run, Map.of())),
                             List.of())
                         .replaceWith(true)
@@ -185,7 +185,7 @@ class WatchTest {
             () ->
                 get(
                     store.create(
-                        StoreTest.MAP,
+                        StoreFixture.MAP,
                         Mapper.toTree(ConfigMapService.map(run, "same." + run, Map.of())),
                         List.of())))
         .isInstanceOf(ResourceStore.AlreadyExists.class);
@@ -202,7 +202,7 @@ class WatchTest {
 
   private AssertSubscriber<ResourceChange> watch(long from, long demand) {
     return store
-        .watch(StoreTest.MAP, NAMESPACE, from)
+        .watch(StoreFixture.MAP, NAMESPACE, from)
         .subscribe()
         .withSubscriber(AssertSubscriber.create(demand));
   }
@@ -218,7 +218,7 @@ class WatchTest {
             .mapToObj(
                 i ->
                     store.create(
-                        StoreTest.MAP,
+                        StoreFixture.MAP,
                         Mapper.toTree(
                             ConfigMapService.map(run, prefix + "-" + i + "." + run, Map.of())),
                         List.of()))

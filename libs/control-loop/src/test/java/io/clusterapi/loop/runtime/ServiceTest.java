@@ -2,13 +2,16 @@ package io.clusterapi.loop.runtime;
 
 import static io.clusterapi.loop.ConfigMapService.BECAUSE;
 import static io.clusterapi.loop.ConfigMapService.map;
+import static io.clusterapi.loop.runtime.TestTopics.deadLetters;
+import static io.clusterapi.loop.runtime.TestTopics.revisionsUntil;
+import static io.clusterapi.loop.runtime.TestTopics.send;
+import static io.clusterapi.loop.runtime.TestTopics.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.DiscardBootstrap;
-import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.Broker;
 import io.clusterapi.loop.ConfigMapService;
 import io.clusterapi.loop.ScriptedOperation;
@@ -38,7 +41,6 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,16 +52,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +65,6 @@ class ServiceTest {
   private static final Kind MAP = Kinds.of(ConfigMap.class);
   private static final String COMMANDS = "capi.bootstrap.commands.v1";
   private static final String STATES = "capi.cluster.desired.v1";
-  private static final String CHANGES = "capi.resource.changed.v1";
 
   @Inject ResourceStore store;
   @Inject Journal journal;
@@ -272,7 +265,7 @@ class ServiceTest {
       map = replace(map, Map.of("n", Integer.toString(n)));
     }
     long last = map.revision();
-    List<Long> revisions = revisionsUntil("m", last);
+    List<Long> revisions = revisionsUntil(key("m"), last);
     assertThat(revisions).hasSize(31).isSorted().doesNotHaveDuplicates();
   }
 
@@ -281,20 +274,20 @@ class ServiceTest {
     StoredResource map = create("m", Map.of("n", "0"));
     map = replace(map, Map.of("n", "1"));
     long last = map.revision();
-    revisionsUntil("m", last);
+    revisionsUntil(key("m"), last);
     await().atMost(PATIENCE).until(() -> get(journal.positions())[1] >= last);
     // Started again from a position saved too early, it sends again.
     relay.start(last - 2);
     await().atMost(PATIENCE).until(() -> relay.position() >= journal.newest());
     await()
         .atMost(PATIENCE)
-        .until(() -> revisionsUntil("m", last).stream().filter(r -> r == last).count() == 2);
+        .until(() -> revisionsUntil(key("m"), last).stream().filter(r -> r == last).count() == 2);
   }
 
   @Test
   void whileKafkaIsAwayWritesGoOnAndEverythingFollows() {
     StoredResource map = create("m", Map.of("n", "0"));
-    revisionsUntil("m", map.revision());
+    revisionsUntil(key("m"), map.revision());
     broker.goAway();
     try {
       for (int n = 1; n <= 50; n++) {
@@ -303,7 +296,7 @@ class ServiceTest {
     } finally {
       broker.comeBack();
     }
-    List<Long> revisions = revisionsUntil("m", map.revision());
+    List<Long> revisions = revisionsUntil(key("m"), map.revision());
     assertThat(revisions.stream().distinct()).hasSize(51);
   }
 
@@ -393,85 +386,6 @@ class ServiceTest {
     send(STATES, key("c"), new byte[] {1, 2, 3});
     assertThat(deadLetters(STATES, 3))
         .allSatisfy(headers -> assertThat(headers.get("dead-letter-reason")).isNotBlank());
-  }
-
-  private List<Map<String, String>> deadLetters(String topic, int count) {
-    List<Map<String, String>> found = new ArrayList<>();
-    try (KafkaConsumer<String, byte[]> consumer = consumer(topic + ".dlq")) {
-      await()
-          .atMost(PATIENCE)
-          .until(
-              () -> {
-                for (ConsumerRecord<String, byte[]> record :
-                    consumer.poll(Duration.ofMillis(100))) {
-                  Map<String, String> headers = new HashMap<>();
-                  record
-                      .headers()
-                      .forEach(
-                          header ->
-                              headers.put(
-                                  header.key(),
-                                  new String(header.value(), StandardCharsets.UTF_8)));
-                  found.add(headers);
-                }
-                return found.size() >= count;
-              });
-    }
-    return found;
-  }
-
-  /** Revisions published of one ConfigMap, read from the beginning until one is seen. */
-  private List<Long> revisionsUntil(String name, long last) {
-    List<Long> revisions = new ArrayList<>();
-    try (KafkaConsumer<String, byte[]> consumer = consumer(CHANGES)) {
-      await()
-          .atMost(PATIENCE)
-          .until(
-              () -> {
-                boolean quiet = true;
-                for (ConsumerRecord<String, byte[]> record :
-                    consumer.poll(Duration.ofMillis(300))) {
-                  quiet = false;
-                  if (record.key().equals(key(name)) && record.value() != null) {
-                    revisions.add(
-                        ((ResourceChanged) codec.decode(record.value()))
-                            .getMeta()
-                            .getResourceVersion());
-                  }
-                }
-                return quiet && revisions.contains(last);
-              });
-    }
-    return revisions;
-  }
-
-  private KafkaConsumer<String, byte[]> consumer(String topic) {
-    KafkaConsumer<String, byte[]> consumer =
-        new KafkaConsumer<>(
-            Map.of("bootstrap.servers", servers(), "enable.auto.commit", false),
-            new StringDeserializer(),
-            new ByteArrayDeserializer());
-    List<TopicPartition> partitions =
-        consumer.partitionsFor(topic).stream()
-            .map(partition -> new TopicPartition(topic, partition.partition()))
-            .toList();
-    consumer.assign(partitions);
-    consumer.seekToBeginning(partitions);
-    return consumer;
-  }
-
-  private void send(String topic, String key, byte[] value) throws Exception {
-    try (KafkaProducer<String, byte[]> producer =
-        new KafkaProducer<>(
-            Map.of("bootstrap.servers", servers(), "linger.ms", 0),
-            new StringSerializer(),
-            new ByteArraySerializer())) {
-      producer.send(new ProducerRecord<>(topic, key, value)).get(20, TimeUnit.SECONDS);
-    }
-  }
-
-  private static String servers() {
-    return ConfigProvider.getConfig().getValue("kafka.bootstrap.servers", String.class);
   }
 
   private DiscardBootstrap command(String name, String id) {

@@ -11,7 +11,6 @@ import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.SystemMetadata;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ClusterKey;
-import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -55,7 +54,7 @@ import org.apache.avro.specific.SpecificRecord;
  * List<PrepareBootstrap> asked = cluster.turn().sent(PrepareBootstrap.class);
  * }</pre>
  */
-public final class TestCluster implements ClusterSnapshot {
+public final class TestCluster extends ForwardingSnapshot {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   private boolean wordsWait;
@@ -424,7 +423,8 @@ public final class TestCluster implements ClusterSnapshot {
         .orElseThrow();
   }
 
-  private WorkingSnapshot working() {
+  @Override
+  WorkingSnapshot working() {
     return new WorkingSnapshot(
         own,
         shared,
@@ -460,76 +460,5 @@ public final class TestCluster implements ClusterSnapshot {
   public <T extends HasMetadata> T get(Class<T> type, String name) {
     return sharedNamed(type, name)
         .orElseThrow(() -> new AssertionError("no " + type.getSimpleName() + " " + name));
-  }
-
-  @Override
-  public <T extends HasMetadata> List<T> all(Class<T> type) {
-    return working().all(type);
-  }
-
-  @Override
-  public <T extends HasMetadata> Optional<T> named(Class<T> type, String name) {
-    return working().named(type, name);
-  }
-
-  @Override
-  public <T extends HasMetadata> List<T> shared(Class<T> type) {
-    return working().shared(type);
-  }
-
-  @Override
-  public <T extends HasMetadata> Optional<T> sharedNamed(Class<T> type, String name) {
-    return working().sharedNamed(type, name);
-  }
-
-  @Override
-  public <T extends HasMetadata> List<T> clusterScoped(Class<T> type) {
-    return working().clusterScoped(type);
-  }
-
-  @Override
-  public <T extends HasMetadata> Optional<T> clusterScoped(Class<T> type, String name) {
-    return working().clusterScoped(type, name);
-  }
-
-  @Override
-  public <V extends SpecificRecord> List<V> views(Class<V> record) {
-    return working().views(record);
-  }
-
-  @Override
-  public <V extends SpecificRecord> Optional<V> view(Class<V> record, String kind, String name) {
-    return working().view(record, kind, name);
-  }
-
-  @Override
-  public <V extends SpecificRecord> List<V> sharedViews(Class<V> record) {
-    return working().sharedViews(record);
-  }
-
-  @Override
-  public <V extends SpecificRecord> Optional<V> sharedView(
-      Class<V> record, String kind, String name) {
-    return working().sharedView(record, kind, name);
-  }
-
-  @Override
-  public <M> Optional<M> memory(HasMetadata owner, Class<M> type) {
-    return working().memory(owner, type);
-  }
-
-  @Override
-  public List<OperationState> operations(String ownerUid) {
-    return working().operations(ownerUid);
-  }
-
-  @Override
-  public <F> Optional<F> observation(Class<F> type, String observationKey) {
-    return working().observation(type, observationKey);
-  }
-
-  @Override
-  public <F> List<F> observations(Class<F> type) {
-    return working().observations(type);
   }
 }
