@@ -174,6 +174,70 @@ channels:
           delete.retention.ms: 604800000
         bindingVersion: 0.5.0
     x-dead-letters: capi.machinedeployment.observed.v1.dlq
+  capi.machinepool.desired.v1:
+    address: capi.machinepool.desired.v1
+    title: Desired state of MachinePools
+    description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
+    messages:
+      MachinePoolDesired:
+        $ref: "#/components/messages/MachinePoolDesired"
+    bindings:
+      kafka:
+        topic: capi.machinepool.desired.v1
+        topicConfiguration:
+          cleanup.policy:
+            - compact
+          delete.retention.ms: 604800000
+        bindingVersion: 0.5.0
+    x-dead-letters: capi.machinepool.desired.v1.dlq
+  capi.machinepool.observed.v1:
+    address: capi.machinepool.observed.v1
+    title: Observed state of MachinePools
+    description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
+    messages:
+      MachinePoolObserved:
+        $ref: "#/components/messages/MachinePoolObserved"
+    bindings:
+      kafka:
+        topic: capi.machinepool.observed.v1
+        topicConfiguration:
+          cleanup.policy:
+            - compact
+          delete.retention.ms: 604800000
+        bindingVersion: 0.5.0
+    x-dead-letters: capi.machinepool.observed.v1.dlq
+  capi.poolinstances.desired.v1:
+    address: capi.poolinstances.desired.v1
+    title: The instances that MachinePools request
+    description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
+    messages:
+      PoolInstancesDesired:
+        $ref: "#/components/messages/PoolInstancesDesired"
+    bindings:
+      kafka:
+        topic: capi.poolinstances.desired.v1
+        topicConfiguration:
+          cleanup.policy:
+            - compact
+          delete.retention.ms: 604800000
+        bindingVersion: 0.5.0
+    x-dead-letters: capi.poolinstances.desired.v1.dlq
+  capi.poolinstances.observed.v1:
+    address: capi.poolinstances.observed.v1
+    title: The instances of pools in their clouds
+    description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
+    messages:
+      PoolInstancesObserved:
+        $ref: "#/components/messages/PoolInstancesObserved"
+    bindings:
+      kafka:
+        topic: capi.poolinstances.observed.v1
+        topicConfiguration:
+          cleanup.policy:
+            - compact
+          delete.retention.ms: 604800000
+        bindingVersion: 0.5.0
+    x-dead-letters: capi.poolinstances.observed.v1.dlq
   capi.workers.observed.v1:
     address: capi.workers.observed.v1
     title: Summary of all machines of a Cluster
@@ -587,6 +651,22 @@ operations:
     action: send
     channel:
       $ref: "#/channels/capi.machinedeployment.observed.v1"
+  send.capi.machinepool.desired.v1:
+    action: send
+    channel:
+      $ref: "#/channels/capi.machinepool.desired.v1"
+  send.capi.machinepool.observed.v1:
+    action: send
+    channel:
+      $ref: "#/channels/capi.machinepool.observed.v1"
+  send.capi.poolinstances.desired.v1:
+    action: send
+    channel:
+      $ref: "#/channels/capi.poolinstances.desired.v1"
+  send.capi.poolinstances.observed.v1:
+    action: send
+    channel:
+      $ref: "#/channels/capi.poolinstances.observed.v1"
   send.capi.workers.observed.v1:
     action: send
     channel:
@@ -2527,6 +2607,768 @@ components:
                       default: 0
               doc: Conditions.
               default: []
+    MachinePoolDesired:
+      name: io.clusterapi.events.MachinePoolDesired
+      title: MachinePoolDesired
+      summary: Desired state of a MachinePool. Topic capi.machinepool.desired.v1.
+      contentType: application/avro
+      headers:
+        $ref: "#/components/schemas/OrderedEvent"
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: namespace/cluster/kind/name; an empty cluster stands for none
+            pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
+          bindingVersion: 0.5.0
+      payload:
+        schemaFormat: application/vnd.apache.avro+json;version=1.12.0
+        schema:
+          type: record
+          name: MachinePoolDesired
+          namespace: io.clusterapi.events
+          doc: Desired state of a MachinePool. Topic capi.machinepool.desired.v1.
+          fields:
+            - name: meta
+              type:
+                type: record
+                name: Meta
+                doc: Identity and metadata of the record's object.
+                fields:
+                  - name: apiVersion
+                    type: string
+                    doc: API version in which the owner stores the object.
+                  - name: kind
+                    type: string
+                    doc: Kind of the object.
+                  - name: namespace
+                    type: string
+                    doc: Namespace; empty for cluster-scoped kinds.
+                  - name: name
+                    type: string
+                    doc: Name within namespace and kind.
+                  - name: uid
+                    type: string
+                    doc: "UID, which distinguishes successive objects of the same name."
+                  - name: cluster
+                    type: string
+                    doc: Name of the object's Cluster; empty while it has none.
+                  - name: resourceVersion
+                    type: long
+                    doc: Revision at which its owner stored this state; grows over all objects of one service.
+                  - name: generation
+                    type: long
+                    doc: Grows when the specification changes.
+                    default: 0
+                  - name: createdAt
+                    type:
+                      type: long
+                      logicalType: timestamp-millis
+                    doc: Time of the creation.
+                  - name: deletedAt
+                    type:
+                      - "null"
+                      - type: long
+                        logicalType: timestamp-millis
+                    doc: Time of the request to delete it; null without one.
+                    default: null
+                  - name: labels
+                    type:
+                      type: map
+                      values: string
+                    doc: Labels.
+                    default: {}
+                  - name: annotations
+                    type:
+                      type: map
+                      values: string
+                    doc: "Annotations, without kubectl's last-applied-configuration."
+                    default: {}
+                  - name: finalizers
+                    type:
+                      type: array
+                      items: string
+                    doc: "Finalizers, which must be removed before the object disappears."
+                    default: []
+                  - name: owners
+                    type:
+                      type: array
+                      items:
+                        type: record
+                        name: Owner
+                        doc: An owner of an object. The object is deleted with its controller owner.
+                        fields:
+                          - name: apiVersion
+                            type: string
+                            doc: API version of the owner as it was recorded.
+                          - name: kind
+                            type: string
+                            doc: Kind of the owner.
+                          - name: name
+                            type: string
+                            doc: "Name of the owner, in the same namespace."
+                          - name: uid
+                            type: string
+                            doc: UID of the owner.
+                          - name: controller
+                            type: boolean
+                            doc: Whether this owner manages the object.
+                            default: false
+                    doc: Its owners.
+                    default: []
+              doc: Identity.
+            - name: acts
+              type:
+                type: array
+                items:
+                  type: record
+                  name: Act
+                  doc: The reason of an automatic or requested change.
+                  fields:
+                    - name: reason
+                      type: string
+                      doc: "CamelCase code from the owner's list, for programs."
+                    - name: message
+                      type: string
+                      doc: "One sentence, for people."
+              doc: Reasons of the changes that led to this state.
+              default: []
+            - name: replicas
+              type: int
+              doc: Desired number of Machines.
+            - name: version
+              type: string
+              doc: Kubernetes version of its template.
+              default: ""
+    MachinePoolObserved:
+      name: io.clusterapi.events.MachinePoolObserved
+      title: MachinePoolObserved
+      summary: Observed state of a MachinePool. Topic capi.machinepool.observed.v1.
+      contentType: application/avro
+      headers:
+        $ref: "#/components/schemas/OrderedEvent"
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: namespace/cluster/kind/name; an empty cluster stands for none
+            pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
+          bindingVersion: 0.5.0
+      payload:
+        schemaFormat: application/vnd.apache.avro+json;version=1.12.0
+        schema:
+          type: record
+          name: MachinePoolObserved
+          namespace: io.clusterapi.events
+          doc: Observed state of a MachinePool. Topic capi.machinepool.observed.v1.
+          fields:
+            - name: meta
+              type:
+                type: record
+                name: Meta
+                doc: Identity and metadata of the record's object.
+                fields:
+                  - name: apiVersion
+                    type: string
+                    doc: API version in which the owner stores the object.
+                  - name: kind
+                    type: string
+                    doc: Kind of the object.
+                  - name: namespace
+                    type: string
+                    doc: Namespace; empty for cluster-scoped kinds.
+                  - name: name
+                    type: string
+                    doc: Name within namespace and kind.
+                  - name: uid
+                    type: string
+                    doc: "UID, which distinguishes successive objects of the same name."
+                  - name: cluster
+                    type: string
+                    doc: Name of the object's Cluster; empty while it has none.
+                  - name: resourceVersion
+                    type: long
+                    doc: Revision at which its owner stored this state; grows over all objects of one service.
+                  - name: generation
+                    type: long
+                    doc: Grows when the specification changes.
+                    default: 0
+                  - name: createdAt
+                    type:
+                      type: long
+                      logicalType: timestamp-millis
+                    doc: Time of the creation.
+                  - name: deletedAt
+                    type:
+                      - "null"
+                      - type: long
+                        logicalType: timestamp-millis
+                    doc: Time of the request to delete it; null without one.
+                    default: null
+                  - name: labels
+                    type:
+                      type: map
+                      values: string
+                    doc: Labels.
+                    default: {}
+                  - name: annotations
+                    type:
+                      type: map
+                      values: string
+                    doc: "Annotations, without kubectl's last-applied-configuration."
+                    default: {}
+                  - name: finalizers
+                    type:
+                      type: array
+                      items: string
+                    doc: "Finalizers, which must be removed before the object disappears."
+                    default: []
+                  - name: owners
+                    type:
+                      type: array
+                      items:
+                        type: record
+                        name: Owner
+                        doc: An owner of an object. The object is deleted with its controller owner.
+                        fields:
+                          - name: apiVersion
+                            type: string
+                            doc: API version of the owner as it was recorded.
+                          - name: kind
+                            type: string
+                            doc: Kind of the owner.
+                          - name: name
+                            type: string
+                            doc: "Name of the owner, in the same namespace."
+                          - name: uid
+                            type: string
+                            doc: UID of the owner.
+                          - name: controller
+                            type: boolean
+                            doc: Whether this owner manages the object.
+                            default: false
+                    doc: Its owners.
+                    default: []
+              doc: Identity.
+            - name: acts
+              type:
+                type: array
+                items:
+                  type: record
+                  name: Act
+                  doc: The reason of an automatic or requested change.
+                  fields:
+                    - name: reason
+                      type: string
+                      doc: "CamelCase code from the owner's list, for programs."
+                    - name: message
+                      type: string
+                      doc: "One sentence, for people."
+              doc: Reasons of the changes that led to this state.
+              default: []
+            - name: phase
+              type: string
+              doc: "Pending, Provisioning, ScalingUp, ScalingDown, Running, Deleting."
+              default: ""
+            - name: counts
+              type:
+                type: record
+                name: ReplicaCounts
+                doc: Counts of a set of machines.
+                fields:
+                  - name: desired
+                    type: int
+                    doc: Desired number.
+                    default: 0
+                  - name: replicas
+                    type: int
+                    doc: Existing machines.
+                    default: 0
+                  - name: ready
+                    type: int
+                    doc: Machines that are ready.
+                    default: 0
+                  - name: available
+                    type: int
+                    doc: Machines that have been ready for minReadySeconds.
+                    default: 0
+                  - name: upToDate
+                    type: int
+                    doc: Machines that match the current template.
+                    default: 0
+              doc: Counts.
+            - name: conditions
+              type:
+                type: array
+                items:
+                  type: record
+                  name: Condition
+                  doc: "One aspect of an object's health, as in metav1.Condition."
+                  fields:
+                    - name: type
+                      type: string
+                      doc: "CamelCase type, unique per object."
+                    - name: status
+                      type:
+                        type: enum
+                        name: ConditionStatus
+                        doc: Three-valued truth of a condition.
+                        symbols:
+                          - "TRUE"
+                          - "FALSE"
+                          - UNKNOWN
+                        default: UNKNOWN
+                      doc: Status.
+                      default: UNKNOWN
+                    - name: reason
+                      type: string
+                      doc: CamelCase reason of the last transition.
+                    - name: message
+                      type: string
+                      doc: For people; may be empty.
+                      default: ""
+                    - name: lastTransitionTime
+                      type:
+                        type: long
+                        logicalType: timestamp-millis
+                      doc: When status last changed.
+                    - name: observedGeneration
+                      type: long
+                      doc: Generation this was computed from.
+                      default: 0
+              doc: Conditions.
+              default: []
+    PoolInstancesDesired:
+      name: io.clusterapi.events.PoolInstancesDesired
+      title: PoolInstancesDesired
+      summary: "The instances that machine-svc requests for a MachinePool, from its provider and from controlplane-svc. Topic capi.poolinstances.desired.v1."
+      contentType: application/avro
+      headers:
+        $ref: "#/components/schemas/OrderedEvent"
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: namespace/cluster/kind/name; an empty cluster stands for none
+            pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
+          bindingVersion: 0.5.0
+      payload:
+        schemaFormat: application/vnd.apache.avro+json;version=1.12.0
+        schema:
+          type: record
+          name: PoolInstancesDesired
+          namespace: io.clusterapi.events
+          doc: "The instances that machine-svc requests for a MachinePool, from its provider and from controlplane-svc. Topic capi.poolinstances.desired.v1."
+          fields:
+            - name: meta
+              type:
+                type: record
+                name: Meta
+                doc: Identity and metadata of the record's object.
+                fields:
+                  - name: apiVersion
+                    type: string
+                    doc: API version in which the owner stores the object.
+                  - name: kind
+                    type: string
+                    doc: Kind of the object.
+                  - name: namespace
+                    type: string
+                    doc: Namespace; empty for cluster-scoped kinds.
+                  - name: name
+                    type: string
+                    doc: Name within namespace and kind.
+                  - name: uid
+                    type: string
+                    doc: "UID, which distinguishes successive objects of the same name."
+                  - name: cluster
+                    type: string
+                    doc: Name of the object's Cluster; empty while it has none.
+                  - name: resourceVersion
+                    type: long
+                    doc: Revision at which its owner stored this state; grows over all objects of one service.
+                  - name: generation
+                    type: long
+                    doc: Grows when the specification changes.
+                    default: 0
+                  - name: createdAt
+                    type:
+                      type: long
+                      logicalType: timestamp-millis
+                    doc: Time of the creation.
+                  - name: deletedAt
+                    type:
+                      - "null"
+                      - type: long
+                        logicalType: timestamp-millis
+                    doc: Time of the request to delete it; null without one.
+                    default: null
+                  - name: labels
+                    type:
+                      type: map
+                      values: string
+                    doc: Labels.
+                    default: {}
+                  - name: annotations
+                    type:
+                      type: map
+                      values: string
+                    doc: "Annotations, without kubectl's last-applied-configuration."
+                    default: {}
+                  - name: finalizers
+                    type:
+                      type: array
+                      items: string
+                    doc: "Finalizers, which must be removed before the object disappears."
+                    default: []
+                  - name: owners
+                    type:
+                      type: array
+                      items:
+                        type: record
+                        name: Owner
+                        doc: An owner of an object. The object is deleted with its controller owner.
+                        fields:
+                          - name: apiVersion
+                            type: string
+                            doc: API version of the owner as it was recorded.
+                          - name: kind
+                            type: string
+                            doc: Kind of the owner.
+                          - name: name
+                            type: string
+                            doc: "Name of the owner, in the same namespace."
+                          - name: uid
+                            type: string
+                            doc: UID of the owner.
+                          - name: controller
+                            type: boolean
+                            doc: Whether this owner manages the object.
+                            default: false
+                    doc: Its owners.
+                    default: []
+              doc: Identity of the MachinePool.
+            - name: acts
+              type:
+                type: array
+                items:
+                  type: record
+                  name: Act
+                  doc: The reason of an automatic or requested change.
+                  fields:
+                    - name: reason
+                      type: string
+                      doc: "CamelCase code from the owner's list, for programs."
+                    - name: message
+                      type: string
+                      doc: "One sentence, for people."
+              doc: Reasons of the changes that led to this state.
+              default: []
+            - name: infrastructureRef
+              type:
+                type: record
+                name: Reference
+                doc: A typed reference inside one namespace.
+                fields:
+                  - name: apiGroup
+                    type: string
+                    doc: "API group, empty for the core group."
+                  - name: kind
+                    type: string
+                    doc: Kind referred to.
+                  - name: name
+                    type: string
+                    doc: Name referred to.
+              doc: The infrastructure pool.
+            - name: bootstrapRef
+              type:
+                - "null"
+                - Reference
+              doc: The bootstrap configuration; null if the pool has none.
+              default: null
+            - name: version
+              type: string
+              doc: Kubernetes version for which the bootstrap data is to be rendered; empty if none.
+              default: ""
+            - name: launch
+              type:
+                - "null"
+                - type: record
+                  name: PoolLaunch
+                  doc: The inputs of a pool's new instances.
+                  fields:
+                    - name: version
+                      type: string
+                      doc: "Kubernetes version, with v; empty if none."
+                      default: ""
+                    - name: dataSecretName
+                      type: string
+                      doc: Secret with the bootstrap data; empty if the cloud bootstraps the instances itself. Each new join token has a new Secret.
+                      default: ""
+                    - name: bootstrapRevision
+                      type: string
+                      doc: Changes when the bootstrap data changes in more than its join token. Instances of another revision are outdated.
+                      default: ""
+              doc: "Inputs of new instances. While it is null, the provider creates nothing."
+              default: null
+            - name: capacity
+              type: int
+              doc: "The size of the group, with the surge of a rollout. A smaller size ends no instance."
+              default: 0
+            - name: autoscaled
+              type: boolean
+              doc: Whether an autoscaler sets the size in the cloud. Then capacity is only the size of a new group.
+              default: false
+            - name: failureDomains
+              type:
+                type: array
+                items: string
+              doc: Failure domains for the instances; empty lets the provider choose.
+              default: []
+            - name: released
+              type:
+                type: array
+                items: string
+              doc: "The providerIDs of the drained instances, which the provider must end."
+              default: []
+            - name: discarded
+              type: boolean
+              doc: Whether the infrastructure pool and the bootstrap configuration are to be deleted.
+              default: false
+    PoolInstancesObserved:
+      name: io.clusterapi.events.PoolInstancesObserved
+      title: PoolInstancesObserved
+      summary: The instances of an infrastructure pool. Topic capi.poolinstances.observed.v1; a tombstone when the pool is gone.
+      contentType: application/avro
+      headers:
+        $ref: "#/components/schemas/OrderedEvent"
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: namespace/cluster/kind/name; an empty cluster stands for none
+            pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
+          bindingVersion: 0.5.0
+      payload:
+        schemaFormat: application/vnd.apache.avro+json;version=1.12.0
+        schema:
+          type: record
+          name: PoolInstancesObserved
+          namespace: io.clusterapi.events
+          doc: The instances of an infrastructure pool. Topic capi.poolinstances.observed.v1; a tombstone when the pool is gone.
+          fields:
+            - name: meta
+              type:
+                type: record
+                name: Meta
+                doc: Identity and metadata of the record's object.
+                fields:
+                  - name: apiVersion
+                    type: string
+                    doc: API version in which the owner stores the object.
+                  - name: kind
+                    type: string
+                    doc: Kind of the object.
+                  - name: namespace
+                    type: string
+                    doc: Namespace; empty for cluster-scoped kinds.
+                  - name: name
+                    type: string
+                    doc: Name within namespace and kind.
+                  - name: uid
+                    type: string
+                    doc: "UID, which distinguishes successive objects of the same name."
+                  - name: cluster
+                    type: string
+                    doc: Name of the object's Cluster; empty while it has none.
+                  - name: resourceVersion
+                    type: long
+                    doc: Revision at which its owner stored this state; grows over all objects of one service.
+                  - name: generation
+                    type: long
+                    doc: Grows when the specification changes.
+                    default: 0
+                  - name: createdAt
+                    type:
+                      type: long
+                      logicalType: timestamp-millis
+                    doc: Time of the creation.
+                  - name: deletedAt
+                    type:
+                      - "null"
+                      - type: long
+                        logicalType: timestamp-millis
+                    doc: Time of the request to delete it; null without one.
+                    default: null
+                  - name: labels
+                    type:
+                      type: map
+                      values: string
+                    doc: Labels.
+                    default: {}
+                  - name: annotations
+                    type:
+                      type: map
+                      values: string
+                    doc: "Annotations, without kubectl's last-applied-configuration."
+                    default: {}
+                  - name: finalizers
+                    type:
+                      type: array
+                      items: string
+                    doc: "Finalizers, which must be removed before the object disappears."
+                    default: []
+                  - name: owners
+                    type:
+                      type: array
+                      items:
+                        type: record
+                        name: Owner
+                        doc: An owner of an object. The object is deleted with its controller owner.
+                        fields:
+                          - name: apiVersion
+                            type: string
+                            doc: API version of the owner as it was recorded.
+                          - name: kind
+                            type: string
+                            doc: Kind of the owner.
+                          - name: name
+                            type: string
+                            doc: "Name of the owner, in the same namespace."
+                          - name: uid
+                            type: string
+                            doc: UID of the owner.
+                          - name: controller
+                            type: boolean
+                            doc: Whether this owner manages the object.
+                            default: false
+                    doc: Its owners.
+                    default: []
+              doc: Identity of the infrastructure pool. Its owner is the MachinePool.
+            - name: acts
+              type:
+                type: array
+                items:
+                  type: record
+                  name: Act
+                  doc: The reason of an automatic or requested change.
+                  fields:
+                    - name: reason
+                      type: string
+                      doc: "CamelCase code from the owner's list, for programs."
+                    - name: message
+                      type: string
+                      doc: "One sentence, for people."
+              doc: Reasons of the changes that led to this state.
+              default: []
+            - name: capacity
+              type:
+                - "null"
+                - int
+              doc: The size of the group in the cloud; null while the provider knows no group. Then instances says nothing.
+              default: null
+            - name: instances
+              type:
+                type: array
+                items:
+                  type: record
+                  name: PoolInstance
+                  doc: One instance of a pool.
+                  fields:
+                    - name: providerId
+                      type: string
+                      doc: The providerID of its Node.
+                    - name: version
+                      type: string
+                      doc: Kubernetes version that it was started for; empty if unknown.
+                      default: ""
+                    - name: failureDomain
+                      type: string
+                      doc: Its failure domain; empty if unknown.
+                      default: ""
+                    - name: addresses
+                      type:
+                        type: array
+                        items:
+                          type: record
+                          name: Address
+                          doc: "One address of a machine, as in MachineAddress."
+                          fields:
+                            - name: type
+                              type: string
+                              doc: "Hostname, InternalIP, ExternalIP, InternalDNS or ExternalDNS."
+                            - name: address
+                              type: string
+                              doc: The address itself.
+                      doc: Addresses.
+                      default: []
+                    - name: state
+                      type: string
+                      doc: State as the cloud names it.
+                      default: ""
+                    - name: running
+                      type: boolean
+                      doc: Whether it runs.
+                      default: false
+                    - name: terminating
+                      type: boolean
+                      doc: Whether the cloud is ending it.
+                      default: false
+                    - name: outdated
+                      type: boolean
+                      doc: Whether new instances get another configuration than it has.
+                      default: false
+              doc: "All instances, by providerID."
+              default: []
+            - name: minSize
+              type: int
+              doc: The fewest replicas that the infrastructure pool allows.
+              default: 0
+            - name: maxSize
+              type: int
+              doc: The most replicas that the infrastructure pool allows.
+              default: 1000
+            - name: maxSurge
+              type: int
+              doc: "How many instances a rollout may add. With maxUnavailable 0 too, outdated instances stay."
+              default: 1
+            - name: maxUnavailable
+              type: int
+              doc: How many of the replicas a rollout may make unavailable.
+              default: 0
+            - name: cloudReplaces
+              type: boolean
+              doc: Whether the cloud drains and ends surplus and outdated instances itself.
+              default: false
+            - name: ready
+              type:
+                type: record
+                name: ReportedCondition
+                doc: A condition as somebody else reports it; the owner of the object knows when it changed.
+                fields:
+                  - name: type
+                    type: string
+                    doc: "CamelCase type, unique per object."
+                  - name: status
+                    type:
+                      type: enum
+                      name: ConditionStatus
+                      doc: Three-valued truth of a condition.
+                      symbols:
+                        - "TRUE"
+                        - "FALSE"
+                        - UNKNOWN
+                      default: UNKNOWN
+                    doc: Its truth.
+                    default: UNKNOWN
+                  - name: reason
+                    type: string
+                    doc: CamelCase reason.
+                  - name: message
+                    type: string
+                    doc: For people; may be empty.
+                    default: ""
+              doc: "Whether the group is as declared, as the condition Ready."
     WorkersObserved:
       name: io.clusterapi.events.WorkersObserved
       title: WorkersObserved

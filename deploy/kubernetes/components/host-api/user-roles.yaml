@@ -27,7 +27,7 @@ metadata:
 # By name, since "*" would include status and identities.
 rules:
 - apiGroups: [cluster.x-k8s.io]
-  resources: [clusters, clusterclasses, machines, machinesets, machinedeployments, machinehealthchecks, machinedrainrules]
+  resources: [clusters, clusterclasses, machines, machinesets, machinedeployments, machinepools, machinehealthchecks, machinedrainrules]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources: [kubeadmcontrolplanes, kubeadmcontrolplanetemplates]
@@ -43,7 +43,7 @@ rules:
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: [
-    awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates,
+    awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools,
     azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates,
     devclusters, devclustertemplates, devmachines, devmachinetemplates,
     maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,

@@ -25,12 +25,16 @@ import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachineDeploymentObserved;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
+import io.clusterapi.events.MachinePoolDesired;
+import io.clusterapi.events.MachinePoolObserved;
 import io.clusterapi.events.MachineSetDesired;
 import io.clusterapi.events.MachineSetObserved;
 import io.clusterapi.events.ManifestResult;
 import io.clusterapi.events.ManifestSubmitted;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.ObjectChanged;
+import io.clusterapi.events.PoolInstancesDesired;
+import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.events.PrepareBootstrap;
 import io.clusterapi.events.ProvisionMachine;
 import io.clusterapi.events.ResourceChanged;
@@ -74,6 +78,24 @@ public final class Topics {
           "capi.machinedeployment.observed.v1",
           MachineDeploymentObserved.class,
           "Observed state of MachineDeployments");
+  public static final Topic MACHINEPOOL_DESIRED =
+      state(
+          "capi.machinepool.desired.v1", MachinePoolDesired.class, "Desired state of MachinePools");
+  public static final Topic MACHINEPOOL_OBSERVED =
+      state(
+          "capi.machinepool.observed.v1",
+          MachinePoolObserved.class,
+          "Observed state of MachinePools");
+  public static final Topic POOLINSTANCES_DESIRED =
+      state(
+          "capi.poolinstances.desired.v1",
+          PoolInstancesDesired.class,
+          "The instances that MachinePools request");
+  public static final Topic POOLINSTANCES_OBSERVED =
+      state(
+          "capi.poolinstances.observed.v1",
+          PoolInstancesObserved.class,
+          "The instances of pools in their clouds");
   public static final Topic WORKERS_OBSERVED =
       state(
           "capi.workers.observed.v1",
@@ -182,6 +204,10 @@ public final class Topics {
           MACHINESET_OBSERVED,
           MACHINEDEPLOYMENT_DESIRED,
           MACHINEDEPLOYMENT_OBSERVED,
+          MACHINEPOOL_DESIRED,
+          MACHINEPOOL_OBSERVED,
+          POOLINSTANCES_DESIRED,
+          POOLINSTANCES_OBSERVED,
           WORKERS_OBSERVED,
           CONTROLPLANE_DESIRED,
           CONTROLPLANE_OBSERVED,

@@ -24,6 +24,7 @@ public record ClusterObjects(
     Optional<ObjectNode> infrastructure,
     Optional<ObjectNode> controlPlane,
     List<ObjectNode> machineDeployments,
+    List<ObjectNode> machinePools,
     List<ObjectNode> machineSets,
     List<ObjectNode> machines,
     List<ObjectNode> referenced,
@@ -53,6 +54,12 @@ public record ClusterObjects(
           reads.start(() -> follow(api, namespace, cluster.at("/spec/controlPlaneRef")));
       var deployments =
           reads.start(() -> api.list(CORE, "MachineDeployment", namespace, selector).items());
+      var pools =
+          reads.start(
+              () ->
+                  api.typeInGroup("cluster.x-k8s.io", "MachinePool")
+                      .map(type -> api.list(CORE, "MachinePool", namespace, selector).items())
+                      .orElse(List.of()));
       var sets = reads.start(() -> api.list(CORE, "MachineSet", namespace, selector).items());
       var resourceSets = reads.start(() -> resourceSets(api, namespace, name));
       List<ObjectNode> theirs = Reads.result(machines);
@@ -62,6 +69,7 @@ public record ClusterObjects(
               Reads.result(infrastructure),
               Reads.result(controlPlane),
               Reads.result(deployments),
+              Reads.result(pools),
               Reads.result(sets),
               theirs,
               referenced(reads, api, namespace, selector, theirs),
@@ -85,6 +93,7 @@ public record ClusterObjects(
                     find(sorted, cluster.at("/spec/infrastructureRef")),
                     find(sorted, cluster.at("/spec/controlPlaneRef")),
                     ofKind(sorted, "MachineDeployment"),
+                    ofKind(sorted, "MachinePool"),
                     ofKind(sorted, "MachineSet"),
                     ofKind(sorted, "Machine"),
                     sorted,

@@ -78,6 +78,9 @@ public final class ClusterTree {
     for (ObjectNode deployment : objects.machineDeployments()) {
       children.add(deployment(deployment));
     }
+    for (ObjectNode pool : objects.machinePools()) {
+      children.add(node(pool, false, machines(controlledBy(objects.machines(), pool), true)));
+    }
     List<TreeNode> sorted = sorted(children);
     List<ObjectNode> orphans =
         objects.machines().stream().filter(machine -> !placed.contains(Rows.uid(machine))).toList();

@@ -34,7 +34,8 @@ final class Rows {
   private static String version(ObjectNode object) {
     return switch (object.path("kind").asText()) {
       case "Cluster" -> object.at("/spec/topology/version").asText("");
-      case "MachineDeployment", "MachineSet" -> object.at("/spec/template/spec/version").asText("");
+      case "MachineDeployment", "MachinePool", "MachineSet" ->
+          object.at("/spec/template/spec/version").asText("");
       default -> object.at("/spec/version").asText("");
     };
   }
@@ -48,7 +49,7 @@ final class Rows {
     if (kind.equals("MachineSet")) {
       return Optional.empty();
     }
-    if (kind.equals("Cluster") || kind.equals("MachineDeployment")) {
+    if (kind.equals("Cluster") || kind.equals("MachineDeployment") || kind.equals("MachinePool")) {
       return condition(object, "Available");
     }
     Optional<Condition> available =
@@ -62,7 +63,7 @@ final class Rows {
       case "Machine" ->
           new Counters(
               "1", one(object, "Available"), one(object, "Ready"), one(object, "UpToDate"));
-      case "MachineDeployment", "MachineSet" ->
+      case "MachineDeployment", "MachinePool", "MachineSet" ->
           replicas(object, object.at("/spec/replicas").isNumber());
       default ->
           controlPlane

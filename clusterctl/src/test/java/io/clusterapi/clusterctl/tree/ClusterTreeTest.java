@@ -81,6 +81,7 @@ class ClusterTreeTest {
                     List.of(),
                     List.of(),
                     List.of(),
+                    List.of(),
                     List.of()),
                 TreeOptions.DEFAULT,
                 NOON))
@@ -88,6 +89,29 @@ class ClusterTreeTest {
             "NAME               REPLICAS  AVAILABLE  READY  UP TO DATE  STATUS  REASON  SINCE "
                 + " MESSAGE",
             "Cluster team/demo");
+  }
+
+  @Test
+  void aPoolIsShownWithItsMachines() {
+    ClusterObjects all = building();
+    ObjectNode pool = all.machineSets().get(0).deepCopy().put("kind", "MachinePool");
+    ClusterObjects withPool =
+        new ClusterObjects(
+            all.cluster(),
+            Optional.empty(),
+            all.controlPlane(),
+            List.of(),
+            List.of(pool),
+            List.of(),
+            all.machines(),
+            List.of(),
+            List.of());
+
+    TreeNode shown =
+        ClusterTree.of(withPool, TreeOptions.DEFAULT).children().get(1).children().get(0);
+
+    assertThat(shown.label()).startsWith("MachinePool team/").contains(", v1.");
+    assertThat(shown.children()).isNotEmpty();
   }
 
   @Test
@@ -142,6 +166,7 @@ class ClusterTreeTest {
         kind(all, "AWSCluster").stream().findFirst(),
         kind(all, "KubeadmControlPlane").stream().findFirst(),
         kind(all, "MachineDeployment"),
+        kind(all, "MachinePool"),
         kind(all, "MachineSet"),
         kind(all, "Machine"),
         kind(all, "AWSMachine"),

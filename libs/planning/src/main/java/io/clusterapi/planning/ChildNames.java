@@ -24,8 +24,12 @@ public final class ChildNames {
    * characters suffice.
    */
   public static String child(String prefix, String parentUid, String ordinal) {
-    int room = MAX_LENGTH - SUFFIX - 1;
-    return head(prefix, room) + "-" + suffix(SUFFIX, parentUid, ordinal);
+    return child(prefix, SUFFIX, parentUid, ordinal);
+  }
+
+  /** The same with a suffix of this length. */
+  public static String child(String prefix, int length, String parentUid, String ordinal) {
+    return head(prefix, MAX_LENGTH - length - 1) + "-" + suffix(length, parentUid, ordinal);
   }
 
   /** A name cut behind a dot or dash would leave "x.-k7f2q", which is no object name. */

@@ -82,7 +82,8 @@ class KindsTest {
   @Test
   void theSameKindsAsUpstreamHaveTheScaleSubresource() {
     assertThat(kinds().stream().filter(kind -> kind.scale().isPresent()).map(Kind::kind))
-        .containsExactlyInAnyOrder("MachineSet", "MachineDeployment", "KubeadmControlPlane");
+        .containsExactlyInAnyOrder(
+            "MachineSet", "MachineDeployment", "MachinePool", "KubeadmControlPlane");
     assertThat(Kinds.of(MachineDeployment.class).columns().stream().map(Column::name))
         .containsExactly(
             "Cluster",

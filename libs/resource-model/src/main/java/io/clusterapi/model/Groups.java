@@ -30,6 +30,10 @@ public final class Groups {
   public static final String DEPLOYMENT_NAME_LABEL = "cluster.x-k8s.io/deployment-name";
   public static final String POOL_NAME_LABEL = "cluster.x-k8s.io/pool-name";
 
+  /** Annotation of a MachinePool whose size an autoscaler sets in the cloud. */
+  public static final String REPLICAS_MANAGED_BY_ANNOTATION =
+      "cluster.x-k8s.io/replicas-managed-by";
+
   /** Annotation of infrastructure clusters that another program manages. */
   public static final String MANAGED_BY_ANNOTATION = "cluster.x-k8s.io/managed-by";
 

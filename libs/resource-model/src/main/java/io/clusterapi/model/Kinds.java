@@ -19,6 +19,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDrainRule;
 import io.clusterapi.model.core.MachineHealthCheck;
+import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -118,6 +119,25 @@ public final class Kinds {
           entry(MachineDeployment.class, Groups.CLUSTER, Owner.MACHINE)
               .plural("machinedeployments")
               .shortNames("md")
+              .specRequired()
+              .status()
+              .scale()
+              .columns(
+                  column("Cluster", "string", ".spec.clusterName"),
+                  condition("Available", "Available"),
+                  column("Desired", "integer", ".spec.replicas"),
+                  column("Current", "integer", ".status.replicas"),
+                  column("Ready", "integer", ".status.readyReplicas"),
+                  column("Available", "integer", ".status.availableReplicas"),
+                  column("Up-to-date", "integer", ".status.upToDateReplicas"),
+                  PAUSED,
+                  column("Phase", "string", ".status.phase"),
+                  AGE,
+                  column("Version", "string", ".spec.template.spec.version"))
+              .build(),
+          entry(MachinePool.class, Groups.CLUSTER, Owner.MACHINE)
+              .plural("machinepools")
+              .shortNames("mp")
               .specRequired()
               .status()
               .scale()

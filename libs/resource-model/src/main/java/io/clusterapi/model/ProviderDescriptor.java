@@ -41,6 +41,11 @@ public interface ProviderDescriptor {
     return kinds().stream().map(Kind::kind).filter(kind -> kind.endsWith("Machine")).toList();
   }
 
+  /** The kinds that a MachinePool's {@code infrastructureRef} may name. */
+  default List<String> poolKinds() {
+    return kinds().stream().map(Kind::kind).filter(kind -> kind.endsWith("MachinePool")).toList();
+  }
+
   /** The labels of a kind's CRD, by which upstream's programs find its contract. */
   default Map<String, String> definitionLabels(Kind kind) {
     return kind.contractLabels();

@@ -29,6 +29,7 @@ public final class UsedSecrets {
                   kind(Groups.CLUSTER, "Machine"),
                   kind(Groups.CLUSTER, "MachineSet"),
                   kind(Groups.CLUSTER, "MachineDeployment"),
+                  kind(Groups.CLUSTER, "MachinePool"),
                   kind(Groups.CONTROL_PLANE, "KubeadmControlPlane"),
                   kind(Groups.BOOTSTRAP, "KubeadmConfig"),
                   kind(Groups.BOOTSTRAP, "KubeadmConfigTemplate"),
@@ -70,7 +71,7 @@ public final class UsedSecrets {
           spec.at("/bootstrap/configRef").isMissingNode()
               ? Stream.of(UsedObject.secret(namespace, spec.at("/bootstrap/dataSecretName")))
               : Stream.empty();
-      case "MachineSet", "MachineDeployment" ->
+      case "MachineSet", "MachineDeployment", "MachinePool" ->
           Stream.of(
               UsedObject.secret(namespace, spec.at("/template/spec/bootstrap/dataSecretName")));
       case "ClusterResourceSet" ->

@@ -9,12 +9,14 @@ import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplateSpec;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.clusterapi.planning.ManualClock;
-import io.clusterapi.provider.contract.ProviderFixture;
+import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.PartDriver;
@@ -39,7 +41,7 @@ import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 
 /** AWS for the contract suite. */
-class AwsFixture implements ProviderFixture {
+class AwsFixture implements PoolFixture {
   static final String ZONE = "eu-central-1a";
   static final Account ACCOUNT = new Account("eu-central-1", "default");
   private static final Set<String> HOSTS_OWN = Set.of("volume", "network-interface");
@@ -137,6 +139,41 @@ class AwsFixture implements ProviderFixture {
     template.getSpec().template.spec.iamInstanceProfile =
         "control-plane.cluster-api-provider-aws.sigs.k8s.io";
     return template;
+  }
+
+  /** As in upstream's flavor machinepool. */
+  static AWSMachinePool pool(String name) {
+    AWSMachinePool pool = new AWSMachinePool();
+    pool.setMetadata(new ObjectMetaBuilder().withName(name).build());
+    pool.setSpec(new AWSMachinePoolSpec());
+    pool.getSpec().minSize = 1;
+    pool.getSpec().maxSize = 10;
+    pool.getSpec().availabilityZones = List.of(ZONE);
+    pool.getSpec().awsLaunchTemplate = new AWSMachinePoolSpec.LaunchTemplate();
+    pool.getSpec().awsLaunchTemplate.instanceType = "m5.large";
+    pool.getSpec().awsLaunchTemplate.iamInstanceProfile =
+        "nodes.cluster-api-provider-aws.sigs.k8s.io";
+    return pool;
+  }
+
+  @Override
+  public HasMetadata declarePool(String name) {
+    return pool(name);
+  }
+
+  @Override
+  public List<String> creatingCalls() {
+    return List.of("ec2:CreateLaunchTemplate", "autoscaling:CreateAutoScalingGroup");
+  }
+
+  @Override
+  public String resizingCall() {
+    return "autoscaling:UpdateAutoScalingGroup";
+  }
+
+  @Override
+  public String releasingCall() {
+    return "autoscaling:TerminateInstanceInAutoScalingGroup";
   }
 
   @Override

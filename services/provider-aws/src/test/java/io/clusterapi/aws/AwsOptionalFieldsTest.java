@@ -33,6 +33,7 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
         List.of(
             AwsFixture.oneZone(),
             onHost(),
+            AwsFixture.pool("pool"),
             clusterTemplate(),
             controllerIdentity(),
             staticIdentity(),
@@ -135,6 +136,14 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
     values.put(
         "AWSClusterTemplate spec.template.spec.s3Bucket",
         "{\"name\":\"bucket\",\"presignedURLDuration\":\"1h\"}");
+    String volume = "{\"deviceName\":\"/dev/sdb\",\"size\":20,\"type\":\"gp3\",\"throughput\":125}";
+    values.put("AWSMachinePool spec.awsLaunchTemplate.rootVolume", volume);
+    values.put("AWSMachinePool spec.awsLaunchTemplate.nonRootVolumes", "[" + volume + "]");
+    values.put(
+        "AWSMachinePool spec.awsLaunchTemplate.additionalSecurityGroups", "[{\"id\":\"sg-0a11\"}]");
+    values.put("AWSMachinePool spec.subnets", "[{\"id\":\"subnet-0b22\"}]");
+    values.put("AWSMachinePool spec.defaultCoolDown", "\"5m\"");
+    values.put("AWSMachinePool spec.defaultInstanceWarmup", "\"5m\"");
     values.put("AWSMachine spec.cloudInit", "{\"secretCount\":1,\"secretPrefix\":\"demo\"}");
     return values;
   }

@@ -9,8 +9,8 @@ import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.MachineRegistry;
 
 /**
- * A simulated AWS: EC2, Elastic Load Balancing, Secrets Manager, the Parameter Store, S3 and STS
- * over one world.
+ * A simulated AWS: EC2, Auto Scaling, Elastic Load Balancing, Secrets Manager, the Parameter Store,
+ * S3 and STS over one world.
  */
 public final class AwsCloud implements SimulatedCloud {
   /** Its name in scopes, the ledger and {@code Machine.cloud}. */
@@ -20,6 +20,7 @@ public final class AwsCloud implements SimulatedCloud {
   private final Actions ec2 = new Actions();
   private final Actions balancing = new Actions();
   private final Actions classic = new Actions();
+  private final Actions scaling = new Actions();
   private final Actions secrets = new Actions();
   private final Actions parameters = new Actions();
   private final Actions storage = new Actions();
@@ -27,6 +28,7 @@ public final class AwsCloud implements SimulatedCloud {
   private final NatGateways natGateways;
   private final InstanceStates states;
   private final LoadBalancers loadBalancers;
+  private final ScalingActivities activities;
   private final AwsEndpoints endpoints;
   private final AwsApi api;
 
@@ -63,6 +65,11 @@ public final class AwsCloud implements SimulatedCloud {
     states.addTo(ec2);
     new Instances(new InstanceLaunch(quotas), states, machines).addTo(ec2);
 
+    new LaunchTemplates().addTo(ec2);
+    activities = new ScalingActivities(new InstanceLaunch(quotas), states, later);
+    states.onChange(activities::instanceChanged);
+    new ScalingGroups(activities).addTo(scaling);
+
     loadBalancers.addTo(balancing);
     new TargetGroups(quotas).addTo(balancing);
     new Listeners(addresses).addTo(balancing);
@@ -82,6 +89,7 @@ public final class AwsCloud implements SimulatedCloud {
       case "ec2" -> ec2;
       case "elasticloadbalancing" -> balancing;
       case ClassicLoadBalancers.SERVICE -> classic;
+      case "autoscaling" -> scaling;
       case "secretsmanager" -> secrets;
       case "ssm" -> parameters;
       case "s3" -> storage;
@@ -107,5 +115,6 @@ public final class AwsCloud implements SimulatedCloud {
     natGateways.resume(world);
     loadBalancers.resume(world);
     states.resume(world);
+    activities.resume(world);
   }
 }

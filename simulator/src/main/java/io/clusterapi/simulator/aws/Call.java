@@ -56,6 +56,11 @@ final class Call {
         now);
   }
 
+  /** A call that a service makes to EC2 in the caller's place. */
+  Call toEc2(String otherAction, Parameters others) {
+    return new Call(caller.at("ec2"), otherAction, others, null, view, elsewhere, now);
+  }
+
   Caller caller() {
     return caller;
   }

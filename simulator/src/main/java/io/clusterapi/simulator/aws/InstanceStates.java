@@ -12,6 +12,7 @@ import io.clusterapi.simulator.cloud.World;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** The life of an instance: pending, running, stopping, stopped, shutting-down, terminated. */
 final class InstanceStates {
@@ -28,6 +29,8 @@ final class InstanceStates {
   private final AwsSettings settings;
   private final AwsMachines machines;
 
+  private BiConsumer<Call, Resource> listener = (call, instance) -> {};
+
   InstanceStates(Later later, AwsSettings settings, AwsMachines machines) {
     this.later = later;
     this.settings = settings;
@@ -39,6 +42,11 @@ final class InstanceStates {
         .write("TerminateInstances", call -> each(call, this::terminate))
         .write("StopInstances", call -> each(call, this::stop))
         .write("StartInstances", call -> each(call, this::start));
+  }
+
+  /** Tells the listener of each instance whose state is about to change. */
+  void onChange(BiConsumer<Call, Resource> next) {
+    listener = next;
   }
 
   static ObjectNode state(String name) {
@@ -90,7 +98,7 @@ final class InstanceStates {
     }
   }
 
-  private Resource terminate(Call call, Resource instance) {
+  Resource terminate(Call call, Resource instance) {
     if (instance.hidden().path("protected").asBoolean()) {
       throw new AwsError(
           "OperationNotPermitted",
@@ -206,7 +214,8 @@ final class InstanceStates {
             + name(instance));
   }
 
-  private static Resource set(Call call, Resource instance, String state, String reason) {
+  private Resource set(Call call, Resource instance, String state, String reason) {
+    listener.accept(call, instance);
     return call.transaction()
         .put(
             instance.with(

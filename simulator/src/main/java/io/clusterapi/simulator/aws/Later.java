@@ -5,6 +5,7 @@ import io.clusterapi.simulator.cloud.Scheduler;
 import io.clusterapi.simulator.cloud.Scope;
 import io.clusterapi.simulator.cloud.World;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** What AWS does after it has answered, each act a transaction of its own. */
@@ -20,6 +21,24 @@ final class Later {
   /** Runs the act after the call is durable and the delay has passed. */
   void after(Call call, Duration delay, Consumer<Call> act) {
     call.transaction().afterCommit(() -> scheduler.after(delay, () -> run(call.scope(), act)));
+  }
+
+  /**
+   * The same for an act that may be refused. Then nothing of it is kept, and the second act runs.
+   */
+  void after(Call call, Duration delay, Consumer<Call> act, BiConsumer<Call, AwsError> refused) {
+    call.transaction()
+        .afterCommit(
+            () ->
+                scheduler.after(
+                    delay,
+                    () -> {
+                      try {
+                        run(call.scope(), act);
+                      } catch (AwsError e) {
+                        run(call.scope(), next -> refused.accept(next, e));
+                      }
+                    }));
   }
 
   /** Lets a resource be described for a while, then forgets it. */

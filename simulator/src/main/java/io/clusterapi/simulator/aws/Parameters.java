@@ -143,6 +143,11 @@ final class Parameters {
         .toList();
   }
 
+  /** All names and values. */
+  Map<String, String> values() {
+    return new TreeMap<>(values);
+  }
+
   /** All names and values except those left out, in a fixed order: what a client token binds. */
   String canonical(String... leftOut) {
     Map<String, String> kept = new TreeMap<>(values);

@@ -44,6 +44,16 @@ enum ResourceType {
       "cr-",
       "InvalidCapacityReservationId.NotFound",
       "The capacity reservation ID '%s' does not exist"),
+  LAUNCH_TEMPLATE(
+      "launch-template",
+      "lt-",
+      "InvalidLaunchTemplateId.NotFound",
+      "The specified launch template, with template ID %s, does not exist."),
+  SCALING_GROUP(
+      "auto-scaling-group",
+      "",
+      "ValidationError",
+      "AutoScalingGroup name not found - AutoScalingGroup '%s' not found"),
   LOAD_BALANCER("load-balancer", "", "LoadBalancerNotFound", "Load balancer '%s' not found"),
   CLASSIC_LOAD_BALANCER(
       "classic-load-balancer",

@@ -16,6 +16,8 @@ enum Wire {
   BALANCING("http://elasticloadbalancing.amazonaws.com/doc/2015-12-01/"),
   /** The query protocol of classic load balancers. */
   CLASSIC("http://elasticloadbalancing.amazonaws.com/doc/2012-06-01/"),
+  /** The query protocol of Auto Scaling. */
+  SCALING("http://autoscaling.amazonaws.com/doc/2011-01-01/"),
   /** The query protocol of STS. */
   TOKENS("https://sts.amazonaws.com/doc/2011-06-15/"),
   /** REST with XML. */
@@ -33,6 +35,7 @@ enum Wire {
   static Wire of(String service) {
     return switch (service) {
       case "elasticloadbalancing" -> BALANCING;
+      case "autoscaling" -> SCALING;
       case "sts" -> TOKENS;
       case "s3" -> S3;
       case "secretsmanager", "ssm" -> JSON;

@@ -8,6 +8,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.Owner;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,6 +57,21 @@ public final class Metas {
         .setAnnotations(strings(metadata.path("annotations")))
         .setFinalizers(finalizers)
         .setOwners(owners)
+        .build();
+  }
+
+  /** The identity of an object, for a state that a planner publishes about it. */
+  public static Meta identity(HasMetadata object, String cluster) {
+    String created = object.getMetadata().getCreationTimestamp();
+    return Meta.newBuilder()
+        .setApiVersion(object.getApiVersion())
+        .setKind(object.getKind())
+        .setNamespace(object.getMetadata().getNamespace())
+        .setName(object.getMetadata().getName())
+        .setUid(object.getMetadata().getUid())
+        .setCluster(cluster)
+        .setResourceVersion(0)
+        .setCreatedAt(created == null ? Instant.EPOCH : Instant.parse(created))
         .build();
   }
 

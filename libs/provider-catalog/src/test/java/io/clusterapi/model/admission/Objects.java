@@ -91,6 +91,23 @@ final class Objects {
                     infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: t}
               ---
               apiVersion: cluster.x-k8s.io/v1beta2
+              kind: MachinePool
+              metadata: {name: mp1, namespace: default}
+              spec:
+                clusterName: c1
+                template:
+                  spec:
+                    clusterName: c1
+                    version: v1.33.1
+                    bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: mp1}}
+                    infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachinePool, name: mp1}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: AWSMachinePool
+              metadata: {name: mp1, namespace: default}
+              spec: {awsLaunchTemplate: {instanceType: m5.large}}
+              ---
+              apiVersion: cluster.x-k8s.io/v1beta2
               kind: MachineHealthCheck
               metadata: {name: mhc1, namespace: default}
               spec:

@@ -18,6 +18,7 @@ import io.clusterapi.provider.part.PartSituation;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,11 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
 
   /** The kind of machine that keeps the network alive. */
   protected abstract Class<? extends HasMetadata> machineType();
+
+  /** The kinds of pools, which keep the network alive too. */
+  protected List<Class<? extends HasMetadata>> poolTypes() {
+    return List.of();
+  }
 
   protected abstract Account account(C object);
 
@@ -162,7 +168,8 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     if (!Marks.hasFinalizer(object, finalizer())) {
       return plan.build();
     }
-    List<? extends HasMetadata> machines = snapshot.all(machineType());
+    List<HasMetadata> machines = new ArrayList<>(snapshot.all(machineType()));
+    poolTypes().forEach(type -> machines.addAll(snapshot.all(type)));
     if (!machines.isEmpty()) {
       reportRemoval(
           object,

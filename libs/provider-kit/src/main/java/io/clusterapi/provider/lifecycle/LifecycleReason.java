@@ -5,6 +5,9 @@ import io.clusterapi.planning.Reason;
 /** Reasons for changes of infrastructure objects. */
 public enum LifecycleReason implements Reason {
   AdoptedByCluster,
+  AdoptedByPool,
+  PoolDeleted,
+  InstancesListed,
   TemplateOwned,
   FinalizerAdded,
   FinalizerRemoved,

@@ -12,10 +12,12 @@ import io.clusterapi.provider.lifecycle.Adoption;
 import io.clusterapi.provider.lifecycle.DeprovisionMachineHandler;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
+import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.InfraPublishing;
 import io.clusterapi.provider.lifecycle.InfraPublishing.HostDetails;
 import io.clusterapi.provider.lifecycle.MachineCloning;
 import io.clusterapi.provider.lifecycle.NamespacePermission;
+import io.clusterapi.provider.lifecycle.PoolAdoption;
 import io.clusterapi.provider.lifecycle.ProvisionMachineHandler;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
@@ -59,14 +61,19 @@ public abstract class ProviderService<
   /** The published details of a host beyond upstream's contract. */
   protected abstract HostDetails details(M machine);
 
+  /** One controller for each kind of infrastructure pool. */
+  protected List<InfraPoolController<?, ?>> poolControllers() {
+    return List.of();
+  }
+
   /** Controllers of further kinds, for example of identities or failure domains. */
   protected List<Controller<?>> furtherControllers() {
     return List.of();
   }
 
   /**
-   * Further kinds that other services plan with, such as a machine pool or a managed control plane.
-   * The provider also hears of the Clusters and Machines that refer to these kinds.
+   * Further kinds that other services plan with, such as a managed control plane. The provider also
+   * hears of the Clusters and Machines that refer to these kinds.
    */
   protected List<Published<?>> furtherPublished() {
     return List.of();
@@ -87,6 +94,7 @@ public abstract class ProviderService<
     List<Controller<?>> all = new ArrayList<>();
     all.add(clusterController());
     all.add(machineController());
+    all.addAll(poolControllers());
     all.addAll(furtherControllers());
     return List.copyOf(all);
   }
@@ -104,19 +112,28 @@ public abstract class ProviderService<
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
-    return List.of(
+    List<ClusterPlanner> all = new ArrayList<>();
+    all.add(
         new Adoption<>(
             clusterController().type(), cloning().templateType(), cloning().machineType()));
+    poolControllers().forEach(pools -> all.add(new PoolAdoption<>(pools.type())));
+    return List.copyOf(all);
   }
 
   @Override
   public Set<Topic> subscriptions() {
-    return Set.of(
-        Topics.CLUSTER_DESIRED,
-        Topics.CLUSTER_OBSERVED,
-        Topics.MACHINE_DESIRED,
-        Topics.MACHINE_OBSERVED,
-        Topics.RESOURCE_CHANGED);
+    Set<Topic> all =
+        new HashSet<>(
+            Set.of(
+                Topics.CLUSTER_DESIRED,
+                Topics.CLUSTER_OBSERVED,
+                Topics.MACHINE_DESIRED,
+                Topics.MACHINE_OBSERVED,
+                Topics.RESOURCE_CHANGED));
+    if (!poolControllers().isEmpty()) {
+      all.addAll(Set.of(Topics.MACHINEPOOL_DESIRED, Topics.POOLINSTANCES_DESIRED));
+    }
+    return Set.copyOf(all);
   }
 
   /** Of the kinds without a topic, a provider needs Namespaces: identities select them by label. */

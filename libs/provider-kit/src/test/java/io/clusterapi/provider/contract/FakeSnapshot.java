@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -156,6 +157,11 @@ public final class FakeSnapshot implements ClusterSnapshot {
       memories.put(
           remember.owner().getMetadata().getUid(),
           remember.memory() == null ? null : Mapper.valueToTree(remember.memory()).toString());
+    } else if (effect instanceof Effect.Publish publish) {
+      Meta meta = (Meta) publish.state().get(0);
+      view(meta.getKind(), meta.getName(), publish.state());
+    } else if (effect instanceof Effect.Retract retract) {
+      views.remove(retract.record().getSimpleName() + "/" + retract.kind() + "/" + retract.name());
     } else if (effect instanceof Effect.Observe observe) {
       watchRequests
           .computeIfAbsent(observe.ownerUid(), uid -> new HashMap<>())

@@ -42,6 +42,17 @@ final class PlannedCluster implements OptionalFields.Planners {
     snapshot = new FakeSnapshot(service, new ManualClock(Instant.parse("2030-01-01T00:00:00Z")));
     declaring = new Declaring(service, snapshot, new PretendSecrets());
     declaring.declare(objects);
+    for (HasMetadata pool : objects) {
+      if (pool.getKind().endsWith("MachinePool")) {
+        snapshot.view(
+            "MachinePool",
+            pool.getMetadata().getName(),
+            PoolRun.request(pool)
+                .setCapacity(1)
+                .setLaunch(PoolRun.launch("data", "first"))
+                .build());
+      }
+    }
     templateType = declaring.templateType();
     declared = snapshot.stored();
     addMachines();

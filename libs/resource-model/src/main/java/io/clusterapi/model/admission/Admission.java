@@ -31,6 +31,7 @@ public final class Admission {
           Map.entry("Machine", new MachineRules()),
           Map.entry("MachineSet", new MachineSetRules()),
           Map.entry("MachineDeployment", new MachineDeploymentRules()),
+          Map.entry("MachinePool", new MachinePoolRules()),
           Map.entry("MachineHealthCheck", new MachineHealthCheckRules()),
           Map.entry("MachineDrainRule", new MachineDrainRuleRules()),
           Map.entry("KubeadmConfig", new KubeadmConfigRules()),

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Rules that Machine, MachineSet and MachineDeployment share. */
+/** Rules that Machine, MachineSet, MachineDeployment and MachinePool share. */
 final class MachineSpecRules {
   static final String MIN_SIZE = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size";
   static final String MAX_SIZE = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size";
@@ -119,6 +119,14 @@ final class MachineSpecRules {
 
   /** Checks spec.template, spec.selector and spec.clusterName of owners of Machines. */
   static void template(ObjectNode object, Problems problems) {
+    machineTemplate(object, problems);
+    if (Selectors.check(Trees.at(object, "spec.selector"), "spec.selector", problems)) {
+      selectorMatches(object, problems);
+    }
+  }
+
+  /** Checks spec.template and spec.clusterName. */
+  static void machineTemplate(ObjectNode object, Problems problems) {
     String inTemplate = Trees.text(object, "spec.template.spec.clusterName");
     if (!inTemplate.equals(clusterName(object))) {
       problems.invalid(
@@ -132,9 +140,6 @@ final class MachineSpecRules {
     TaintRules.check(Trees.at(object, taints), taints, false, problems);
     MetadataRules.template(
         Trees.at(object, "spec.template.metadata"), "spec.template.metadata", problems);
-    if (Selectors.check(Trees.at(object, "spec.selector"), "spec.selector", problems)) {
-      selectorMatches(object, problems);
-    }
   }
 
   static void skippedPreflightChecks(ObjectNode object, Problems problems) {

@@ -12,7 +12,10 @@ import static io.clusterapi.model.conversion.Steps.within;
 
 import java.util.List;
 
-/** Machine, MachineSet and MachineDeployment; MachineDrainRule, whose versions are the same. */
+/**
+ * Machine, MachineSet, MachineDeployment and MachinePool; MachineDrainRule, whose versions are the
+ * same.
+ */
 final class MachineConversion {
   private static final String GROUP = "cluster.x-k8s.io";
   private static final List<String> COUNTERS =
@@ -20,7 +23,11 @@ final class MachineConversion {
 
   static final List<VersionPair> PAIRS =
       List.of(
-          machine(), machineSet(), machineDeployment(), VersionPair.of(GROUP, "MachineDrainRule"));
+          machine(),
+          machineSet(),
+          machineDeployment(),
+          machinePool(),
+          VersionPair.of(GROUP, "MachineDrainRule"));
 
   private MachineConversion() {}
 
@@ -95,6 +102,29 @@ final class MachineConversion {
                     "updatedReplicas",
                     "unavailableReplicas"),
                 COUNTERS)));
+  }
+
+  private static VersionPair machinePool() {
+    return VersionPair.of(
+        GROUP,
+        "MachinePool",
+        within(
+            "spec",
+            within("template.spec", machineSpec()),
+            move("minReadySeconds", "template.spec.minReadySeconds")),
+        within(
+            "status",
+            StatusSteps.versioned(
+                List.of(
+                    "conditions",
+                    "failureReason",
+                    "failureMessage",
+                    "readyReplicas",
+                    "availableReplicas",
+                    "unavailableReplicas"),
+                COUNTERS),
+            move("bootstrapReady", "initialization.bootstrapDataSecretCreated"),
+            move("infrastructureReady", "initialization.infrastructureProvisioned")));
   }
 
   /** The fields that Machines and templates of Machines share. */

@@ -26,6 +26,7 @@ final class OlderStatus {
           Map.entry("Machine", OlderStatus::machine),
           Map.entry("MachineSet", OlderStatus::machineSet),
           Map.entry("MachineDeployment", OlderStatus::machineDeployment),
+          Map.entry("MachinePool", OlderStatus::machinePool),
           Map.entry("MachineHealthCheck", OlderStatus::healthCheck),
           Map.entry("KubeadmControlPlane", OlderStatus::controlPlane),
           Map.entry("KubeadmConfig", OlderStatus::kubeadmConfig),
@@ -231,6 +232,22 @@ final class OlderStatus {
     conditions.ready("Available");
     ObjectNode status = (ObjectNode) deployment.get("status");
     count(status, "updatedReplicas", number(status, "upToDateReplicas"));
+    count(status, "readyReplicas", number(status, "readyReplicas"));
+    count(status, "availableReplicas", number(status, "availableReplicas"));
+    count(
+        status,
+        "unavailableReplicas",
+        Math.max(0, number(status, "replicas") - number(status, "availableReplicas")));
+  }
+
+  private static void machinePool(OlderConditions conditions, ObjectNode pool) {
+    conditions.same("BootstrapReady", "BootstrapConfigReady", awaited("WaitingForDataSecret"));
+    conditions.same(
+        "InfrastructureReady", "InfrastructureReady", awaited("WaitingForInfrastructure"));
+    conditions.same(
+        "ReplicasReady", "Available", Map.of("NotAvailable", waiting("WaitingForReplicasReady")));
+    conditions.ready("BootstrapReady", "InfrastructureReady", "ReplicasReady");
+    ObjectNode status = (ObjectNode) pool.get("status");
     count(status, "readyReplicas", number(status, "readyReplicas"));
     count(status, "availableReplicas", number(status, "availableReplicas"));
     count(

@@ -69,6 +69,8 @@ public class ControlPlaneService implements ServiceDefinition {
         Topics.NODE_OBSERVED,
         Topics.MACHINE_DESIRED,
         Topics.MACHINE_OBSERVED,
+        Topics.MACHINEPOOL_DESIRED,
+        Topics.POOLINSTANCES_DESIRED,
         Topics.WORKERS_OBSERVED);
   }
 

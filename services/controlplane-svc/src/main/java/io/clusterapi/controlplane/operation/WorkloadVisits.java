@@ -60,7 +60,10 @@ public class WorkloadVisits {
                           "Secret "
                               + CertificatePurpose.CLUSTER_CA.secretName(request.cluster())
                               + " has no tls.key"));
-      return JoinToken.of(authority.key(), request.json().path("owner").path("uid").asText());
+      return JoinToken.of(
+          authority.key(),
+          request.json().path("owner").path("uid").asText(),
+          request.json().path("tokenOrdinal").asText());
     }
   }
 

@@ -2,6 +2,8 @@ package io.clusterapi.controlplane.planning;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.MachineDesired;
+import io.clusterapi.events.Meta;
+import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -74,32 +76,39 @@ public final class Adoption implements ClusterPlanner {
             });
   }
 
-  /** A Machine may refer to a KubeadmConfig that its user wrote. */
+  /** A Machine or a MachinePool may refer to a KubeadmConfig that its user wrote. */
   private static List<Effect> adoptConfigs(ClusterSnapshot snapshot) {
     List<Effect> effects = new ArrayList<>();
     for (MachineDesired machine : snapshot.views(MachineDesired.class)) {
-      Reference reference = machine.getBootstrapRef();
-      if (reference == null
-          || !reference.getKind().equals("KubeadmConfig")
-          || snapshot.named(KubeadmConfig.class, reference.getName()).isPresent()) {
-        continue;
-      }
-      snapshot
-          .sharedNamed(KubeadmConfig.class, reference.getName())
-          .ifPresent(
-              found -> {
-                KubeadmConfig next = Mapper.copy(found, KubeadmConfig.class);
-                Metadata.setLabel(next, Labels.CLUSTER, snapshot.cluster());
-                effects.add(
-                    new Effect.Update(
-                        next,
-                        Note.of(
-                            ControlPlaneReason.Adopted,
-                            "Machine %s refers to it",
-                            machine.getMeta().getName())));
-              });
+      adoptConfig(machine.getBootstrapRef(), machine.getMeta(), snapshot).ifPresent(effects::add);
+    }
+    for (PoolInstancesDesired pool : snapshot.views(PoolInstancesDesired.class)) {
+      adoptConfig(pool.getBootstrapRef(), pool.getMeta(), snapshot).ifPresent(effects::add);
     }
     return effects;
+  }
+
+  private static Optional<Effect> adoptConfig(
+      Reference reference, Meta user, ClusterSnapshot snapshot) {
+    if (reference == null
+        || !reference.getKind().equals("KubeadmConfig")
+        || snapshot.named(KubeadmConfig.class, reference.getName()).isPresent()) {
+      return Optional.empty();
+    }
+    return snapshot
+        .sharedNamed(KubeadmConfig.class, reference.getName())
+        .map(
+            found -> {
+              KubeadmConfig next = Mapper.copy(found, KubeadmConfig.class);
+              Metadata.setLabel(next, Labels.CLUSTER, snapshot.cluster());
+              return new Effect.Update(
+                  next,
+                  Note.of(
+                      ControlPlaneReason.Adopted,
+                      "%s %s refers to it",
+                      user.getKind(),
+                      user.getName()));
+            });
   }
 
   private static List<Effect> adoptTemplates(ClusterDesired cluster, ClusterSnapshot snapshot) {

@@ -3,6 +3,7 @@ package io.clusterapi.controlplane.planning;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
+import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
@@ -97,6 +98,10 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
 
   /** The machine's Kubernetes version; empty while it is unknown. */
   String version() {
+    Optional<PoolInstancesDesired> pool = PoolConfig.request(object(), snapshot());
+    if (pool.isPresent()) {
+      return pool.get().getVersion();
+    }
     String annotated = Metadata.annotations(object()).get(Labels.KUBERNETES_VERSION);
     return annotated != null ? annotated : machine.map(MachineDesired::getVersion).orElse("");
   }

@@ -63,5 +63,6 @@ public enum ControlPlaneReason implements Reason {
   CreatingBootstrapToken,
   RefreshingBootstrapToken,
   DeletingBootstrapToken,
+  PoolDeleted,
   BootstrapDataRendered
 }

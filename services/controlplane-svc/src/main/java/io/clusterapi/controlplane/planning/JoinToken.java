@@ -36,4 +36,11 @@ public final class JoinToken {
     String tail = digits.substring(digits.length() - ID - SECRET);
     return new BootstrapToken(tail.substring(0, ID), tail.substring(ID));
   }
+
+  /**
+   * @param ordinal numbers the tokens of a pool; empty for a single machine
+   */
+  public static BootstrapToken of(String authorityKey, String configUid, String ordinal) {
+    return of(authorityKey, ordinal.isEmpty() ? configUid : configUid + "/" + ordinal);
+  }
 }

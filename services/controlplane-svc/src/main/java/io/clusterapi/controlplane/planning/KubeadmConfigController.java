@@ -13,6 +13,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
+import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -53,6 +54,12 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     if (change instanceof MachineDesired machine) {
       return BootstrapScope.isFor(machine, Metadata.name(config));
     }
+    if (change instanceof PoolInstancesDesired pool) {
+      return PoolConfig.refersTo(pool, config);
+    }
+    if (change instanceof Secret && PoolConfig.isOfPool(config)) {
+      return true;
+    }
     if (change instanceof MachineObserved machine) {
       return BootstrapScope.owner(config)
           .map(owner -> owner.getName().equals(machine.getMeta().getName()))
@@ -89,6 +96,11 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
       return ResourcePlan.of(config).build();
     }
     BootstrapScope scope = new BootstrapScope(config, known.get(), conditions, snapshot);
+    Optional<PoolInstancesDesired> pool = PoolConfig.request(config, snapshot);
+    if (pool.isPresent() || PoolConfig.isOfPool(config)) {
+      pool.ifPresent(request -> PoolConfig.plan(request, scope));
+      return scope.build();
+    }
     scope.machine().ifPresent(found -> setOwner(config, found));
     InheritedMetadata.follow(config, snapshot);
     if (!ensureSpec(config, snapshot)) {
@@ -175,10 +187,10 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
       }
       token = JoinToken.of(authority.orElseThrow().key(), scope.uid()).value();
     }
-    render(role, certificates, token, scope);
+    render(Metadata.name(config), role, certificates, token, scope);
   }
 
-  private static Optional<String> unmetPrecondition(
+  static Optional<String> unmetPrecondition(
       BootstrapScope.Role role, boolean hasCertificates, BootstrapScope scope) {
     if (scope.cluster().deleting()) {
       return Optional.of("The Cluster is being deleted");
@@ -205,7 +217,9 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     return Optional.empty();
   }
 
-  private static void render(
+  /** Writes the data into the Secret of this name. */
+  static void render(
+      String name,
       BootstrapScope.Role role,
       ClusterCertificates certificates,
       String token,
@@ -214,7 +228,6 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
     KnownCluster cluster = scope.cluster();
     ClusterSnapshot snapshot = scope.snapshot();
     BootstrapConditions conditions = scope.conditions();
-    String name = Metadata.name(config);
     Optional<Secret> existing = snapshot.sharedNamed(Secret.class, name);
     if (existing.isPresent() && !Metadata.isControlledBy(existing.get(), config)) {
       conditions.setWaiting(

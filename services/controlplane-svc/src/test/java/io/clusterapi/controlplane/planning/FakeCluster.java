@@ -54,7 +54,7 @@ import java.util.function.BooleanSupplier;
 final class FakeCluster {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final KeySource KEYS = algorithm -> KeyAlgorithm.ECDSA_P256.generate(RANDOM);
-  private static final ClusterCertificates CERTIFICATES =
+  static final ClusterCertificates CERTIFICATES =
       ClusterCertificates.none()
           .generateMissing(
               new ClusterCertificates.Settings(KeyAlgorithm.ECDSA_P256, 3650, false),

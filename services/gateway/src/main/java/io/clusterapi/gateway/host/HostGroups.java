@@ -18,9 +18,7 @@ public final class HostGroups {
   private static final Map<String, Set<String>> VERSIONS = new LinkedHashMap<>();
 
   static {
-    Stream.concat(
-            Kinds.all().stream(),
-            Stream.of(InstallationKinds.MACHINE_POOL, InstallationKinds.PROVIDER))
+    Stream.concat(Kinds.all().stream(), Stream.of(InstallationKinds.PROVIDER))
         .filter(kind -> !kind.group().isEmpty())
         .forEach(HostGroups::add);
   }

@@ -48,7 +48,7 @@ final class Installation {
     this.kinds =
         Stream.concat(
                 kinds.stream().filter(kind -> !kind.group().equals(Groups.CORE)),
-                Stream.of(InstallationKinds.PROVIDER, InstallationKinds.MACHINE_POOL))
+                Stream.of(InstallationKinds.PROVIDER))
             .toList();
     this.version = version;
     this.created = started.truncatedTo(ChronoUnit.SECONDS).toString();

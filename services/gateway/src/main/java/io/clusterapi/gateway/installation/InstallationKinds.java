@@ -36,18 +36,7 @@ public final class InstallationKinds {
               new Column("Provider", "string", ".providerName", 0),
               new Column("Version", "string", ".version", 0)));
 
-  /** Machine pools are not supported, but upstream's clusterctl needs an empty list of them. */
-  public static final Kind MACHINE_POOL =
-      kind(
-          Groups.CLUSTER,
-          "MachinePool",
-          "machinepools",
-          List.of("mp"),
-          true,
-          List.of(Groups.V1BETA2, Groups.V1BETA1),
-          List.of(new Column("Age", "date", ".metadata.creationTimestamp", 0)));
-
-  public static final List<Kind> ALL = List.of(DEFINITION, PROVIDER, MACHINE_POOL);
+  public static final List<Kind> ALL = List.of(DEFINITION, PROVIDER);
 
   private InstallationKinds() {}
 

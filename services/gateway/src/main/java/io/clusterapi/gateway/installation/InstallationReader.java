@@ -68,10 +68,8 @@ public final class InstallationReader {
       HttpServerRequest request, Kind kind, ApiPath path, Map<String, String> query) {
     if (!request.method().name().equals("GET")) {
       throw ApiFailure.methodNotAllowed(
-          kind.equals(InstallationKinds.MACHINE_POOL)
-              ? "kind: MachinePool is not supported: declare these workers as a MachineDeployment"
-              : "%s are read-only: they show which services are installed"
-                  .formatted(kind.resourceName()));
+          "%s are read-only: they show which services are installed"
+              .formatted(kind.resourceName()));
     }
     if (!path.subresource().isEmpty() || (path.namespace().isPresent() && !kind.namespaced())) {
       throw ApiFailure.noSuchResource(path, List.of());

@@ -105,15 +105,6 @@ class ClientRequestsTest {
   }
 
   @Test
-  void aMachinePoolIsRefusedWithWhatToUseInstead() {
-    Reply reply =
-        client.post("/apis/cluster.x-k8s.io/v1beta2/namespaces/default/machinepools", "{}");
-
-    assertThat(reply.code()).isEqualTo(405);
-    assertThat(reply.message()).contains("MachinePool is not supported", "MachineDeployment");
-  }
-
-  @Test
   void theSameDocumentIsReadAsJson() {
     Reply reply = client.get("/openapi/v2", "Accept", "application/json");
 

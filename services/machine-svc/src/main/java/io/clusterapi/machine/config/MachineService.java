@@ -13,7 +13,9 @@ import io.clusterapi.machine.planning.MachineCommands;
 import io.clusterapi.machine.planning.MachineController;
 import io.clusterapi.machine.planning.MachineDeploymentController;
 import io.clusterapi.machine.planning.MachineHealthCheckController;
+import io.clusterapi.machine.planning.MachinePoolController;
 import io.clusterapi.machine.planning.MachineSetController;
+import io.clusterapi.machine.planning.PoolRequests;
 import io.clusterapi.machine.planning.SetForecast;
 import io.clusterapi.machine.planning.WorkersSummary;
 import io.clusterapi.model.Owner;
@@ -25,7 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
 
-/** machine-svc: Machines, MachineSets, MachineDeployments. */
+/** machine-svc: Machines, MachineSets, MachineDeployments, MachinePools. */
 @ApplicationScoped
 public class MachineService implements ServiceDefinition {
 
@@ -49,13 +51,14 @@ public class MachineService implements ServiceDefinition {
     return List.of(
         new MachineDeploymentController(),
         new MachineSetController(),
+        new MachinePoolController(),
         new MachineController(),
         new MachineHealthCheckController());
   }
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
-    return List.of(new WorkersSummary());
+    return List.of(new WorkersSummary(), new PoolRequests());
   }
 
   @Override
@@ -76,7 +79,8 @@ public class MachineService implements ServiceDefinition {
         Topics.BOOTSTRAP_DESIRED,
         Topics.BOOTSTRAP_OBSERVED,
         Topics.INFRAMACHINE_DESIRED,
-        Topics.INFRAMACHINE_OBSERVED);
+        Topics.INFRAMACHINE_OBSERVED,
+        Topics.POOLINSTANCES_OBSERVED);
   }
 
   @Override

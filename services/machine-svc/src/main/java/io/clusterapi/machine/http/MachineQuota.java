@@ -9,12 +9,14 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Applies the quota of Machines in a namespace, if it is set. It counts declared Machines. */
@@ -23,7 +25,12 @@ class MachineQuota extends ModelRules {
   private static final String SETTING = "capi.quota.machines-per-namespace";
   private static final List<Kind> KINDS =
       List.of(
-          Kinds.of(MachineDeployment.class), Kinds.of(MachineSet.class), Kinds.of(Machine.class));
+          Kinds.of(MachineDeployment.class),
+          Kinds.of(MachinePool.class),
+          Kinds.of(MachineSet.class),
+          Kinds.of(Machine.class));
+
+  private static final Set<String> OWNERS_OF_MACHINES = Set.of("MachineSet", "MachinePool");
 
   private final Optional<NamespaceQuota> quota;
 
@@ -45,8 +52,8 @@ class MachineQuota extends ModelRules {
   }
 
   /**
-   * Adds up the replicas of MachineDeployments and MachineSets, and single Machines. An object
-   * whose controller is already counted adds nothing, so the surge of a rollout is free.
+   * Adds up the replicas of MachineDeployments, MachinePools and MachineSets, and single Machines.
+   * An object whose controller is already counted adds nothing, so the surge of a rollout is free.
    */
   static long countDeclared(List<ObjectNode> objects) {
     Map<String, String> kindsByUid = new HashMap<>();
@@ -57,7 +64,9 @@ class MachineQuota extends ModelRules {
         .filter(
             object ->
                 switch (object.path("kind").asText()) {
-                  case "Machine" -> !"MachineSet".equals(kindsByUid.get(controllerUid(object)));
+                  case "Machine" ->
+                      !OWNERS_OF_MACHINES.contains(
+                          kindsByUid.getOrDefault(controllerUid(object), ""));
                   case "MachineSet" ->
                       !"MachineDeployment".equals(kindsByUid.get(controllerUid(object)));
                   default -> true;

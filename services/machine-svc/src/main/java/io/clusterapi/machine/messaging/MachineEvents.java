@@ -6,6 +6,8 @@ import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachineDeploymentObserved;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
+import io.clusterapi.events.MachinePoolDesired;
+import io.clusterapi.events.MachinePoolObserved;
 import io.clusterapi.events.MachineSetDesired;
 import io.clusterapi.events.MachineSetObserved;
 import io.clusterapi.events.Meta;
@@ -17,6 +19,8 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.core.MachinePoolStatus;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.schemas.Topics;
@@ -47,6 +51,12 @@ public final class MachineEvents {
             Topics.MACHINEDEPLOYMENT_DESIRED,
             MachineEvents::desired,
             Topics.MACHINEDEPLOYMENT_OBSERVED,
+            MachineEvents::observed),
+        new Published<>(
+            MachinePool.class,
+            Topics.MACHINEPOOL_DESIRED,
+            MachineEvents::desired,
+            Topics.MACHINEPOOL_OBSERVED,
             MachineEvents::observed));
   }
 
@@ -147,6 +157,32 @@ public final class MachineEvents {
                 deployment.getStatus().availableReplicas,
                 deployment.getStatus().upToDateReplicas))
         .setConditions(Metas.conditions(deployment.getStatus().conditions))
+        .build();
+  }
+
+  static MachinePoolDesired desired(MachinePool pool, Meta meta, List<Act> acts) {
+    return MachinePoolDesired.newBuilder()
+        .setMeta(meta)
+        .setActs(acts)
+        .setReplicas(number(pool.getSpec().replicas, 1))
+        .setVersion(text(pool.getSpec().template.spec.version))
+        .build();
+  }
+
+  static MachinePoolObserved observed(MachinePool pool, Meta meta, List<Act> acts) {
+    MachinePoolStatus status = pool.getStatus();
+    return MachinePoolObserved.newBuilder()
+        .setMeta(meta)
+        .setActs(acts)
+        .setPhase(text(status.phase))
+        .setCounts(
+            counts(
+                number(pool.getSpec().replicas, 1),
+                status.replicas,
+                status.readyReplicas,
+                status.availableReplicas,
+                status.upToDateReplicas))
+        .setConditions(Metas.conditions(status.conditions))
         .build();
   }
 

@@ -55,7 +55,7 @@ final class DeletionOrder {
     };
   }
 
-  private static boolean isAvailable(Machine machine) {
+  static boolean isAvailable(Machine machine) {
     return machine.getStatus() != null
         && Conditions.isTrue(MachineConditions.conditions(machine), "Available");
   }

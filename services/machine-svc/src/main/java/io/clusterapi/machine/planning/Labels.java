@@ -10,6 +10,7 @@ public final class Labels {
   public static final String CONTROL_PLANE_NAME = "cluster.x-k8s.io/control-plane-name";
   public static final String SET = "cluster.x-k8s.io/set-name";
   public static final String DEPLOYMENT = "cluster.x-k8s.io/deployment-name";
+  public static final String POOL = "cluster.x-k8s.io/pool-name";
   public static final String TOPOLOGY_OWNED = "topology.cluster.x-k8s.io/owned";
   public static final String TEMPLATE_HASH = "machine-template-hash";
 
@@ -43,6 +44,8 @@ public final class Labels {
   public static final String MACHINE_FINALIZER = "machine.cluster.x-k8s.io";
   public static final String MACHINESET_FINALIZER = "cluster.x-k8s.io/machineset";
   public static final String MACHINEDEPLOYMENT_FINALIZER = "cluster.x-k8s.io/machinedeployment";
+
+  public static final String MACHINEPOOL_FINALIZER = "machinepool.cluster.x-k8s.io";
 
   private Labels() {}
 }

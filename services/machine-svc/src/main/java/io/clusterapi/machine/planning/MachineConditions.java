@@ -99,7 +99,11 @@ final class MachineConditions {
       Machine machine, Optional<ClusterSummary> cluster, MachineSummary summary) {
     String type = "InfrastructureReady";
     String kind = machine.getSpec().infrastructureRef.kind;
-    if (Providers.commands(kind).isEmpty()) {
+    if (PoolMachines.isOfPool(machine)) {
+      if (summary.host().isEmpty()) {
+        return Conditions.of(type, false, Referenced.DELETED, kind + " does not list the instance");
+      }
+    } else if (Providers.commands(kind).isEmpty()) {
       return Conditions.of(
           type,
           false,
@@ -142,7 +146,7 @@ final class MachineConditions {
         : Referenced.missing(type, kind, false, null);
   }
 
-  private static Optional<io.clusterapi.events.Condition> findReady(
+  static Optional<io.clusterapi.events.Condition> findReady(
       List<io.clusterapi.events.Condition> conditions) {
     return conditions.stream().filter(condition -> condition.getType().equals("Ready")).findFirst();
   }
@@ -150,7 +154,7 @@ final class MachineConditions {
   /**
    * A v1beta1 condition has no reason while it is true. A v1beta2 condition always needs a reason.
    */
-  private static Condition mirror(String type, io.clusterapi.events.Condition ready) {
+  static Condition mirror(String type, io.clusterapi.events.Condition ready) {
     String reason = ready.getReason();
     if (reason.isEmpty()) {
       reason =

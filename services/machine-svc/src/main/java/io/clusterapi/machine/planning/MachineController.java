@@ -10,6 +10,7 @@ import io.clusterapi.events.InfraMachineDesired;
 import io.clusterapi.events.InfraMachineObserved;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.Owner;
+import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.events.PrepareBootstrap;
 import io.clusterapi.events.ProvisionMachine;
 import io.clusterapi.events.Reference;
@@ -60,6 +61,9 @@ public final class MachineController implements Controller<Machine> {
     }
     if (change instanceof InfraMachineObserved host) {
       return host.getMeta().getName().equals(machine.getSpec().infrastructureRef.name);
+    }
+    if (change instanceof PoolInstancesObserved pool) {
+      return pool.getMeta().getName().equals(machine.getSpec().infrastructureRef.name);
     }
     if (change instanceof InfraMachineDesired host) {
       return host.getMeta().getName().equals(machine.getSpec().infrastructureRef.name);

@@ -151,6 +151,10 @@ public final class MachineDeletion {
 
   private static void releaseHost(MachineScope scope) {
     Machine machine = scope.object();
+    if (PoolMachines.isOfPool(machine)) {
+      // The pool releases the instance of a Machine that waits for it.
+      return;
+    }
     MachineMemory memory = scope.memory();
     if (memory.hostReturnedAt() > scope.now().toEpochMilli()) {
       // The clock was set back. Without this, the wait would begin only when the old time comes

@@ -49,8 +49,11 @@ public record MachineSummary(
         config == null
             ? Optional.empty()
             : snapshot.view(BootstrapObserved.class, config.kind, config.name);
+    Optional<PoolHost> inPool = PoolHost.of(machine, snapshot);
     Optional<InfraMachineObserved> host =
-        snapshot.view(InfraMachineObserved.class, infra.kind, infra.name);
+        inPool
+            .map(found -> found.observed(machine))
+            .or(() -> snapshot.view(InfraMachineObserved.class, infra.kind, infra.name));
     Optional<NodeObserved> node = node(machine, snapshot);
     return new MachineSummary(
         bootstrap.isPresent()
@@ -63,7 +66,9 @@ public record MachineSummary(
         node,
         node.isPresent() ? 0 : countNodesWithoutProvider(snapshot),
         snapshot.view(WorkloadObserved.class),
-        outdated(machine, snapshot),
+        PoolMachines.isOfPool(machine)
+            ? PoolHost.outdated(machine, inPool, snapshot)
+            : outdated(machine, snapshot),
         snapshot.now());
   }
 

@@ -113,7 +113,7 @@ final class PreflightChecks {
     ContractVersionedObjectReference bootstrap = set.getSpec().template.spec.bootstrap.configRef;
     return minorsBehind(set, controlPlane)
         .filter(behind -> behind != 0)
-        .filter(any -> bootstrap != null && bootstrap.kind.equals("KubeadmConfigTemplate"))
+        .filter(any -> bootstrap != null && bootstrap.kind.startsWith("KubeadmConfig"))
         .map(
             any ->
                 "kubeadm of version %s cannot join a control plane of version %s"

@@ -4,6 +4,7 @@ import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,5 +31,13 @@ final class Providers {
   /** The kinds that providers serve, for messages. */
   static String servedKinds() {
     return String.join(", ", BY_KIND.keySet());
+  }
+
+  /** The kinds of infrastructure pools that providers serve. */
+  static List<String> poolKinds() {
+    return ProviderCatalog.all().stream()
+        .flatMap(provider -> provider.poolKinds().stream())
+        .sorted()
+        .toList();
   }
 }

@@ -38,7 +38,9 @@ final class Remediation {
   }
 
   void plan(List<Machine> machines) {
-    machines.stream().filter(Remediation::hasRecovered).forEach(this::clearMark);
+    machines.stream()
+        .filter(Remediation::hasRecovered)
+        .forEach(machine -> clearMark(machine, scope));
     List<Machine> marked =
         machines.stream()
             .filter(machine -> isMarked(machine) && !Objects.isDeleting(machine))
@@ -66,7 +68,8 @@ final class Remediation {
               setOwnerRemediated(
                   machine,
                   MachineReason.CannotBeRemediated,
-                  "Machine won't be remediated because it is pending removal due to rollout"));
+                  "Machine won't be remediated because it is pending removal due to rollout",
+                  scope));
       return;
     }
     int room = freeSlots(deployment, machines);
@@ -81,15 +84,15 @@ final class Remediation {
                     "Waiting because there are already too many remediations in progress"
                         + " (spec.remediation.maxInFlight is "
                         + deployment.orElseThrow().getSpec().remediation.maxInFlight.getValue()
-                        + ")"));
+                        + ")",
+                    scope));
     List<String> blocked =
         next.isEmpty() ? List.of() : PreflightChecks.failing(set, scope.snapshot());
     for (Machine machine : next) {
       if (blocked.isEmpty()) {
-        replace(machine);
+        replace(machine, scope);
       } else {
-        setOwnerRemediated(
-            machine, MachineReason.RemediationDeferred, "* " + String.join("\n* ", blocked));
+        defer(machine, blocked, scope);
       }
     }
   }
@@ -115,14 +118,14 @@ final class Remediation {
     return (int) Math.max(0, RolloutPlanner.resolve(maxInFlight, replicas, true) - inFlight);
   }
 
-  private static boolean hasRecovered(Machine machine) {
+  static boolean hasRecovered(Machine machine) {
     List<Condition> conditions = MachineConditions.conditions(machine);
     return !Objects.isDeleting(machine)
         && Conditions.isTrue(conditions, SUCCEEDED)
         && Conditions.isFalse(conditions, OWNER_REMEDIATED);
   }
 
-  private void clearMark(Machine machine) {
+  static void clearMark(Machine machine, PlanningScope<?, ?> scope) {
     Machine next = Mapper.copy(machine, Machine.class);
     next.getStatus().conditions = Conditions.remove(next.getStatus().conditions, OWNER_REMEDIATED);
     scope.effect(
@@ -130,19 +133,32 @@ final class Remediation {
             next, new Note(MachineReason.HealthCheckSucceeded, "the Machine is healthy again")));
   }
 
-  private void replace(Machine machine) {
-    setOwnerRemediated(machine, MachineReason.MachineDeleting, "Machine is deleting");
+  /**
+   * @param blocked the failed preflight checks
+   */
+  static void defer(Machine machine, List<String> blocked, PlanningScope<?, ?> scope) {
+    setOwnerRemediated(
+        machine, MachineReason.RemediationDeferred, "* " + String.join("\n* ", blocked), scope);
+  }
+
+  /**
+   * @param scope of the Machine's owner
+   */
+  static void replace(Machine machine, PlanningScope<?, ?> scope) {
+    setOwnerRemediated(machine, MachineReason.MachineDeleting, "Machine is deleting", scope);
     scope.effect(
         new Effect.Delete(
             machine,
             Note.of(
                 MachineReason.Remediating,
-                "MachineSet %s replaces the Machine: %s",
-                set.getMetadata().getName(),
+                "%s %s replaces the Machine: %s",
+                scope.object().getKind(),
+                scope.object().getMetadata().getName(),
                 Conditions.reason(MachineConditions.conditions(machine), SUCCEEDED))));
   }
 
-  private void setOwnerRemediated(Machine machine, MachineReason reason, String message) {
+  private static void setOwnerRemediated(
+      Machine machine, MachineReason reason, String message, PlanningScope<?, ?> scope) {
     Machine next = Mapper.copy(machine, Machine.class);
     next.getStatus().conditions =
         Conditions.set(

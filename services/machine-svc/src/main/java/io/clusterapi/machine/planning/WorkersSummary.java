@@ -14,6 +14,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -72,6 +73,7 @@ public final class WorkersSummary implements ClusterPlanner {
       ClusterDesired cluster, Optional<WorkersObserved> before, ClusterSnapshot snapshot) {
     List<MachineDeployment> deployments = snapshot.all(MachineDeployment.class);
     List<MachineSet> sets = snapshot.all(MachineSet.class);
+    List<MachinePool> pools = snapshot.all(MachinePool.class);
     List<Machine> machines = snapshot.all(Machine.class);
     List<Machine> workers =
         machines.stream().filter(machine -> !MachineController.isControlPlane(machine)).toList();
@@ -79,9 +81,12 @@ public final class WorkersSummary implements ClusterPlanner {
         machines.stream().filter(MachineController::isControlPlane).toList();
     List<String> remaining = new ArrayList<>();
     deployments.forEach(object -> remaining.add(name(object)));
+    pools.forEach(object -> remaining.add(name(object)));
     sets.forEach(object -> remaining.add(name(object)));
     workers.forEach(object -> remaining.add(name(object)));
     Replicas counts = Replicas.of(workers);
+    int desired =
+        desired(deployments, sets, workers) + pools.stream().mapToInt(PoolScope::replicas).sum();
     return WorkersObserved.newBuilder()
         .setMeta(
             Meta.newBuilder(cluster.getMeta())
@@ -97,15 +102,12 @@ public final class WorkersSummary implements ClusterPlanner {
                 Acts.of(
                     MachineReason.Counted,
                     "%d of %d workers ready, %d control-plane Machines"
-                        .formatted(
-                            counts.ready(),
-                            desired(deployments, sets, workers),
-                            controlPlane.size()))))
+                        .formatted(counts.ready(), desired, controlPlane.size()))))
         .setSeenStage(
             ClusterSummary.of(snapshot)
                 .map(ClusterSummary::stage)
                 .orElse(io.clusterapi.events.DeletionStage.NONE))
-        .setWorkers(counts.counts(desired(deployments, sets, workers)))
+        .setWorkers(counts.counts(desired))
         .setRemainingWorkers(remaining.stream().limit(MAX_NAMES).toList())
         .setRemainingWorkerCount(remaining.size())
         .setRemainingControlPlane(controlPlane.stream().map(WorkersSummary::name).toList())
@@ -116,8 +118,7 @@ public final class WorkersSummary implements ClusterPlanner {
         .setConditions(
             Metas.conditions(
                 conditions(
-                    deployments,
-                    sets,
+                    owners(deployments, pools, sets),
                     workers,
                     controlPlane,
                     before.map(WorkersSummary::previousConditions).orElse(List.of()),
@@ -139,8 +140,7 @@ public final class WorkersSummary implements ClusterPlanner {
   }
 
   private static List<Condition> conditions(
-      List<MachineDeployment> deployments,
-      List<MachineSet> sets,
+      List<Source> owners,
       List<Machine> workers,
       List<Machine> controlPlane,
       List<Condition> before,
@@ -167,8 +167,7 @@ public final class WorkersSummary implements ClusterPlanner {
             SetConditions.aggregate("UpToDate", "ControlPlaneMachinesUpToDate", controlPlane),
             null,
             now);
-    next = Conditions.set(next, available(deployments), null, now);
-    List<Source> owners = owners(deployments, sets);
+    next = Conditions.set(next, available(owners), null, now);
     return Conditions.setAll(
         next,
         List.of(
@@ -181,11 +180,9 @@ public final class WorkersSummary implements ClusterPlanner {
         now);
   }
 
-  private static Condition available(List<MachineDeployment> deployments) {
+  private static Condition available(List<Source> owners) {
     List<Source> sources =
-        owners(deployments, List.of()).stream()
-            .filter(owner -> Conditions.has(owner.conditions(), "Available"))
-            .toList();
+        owners.stream().filter(owner -> Conditions.has(owner.conditions(), "Available")).toList();
     return sources.isEmpty()
         ? Conditions.of("WorkersAvailable", true, "NoWorkers", "")
         : Aggregate.of("Available").condition("WorkersAvailable", sources);
@@ -199,15 +196,20 @@ public final class WorkersSummary implements ClusterPlanner {
         : Aggregate.ofNegative(type).condition(type, sources);
   }
 
-  /** The MachineDeployments, and the MachineSets without a controller. */
-  private static List<Source> owners(List<MachineDeployment> deployments, List<MachineSet> sets) {
-    return Stream.concat(
+  /** The MachineDeployments, the MachinePools, and the MachineSets without a controller. */
+  private static List<Source> owners(
+      List<MachineDeployment> deployments, List<MachinePool> pools, List<MachineSet> sets) {
+    return Stream.of(
             deployments.stream()
                 .filter(deployment -> deployment.getStatus() != null)
                 .map(deployment -> source(deployment, deployment.getStatus().conditions)),
+            pools.stream()
+                .filter(pool -> pool.getStatus() != null)
+                .map(pool -> source(pool, pool.getStatus().conditions)),
             sets.stream()
                 .filter(set -> Objects.controller(set).isEmpty() && set.getStatus() != null)
                 .map(set -> source(set, set.getStatus().conditions)))
+        .flatMap(sources -> sources)
         .toList();
   }
 

@@ -17,9 +17,11 @@ class MachineQuotaTest {
             object("MachineSet", "surge", "md", 1),
             object("Machine", "worker", "old", 1),
             object("MachineSet", "orphan", "missing", 10),
+            object("MachinePool", "pool", "cluster", 2),
+            object("Machine", "instance", "pool", 1),
             object("Machine", "member", "control-plane", 1));
 
-    assertThat(MachineQuota.countDeclared(objects)).isEqualTo(14);
+    assertThat(MachineQuota.countDeclared(objects)).isEqualTo(16);
   }
 
   private static ObjectNode object(String kind, String uid, String controller, int replicas) {

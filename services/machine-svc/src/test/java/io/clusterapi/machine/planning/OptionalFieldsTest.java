@@ -48,6 +48,11 @@ class OptionalFieldsTest {
   }
 
   @Test
+  void ofAMachinePoolMayBeLeftOut() {
+    check(new PoolWorld(1).pool(), Map.of());
+  }
+
+  @Test
   void ofAMachineMayBeLeftOut() {
     check(World.standalone("m1"), Map.of());
   }

@@ -84,12 +84,17 @@ final class World {
             .build());
   }
 
-  private void publish(SpecificRecord state) {
+  /** A neighbour owes this answer. */
+  void later(Runnable answer) {
+    owed.add(answer);
+  }
+
+  void publish(SpecificRecord state) {
     cluster.publish(state);
     changes.add(state);
   }
 
-  private void retract(Class<? extends SpecificRecord> record, String kind, String name) {
+  void retract(Class<? extends SpecificRecord> record, String kind, String name) {
     cluster.retract(record, kind, name);
     changes.add(new Controller.Gone(record.getSimpleName(), kind, name));
   }

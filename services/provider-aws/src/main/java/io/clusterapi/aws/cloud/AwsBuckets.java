@@ -29,6 +29,14 @@ final class AwsBuckets {
         : new CallClass(api + ":write", 3, 20);
   }
 
+  /**
+   * AWS publishes no figures for Auto Scaling. These are those of load balancers, its slowest that
+   * it names.
+   */
+  static CallClass autoScaling(Repetition repetition) {
+    return balancing("autoscaling", repetition);
+  }
+
   /** Secrets Manager takes 50 calls a second of each action that the provider uses. */
   static CallClass secrets(String call) {
     return new CallClass("secretsmanager:" + action(call), 50, 50);

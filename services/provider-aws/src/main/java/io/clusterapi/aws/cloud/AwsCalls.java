@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import software.amazon.awssdk.services.autoscaling.AutoScalingAsyncClient;
 import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
@@ -110,6 +111,19 @@ public final class AwsCalls {
         kind,
         action,
         () -> call.apply(clients.classic(account)));
+  }
+
+  <R> Uni<R> autoScaling(
+      Account account,
+      Kind kind,
+      String action,
+      Function<AutoScalingAsyncClient, CompletableFuture<R>> call) {
+    return call(
+        account,
+        AwsBuckets.autoScaling(kind.repetition()),
+        kind,
+        action,
+        () -> call.apply(clients.autoScaling(account)));
   }
 
   <R> Uni<R> secrets(

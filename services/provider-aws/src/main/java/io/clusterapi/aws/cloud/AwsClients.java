@@ -17,6 +17,7 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.http.async.SdkAsyncHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.autoscaling.AutoScalingAsyncClient;
 import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
@@ -35,6 +36,7 @@ public final class AwsClients implements AutoCloseable {
   private final Map<Account, ElasticLoadBalancingV2AsyncClient> loadBalancing =
       new ConcurrentHashMap<>();
   private final Map<Account, ElasticLoadBalancingAsyncClient> classic = new ConcurrentHashMap<>();
+  private final Map<Account, AutoScalingAsyncClient> autoScaling = new ConcurrentHashMap<>();
   private final Map<Account, SecretsManagerAsyncClient> secrets = new ConcurrentHashMap<>();
   private final Map<Account, SsmAsyncClient> parameters = new ConcurrentHashMap<>();
   private final Map<Account, S3AsyncClient> s3 = new ConcurrentHashMap<>();
@@ -85,6 +87,12 @@ public final class AwsClients implements AutoCloseable {
         key ->
             configured(ElasticLoadBalancingAsyncClient.builder(), key, settings.loadBalancing())
                 .build());
+  }
+
+  public AutoScalingAsyncClient autoScaling(Account account) {
+    return autoScaling.computeIfAbsent(
+        account,
+        key -> configured(AutoScalingAsyncClient.builder(), key, Optional.empty()).build());
   }
 
   public SecretsManagerAsyncClient secrets(Account account) {
@@ -159,6 +167,7 @@ public final class AwsClients implements AutoCloseable {
     ec2.values().forEach(Ec2AsyncClient::close);
     loadBalancing.values().forEach(ElasticLoadBalancingV2AsyncClient::close);
     classic.values().forEach(ElasticLoadBalancingAsyncClient::close);
+    autoScaling.values().forEach(AutoScalingAsyncClient::close);
     secrets.values().forEach(SecretsManagerAsyncClient::close);
     parameters.values().forEach(SsmAsyncClient::close);
     s3.values().forEach(S3AsyncClient::close);

@@ -41,6 +41,8 @@ public final class AwsDrivers {
         new IgnitionObjectDriver(calls, bootstrap),
         new InstanceDriver(calls, bootstrap, clock),
         new ConsoleDriver(calls),
+        new LaunchTemplateDriver(calls, bootstrap),
+        new ScalingGroupDriver(calls),
         new TargetDriver(calls));
   }
 }

@@ -24,6 +24,7 @@ final class AwsFailures {
           "EC2ThrottledException",
           "DependencyThrottle",
           "TooManyUpdates",
+          "ResourceContention",
           "SlowDown");
   private static final Set<String> UNAUTHORIZED =
       Set.of(
@@ -57,6 +58,7 @@ final class AwsFailures {
           "ResourceExistsException",
           "RouteAlreadyExists",
           "InvalidSubnet.Conflict",
+          "InvalidLaunchTemplateName.AlreadyExistsException",
           "Resource.AlreadyAssociated",
           "Resource.AlreadyAttached");
 
@@ -72,6 +74,7 @@ final class AwsFailures {
           "IncorrectState",
           "OperationAborted",
           "RequestTimeout",
+          "ScalingActivityInProgress",
           "InvalidState",
           "InvalidSecurityGroupInUse",
           "SubnetNotFound",
@@ -131,7 +134,7 @@ final class AwsFailures {
    */
   private static final Pattern UNKNOWN_YET =
       Pattern.compile(
-          "Invalid IAM Instance Profile|\\b(vpc|subnet|sg|igw|nat|i)-[0-9a-f]+\\b.* (is not found|does not exist)");
+          "Invalid IAM Instance Profile|launch template .*does not exist|\\b(vpc|subnet|sg|igw|nat|i)-[0-9a-f]+\\b.* (is not found|does not exist)");
 
   /**
    * EC2 also answers AuthFailure when the address of a NAT gateway is in use, even for a while
@@ -141,6 +144,10 @@ final class AwsFailures {
 
   /** EC2 also answers AuthFailure for an image that is not shared with the account. */
   private static final String NOT_SHARED = "Not authorized for images";
+
+  /** Auto Scaling has one code for all wrong values. */
+  private static final Pattern NO_GROUP_OR_MEMBER =
+      Pattern.compile("AutoScalingGroup name not found|Instance Id not found");
 
   private AwsFailures() {}
 
@@ -211,6 +218,9 @@ final class AwsFailures {
    */
   static Category category(String code, int status, String said) {
     Category category = category(code, status);
+    if (code.equals("ValidationError") && NO_GROUP_OR_MEMBER.matcher(said).find()) {
+      return Category.NOT_FOUND;
+    }
     if (category == Category.INVALID && UNKNOWN_YET.matcher(said).find()) {
       return Category.NOT_YET;
     }

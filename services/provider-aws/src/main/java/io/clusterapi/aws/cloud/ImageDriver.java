@@ -53,6 +53,12 @@ final class ImageDriver extends LookedUpDriver {
     return attempt.owner().kind().equals("AWSCluster");
   }
 
+  /** The path of an AWSMachine's field, or of the same field in an AWSMachinePool. */
+  private static String field(PartTry attempt, String name) {
+    return (attempt.owner().kind().equals("AWSMachinePool") ? "spec.awsLaunchTemplate." : "spec.")
+        + name;
+  }
+
   private Uni<String> architecture(PartTry attempt, String type) {
     String place = attempt.account().scope() + "/" + type;
     String known = processors.get(place);
@@ -73,7 +79,9 @@ final class ImageDriver extends LookedUpDriver {
                     Category.INVALID,
                     "%s: %s is not offered in %s"
                         .formatted(
-                            ofBastion(attempt) ? "spec.bastion.instanceType" : "spec.instanceType",
+                            ofBastion(attempt)
+                                ? "spec.bastion.instanceType"
+                                : field(attempt, "instanceType"),
                             type,
                             attempt.account().scope()));
               }
@@ -123,7 +131,7 @@ final class ImageDriver extends LookedUpDriver {
                             image.owner(),
                             name,
                             attempt.account().scope(),
-                            ofBastion(attempt) ? "spec.bastion.ami" : "spec.ami.id"));
+                            ofBastion(attempt) ? "spec.bastion.ami" : field(attempt, "ami.id")));
               }
               return newest.map(Image::imageId);
             });

@@ -7,7 +7,6 @@ import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
-import io.clusterapi.provider.driver.Recent;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
@@ -17,16 +16,13 @@ import io.clusterapi.provider.part.Sighting.Presence;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
-import software.amazon.awssdk.services.ec2.model.Image;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.RunInstancesRequest;
 
@@ -41,14 +37,14 @@ final class InstanceDriver extends Ec2Driver {
   private final Absences absences;
   private final InstanceSearch search;
 
-  /** Root device names by image; they never change. */
-  private final Map<String, String> rootDevices = Collections.synchronizedMap(new Recent<>(1_000));
+  private final RootDevices rootDevices;
 
   InstanceDriver(AwsCalls calls, BootstrapData bootstrap, SteadyClock clock) {
     super(calls);
     this.userDataSource = new InstanceUserData(calls, bootstrap);
     this.absences = new Absences(clock, Absences.NEVER_MADE_AFTER);
     this.search = new InstanceSearch(calls);
+    this.rootDevices = new RootDevices(calls);
   }
 
   @Override
@@ -127,7 +123,7 @@ final class InstanceDriver extends Ec2Driver {
     Uni<String> rootDevice =
         instance.rootDisk() == null
             ? Uni.createFrom().item("")
-            : rootDevice(attempt.account(), image);
+            : rootDevices.of(attempt.account(), image);
     return rootDevice.flatMap(
         device -> run(attempt, InstanceRequest.of(instance, image, device, userData, token)));
   }
@@ -140,32 +136,6 @@ final class InstanceDriver extends Ec2Driver {
             "RunInstances for " + attempt.owner().name(),
             ec2 -> ec2.runInstances(request))
         .map(answer -> answer.instances().get(0).instanceId());
-  }
-
-  /** The image's name for its root device. Under another name, AWS would add a second disk. */
-  private Uni<String> rootDevice(Account account, String image) {
-    String known = rootDevices.get(image);
-    if (known != null) {
-      return Uni.createFrom().item(known);
-    }
-    return calls
-        .ec2(
-            account,
-            AwsCalls.READ,
-            "DescribeImages " + image,
-            ec2 -> ec2.describeImages(r -> r.imageIds(image).includeDeprecated(true)))
-        .map(
-            answer ->
-                answer.images().stream()
-                    .map(Image::rootDeviceName)
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_YET,
-                                "The image %s has no root device".formatted(image))))
-        .invoke(device -> rootDevices.put(image, device));
   }
 
   /**

@@ -157,7 +157,7 @@ final class InstanceRequest {
   }
 
   /** Zero IOPS and empty texts count as unset. A key implies encryption. */
-  private static BlockDeviceMapping disk(Params.Disk disk, String device) {
+  static BlockDeviceMapping disk(Params.Disk disk, String device) {
     String key = given(disk.key());
     return BlockDeviceMapping.builder()
         .deviceName(device)

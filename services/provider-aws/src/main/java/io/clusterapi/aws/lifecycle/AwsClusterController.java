@@ -8,6 +8,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.TemplateCapacities;
@@ -16,6 +17,7 @@ import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.Optional;
 
 /** Builds and removes the network and the load balancer of a cluster. */
@@ -98,5 +100,10 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   @Override
   protected void reportRemoval(AWSCluster object, String waitingFor, ClusterSnapshot snapshot) {
     new ClusterReporting(object, Parts.NONE, snapshot.now()).removing(waitingFor);
+  }
+
+  @Override
+  protected List<Class<? extends HasMetadata>> poolTypes() {
+    return List.of(AWSMachinePool.class);
   }
 }

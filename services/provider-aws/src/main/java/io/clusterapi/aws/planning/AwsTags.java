@@ -15,6 +15,12 @@ public final class AwsTags {
   /** Key of the part that the resource is. */
   public static final String PART = "capi.clusterapi.io/part";
 
+  /** On an instance of a pool: a hash of everything whose change replaces it. */
+  public static final String REVISION = "capi.clusterapi.io/pool-revision";
+
+  /** On an instance of a pool: the Kubernetes version that it was started for. */
+  public static final String VERSION = "capi.clusterapi.io/kubernetes-version";
+
   private static final String CLUSTER = "sigs.k8s.io/cluster-api-provider-aws/cluster/";
   private static final String ROLE = "sigs.k8s.io/cluster-api-provider-aws/role";
 

@@ -5,6 +5,7 @@ import io.clusterapi.aws.planning.Params.Placement;
 import io.clusterapi.aws.planning.Params.PrivateName;
 import io.clusterapi.aws.planning.Params.Reservation;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
+import io.clusterapi.model.infrastructure.aws.PrivateDNSName;
 
 /** Converts a machine's launch options into parameters, as upstream passes them to RunInstances. */
 final class LaunchOptions {
@@ -18,7 +19,7 @@ final class LaunchOptions {
         new Launch(
             placement(spec),
             reservation(spec),
-            privateName(spec),
+            privateName(spec.privateDnsName),
             spec.cpuOptions == null ? null : given(spec.cpuOptions.confidentialCompute));
     return launch.equals(new Launch(null, null, null, null)) ? null : launch;
   }
@@ -44,13 +45,13 @@ final class LaunchOptions {
         : new Reservation(id, preference, CAPACITY_BLOCK.equals(spec.marketType));
   }
 
-  private static PrivateName privateName(AWSMachineSpec spec) {
-    return spec.privateDnsName == null
+  static PrivateName privateName(PrivateDNSName name) {
+    return name == null
         ? null
         : new PrivateName(
-            given(spec.privateDnsName.hostnameType),
-            spec.privateDnsName.enableResourceNameDnsARecord,
-            spec.privateDnsName.enableResourceNameDnsAAAARecord);
+            given(name.hostnameType),
+            name.enableResourceNameDnsARecord,
+            name.enableResourceNameDnsAAAARecord);
   }
 
   private static String given(String value) {

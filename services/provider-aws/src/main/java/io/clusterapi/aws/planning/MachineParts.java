@@ -7,9 +7,11 @@ import static io.clusterapi.aws.planning.PartKinds.KEY_TARGET_GROUP;
 import static io.clusterapi.aws.planning.PartKinds.KEY_USER_DATA;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import io.clusterapi.model.infrastructure.aws.AWSResourceReference;
+import io.clusterapi.model.infrastructure.aws.InstanceMetadataOptions;
 import io.clusterapi.model.infrastructure.aws.Volume;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
@@ -120,23 +122,39 @@ public final class MachineParts {
   }
 
   private PartSpec image() {
-    String id = spec.ami == null ? null : spec.ami.id;
-    String version =
-        request.version().startsWith("v") ? request.version().substring(1) : request.version();
     return PartSpec.of(
             KEY_IMAGE,
             PartKinds.IMAGE,
-            new Params.Image(
-                id,
-                first(spec.imageLookupOrg, cluster.getSpec().imageLookupOrg, "819546954734"),
-                first(
-                    spec.imageLookupFormat,
-                    cluster.getSpec().imageLookupFormat,
-                    "capa-ami-{{.BaseOS}}-?{{.K8sVersion}}-*"),
-                first(spec.imageLookupBaseOS, cluster.getSpec().imageLookupBaseOS, "ubuntu-24.04"),
-                version,
-                spec.instanceType))
+            lookUp(
+                spec.ami,
+                spec.imageLookupOrg,
+                spec.imageLookupFormat,
+                spec.imageLookupBaseOS,
+                spec.instanceType,
+                request.version(),
+                cluster.getSpec()))
         .lookedUp();
+  }
+
+  /**
+   * The search for an image. The cluster's values apply where those of a machine or pool are not
+   * set.
+   */
+  static Params.Image lookUp(
+      AWSMachineSpec.AMIReference ami,
+      String owner,
+      String format,
+      String baseOs,
+      String type,
+      String version,
+      AWSClusterSpec cluster) {
+    return new Params.Image(
+        ami == null ? null : ami.id,
+        first(owner, cluster.imageLookupOrg, "819546954734"),
+        first(format, cluster.imageLookupFormat, "capa-ami-{{.BaseOS}}-?{{.K8sVersion}}-*"),
+        first(baseOs, cluster.imageLookupBaseOS, "ubuntu-24.04"),
+        version.startsWith("v") ? version.substring(1) : version,
+        type);
   }
 
   private PartSpec userData() {
@@ -173,7 +191,7 @@ public final class MachineParts {
             spec.iamInstanceProfile,
             spec.publicIP,
             spec.tenancy,
-            metadata(),
+            metadata(spec.instanceMetadataOptions),
             disk(spec.rootVolume),
             spec.nonRootVolumes == null
                 ? List.of()
@@ -299,8 +317,7 @@ public final class MachineParts {
         : cluster.getSpec().sshKeyName != null ? cluster.getSpec().sshKeyName : "default";
   }
 
-  private Params.Metadata metadata() {
-    var options = spec.instanceMetadataOptions;
+  static Params.Metadata metadata(InstanceMetadataOptions options) {
     return options == null
         ? new Params.Metadata("enabled", "disabled", 1L, "optional", "disabled")
         : new Params.Metadata(
@@ -311,7 +328,7 @@ public final class MachineParts {
             options.instanceMetadataTags);
   }
 
-  private static Params.Disk disk(Volume volume) {
+  static Params.Disk disk(Volume volume) {
     return volume == null
         ? null
         : new Params.Disk(

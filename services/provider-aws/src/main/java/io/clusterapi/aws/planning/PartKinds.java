@@ -26,6 +26,9 @@ public final class PartKinds {
   public static final String TARGET = "aws/target";
   public static final String CLASSIC_TARGET = "aws/classic-target";
 
+  public static final String LAUNCH_TEMPLATE = "aws/launch-template";
+  public static final String SCALING_GROUP = "aws/auto-scaling-group";
+
   public static final String KEY_ZONES = "zones";
   public static final String KEY_VPC = "vpc";
   public static final String KEY_GATEWAY = "internet-gateway";
@@ -43,6 +46,9 @@ public final class PartKinds {
   public static final String KEY_INSTANCE = "instance";
   public static final String KEY_TARGET = "target";
   public static final String KEY_BASTION = "bastion";
+
+  public static final String KEY_LAUNCH_TEMPLATE = "launch-template";
+  public static final String KEY_SCALING_GROUP = "auto-scaling-group";
 
   private PartKinds() {}
 

@@ -33,6 +33,9 @@ class AwsDriversTest {
             .filter(driver -> !UNSEEN.contains(driver.kind()))
             .collect(Collectors.toMap(PartDriver::kind, PartDriver::intervalsPerObservation));
     assertThat(turns).hasSizeGreaterThan(10).containsEntry(PartKinds.INSTANCE, 1);
+    assertThat(turns.remove(PartKinds.SCALING_GROUP))
+        .as("a group lists its instances")
+        .isEqualTo(1);
     turns.remove(PartKinds.INSTANCE);
     assertThat(turns.values()).containsOnly(10);
   }

@@ -2,6 +2,7 @@ package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.provider.contract.FieldsContract;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.part.Parts;
@@ -29,11 +30,19 @@ class AwsFieldsTest extends FieldsContract {
          "metadata":{"name":"demo","namespace":"default"},
          "spec":{"instanceType":"m5.large","sshKeyName":"default","publicIP":true,
           "tenancy":"host","hostAffinity":"host"}}
+        """,
+        """
+        {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSMachinePool",
+         "metadata":{"name":"demo","namespace":"default"},
+         "spec":{"awsLaunchTemplate":{"instanceType":"m5.large"}}}
         """);
   }
 
   @Override
   protected Optional<String> refusal(HasMetadata object) {
+    if (object instanceof AWSMachinePool) {
+      return Optional.empty();
+    }
     return object instanceof AWSMachine machine
         ? UnsupportedMachine.in(machine.getSpec())
         : Unsupported.in((AWSCluster) object, Parts.NONE).map(Refusal::message);

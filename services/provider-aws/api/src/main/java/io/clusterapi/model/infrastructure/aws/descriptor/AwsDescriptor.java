@@ -52,6 +52,8 @@ public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, P
         new AWSMachineRules(),
         "AWSMachineTemplate",
         new AWSMachineTemplateRules(),
+        "AWSMachinePool",
+        new AWSMachinePoolRules(),
         "AWSClusterControllerIdentity",
         new AWSClusterControllerIdentityRules(),
         "AWSClusterRoleIdentity",
@@ -74,7 +76,9 @@ public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, P
   @Override
   public Map<String, String> definitionLabels(Kind kind) {
     Map<String, String> labels = new HashMap<>();
-    labels.put(Groups.CLUSTER + "/" + Groups.V1BETA1, Groups.V1BETA1 + "_" + Groups.V1BETA2);
+    labels.put(
+        Groups.CLUSTER + "/" + Groups.V1BETA1,
+        kind.serves(Groups.V1BETA1) ? Groups.V1BETA1 + "_" + Groups.V1BETA2 : Groups.V1BETA2);
     if (!kind.namespaced()) {
       labels.put(Groups.MOVE_HIERARCHY_LABEL, "");
     }

@@ -14,6 +14,7 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
 import java.util.List;
 
@@ -59,6 +60,19 @@ final class AwsKinds {
               .shortNames("awsmt")
               .status()
               .columns(AGE)
+              .build(),
+          entry(AWSMachinePool.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsmachinepools")
+              .shortNames("awsmp")
+              .onlyV1Beta2()
+              .specRequired()
+              .status()
+              .columns(
+                  column("Ready", "string", ".status.ready"),
+                  column("Replicas", "integer", ".status.replicas"),
+                  column("MinSize", "integer", ".spec.minSize"),
+                  column("MaxSize", "integer", ".spec.maxSize"),
+                  column("LaunchTemplate ID", "string", ".status.launchTemplateID"))
               .build(),
           entry(AWSClusterControllerIdentity.class, Groups.INFRASTRUCTURE, OWNER)
               .plural("awsclustercontrolleridentities")

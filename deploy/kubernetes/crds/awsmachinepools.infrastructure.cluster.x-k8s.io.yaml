@@ -1,0 +1,420 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    cluster.x-k8s.io/v1beta1: v1beta2
+  name: awsmachinepools.infrastructure.cluster.x-k8s.io
+spec:
+  group: infrastructure.cluster.x-k8s.io
+  names:
+    kind: AWSMachinePool
+    categories:
+      - cluster-api
+    listKind: AWSMachinePoolList
+    plural: awsmachinepools
+    shortNames:
+      - awsmp
+    singular: awsmachinepool
+  scope: Namespaced
+  versions:
+    - additionalPrinterColumns:
+        - jsonPath: .status.ready
+          name: Ready
+          type: string
+        - jsonPath: .status.replicas
+          name: Replicas
+          type: integer
+        - jsonPath: .spec.minSize
+          name: MinSize
+          type: integer
+        - jsonPath: .spec.maxSize
+          name: MaxSize
+          type: integer
+        - jsonPath: .status.launchTemplateID
+          name: LaunchTemplate ID
+          type: string
+      name: v1beta2
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                additionalTags:
+                  additionalProperties:
+                    type: string
+                  description: "Tags of the group, the launch template and new instances, besides those of the AWSCluster."
+                  type: object
+                availabilityZoneSubnetType:
+                  description: The subnets to use in these zones. Default private.
+                  enum:
+                    - public
+                    - private
+                    - all
+                  type: string
+                availabilityZones:
+                  description: "Zones of the instances. Default: the MachinePool's failure domains, else all zones of the cluster."
+                  items:
+                    type: string
+                  maxItems: 100
+                  type: array
+                awsLaunchTemplate:
+                  description: Configuration of the instances. A change replaces them.
+                  properties:
+                    additionalSecurityGroups:
+                      description: "Further security groups, by ID."
+                      items:
+                        properties:
+                          filters:
+                            description: Filters of the EC2 API that select the resource.
+                            items:
+                              properties:
+                                name:
+                                  description: Name of the filter.
+                                  type: string
+                                values:
+                                  description: Values of the filter.
+                                  items:
+                                    type: string
+                                  type: array
+                              required:
+                                - name
+                                - values
+                              type: object
+                            type: array
+                          id:
+                            description: ID of the resource.
+                            type: string
+                        type: object
+                      type: array
+                    ami:
+                      description: "The image. Default: the newest image of the Kubernetes version."
+                      properties:
+                        eksLookupType:
+                          description: Family of EKS images to look up in.
+                          enum:
+                            - AmazonLinux
+                            - AmazonLinuxGPU
+                            - AmazonLinux2023
+                            - AmazonLinux2023GPU
+                          type: string
+                        id:
+                          description: ID of the image; looked up when absent.
+                          type: string
+                      type: object
+                    iamInstanceProfile:
+                      description: Name of the IAM instance profile.
+                      type: string
+                    imageLookupBaseOS:
+                      description: Operating system in the image's name.
+                      type: string
+                    imageLookupFormat:
+                      description: "Pattern of the image's name, with {{.BaseOS}} and {{.K8sVersion}}."
+                      type: string
+                    imageLookupOrg:
+                      description: Account that owns the image.
+                      type: string
+                    instanceMetadataOptions:
+                      description: Options of the metadata service.
+                      properties:
+                        httpEndpoint:
+                          default: enabled
+                          description: Whether the service is enabled.
+                          enum:
+                            - enabled
+                            - disabled
+                          type: string
+                        httpProtocolIpv6:
+                          default: disabled
+                          description: Whether the service answers over IPv6.
+                          enum:
+                            - enabled
+                            - disabled
+                          type: string
+                        httpPutResponseHopLimit:
+                          default: 1
+                          description: "How many network hops an answer may take, 1 to 64."
+                          format: int64
+                          maximum: 64.0
+                          minimum: 1.0
+                          type: integer
+                        httpTokens:
+                          default: optional
+                          description: Whether a session token is required.
+                          enum:
+                            - optional
+                            - required
+                          type: string
+                        instanceMetadataTags:
+                          default: disabled
+                          description: Whether the service shows the instance's tags.
+                          enum:
+                            - enabled
+                            - disabled
+                          type: string
+                      type: object
+                    instanceType:
+                      description: "Type of the instances, such as m5.large."
+                      minLength: 2
+                      type: string
+                    name:
+                      description: "Has no effect: the launch template has the name of the group."
+                      type: string
+                    nonRootVolumes:
+                      description: Further volumes.
+                      items:
+                        properties:
+                          deviceName:
+                            description: "Device name, such as /dev/sdb; required for disks other than the root."
+                            type: string
+                          encrypted:
+                            description: Whether it is encrypted.
+                            type: boolean
+                          encryptionKey:
+                            description: KMS key; the account's default when absent.
+                            type: string
+                          iops:
+                            description: Operations per second; required for io1 and io2.
+                            format: int64
+                            type: integer
+                          size:
+                            description: Size in GiB; at least 8.
+                            format: int64
+                            minimum: 8.0
+                            type: integer
+                          throughput:
+                            description: Throughput in MiB/s; gp3 only.
+                            format: int64
+                            type: integer
+                          type:
+                            description: "Type of volume, such as gp3 or io2."
+                            type: string
+                        required:
+                          - size
+                        type: object
+                      type: array
+                    privateDnsName:
+                      description: The form of the instances' host names.
+                      properties:
+                        enableResourceNameDnsAAAARecord:
+                          description: Whether the resource name resolves to IPv6.
+                          type: boolean
+                        enableResourceNameDnsARecord:
+                          description: Whether the resource name resolves to IPv4.
+                          type: boolean
+                        hostnameType:
+                          description: Whether names derive from the IP address or the instance ID.
+                          enum:
+                            - ip-name
+                            - resource-name
+                          type: string
+                      type: object
+                    rootVolume:
+                      description: The root volume.
+                      properties:
+                        deviceName:
+                          description: "Device name, such as /dev/sdb; required for disks other than the root."
+                          type: string
+                        encrypted:
+                          description: Whether it is encrypted.
+                          type: boolean
+                        encryptionKey:
+                          description: KMS key; the account's default when absent.
+                          type: string
+                        iops:
+                          description: Operations per second; required for io1 and io2.
+                          format: int64
+                          type: integer
+                        size:
+                          description: Size in GiB; at least 8.
+                          format: int64
+                          minimum: 8.0
+                          type: integer
+                        throughput:
+                          description: Throughput in MiB/s; gp3 only.
+                          format: int64
+                          type: integer
+                        type:
+                          description: "Type of volume, such as gp3 or io2."
+                          type: string
+                      required:
+                        - size
+                      type: object
+                    spotMarketOptions:
+                      description: Requests spot instances.
+                      properties:
+                        maxPrice:
+                          description: Highest price per hour in US dollars; the on-demand price when absent.
+                          type: string
+                      type: object
+                    sshKeyName:
+                      description: "Name of the SSH key; empty for none. Default: the key of the AWSCluster."
+                      type: string
+                  required:
+                    - instanceType
+                  type: object
+                capacityRebalance:
+                  description: Only false is supported.
+                  type: boolean
+                defaultCoolDown:
+                  description: "Time between two scaling activities of simple scaling policies, such as 5m. Default 300s."
+                  type: string
+                defaultInstanceWarmup:
+                  description: "Time until a new instance counts in the group's metrics, such as 5m. Default 300s."
+                  type: string
+                maxSize:
+                  default: 1
+                  description: The most replicas. A rollout may add its surge.
+                  format: int32
+                  maximum: 1000.0
+                  minimum: 1.0
+                  type: integer
+                minSize:
+                  default: 1
+                  description: The fewest replicas.
+                  format: int32
+                  maximum: 1000.0
+                  minimum: 0.0
+                  type: integer
+                providerID:
+                  description: ARN of the group. The provider writes it.
+                  type: string
+                providerIDList:
+                  description: The providerIDs of the instances. The provider writes them.
+                  items:
+                    type: string
+                  type: array
+                refreshPreferences:
+                  description: Limits of a rollout.
+                  properties:
+                    disable:
+                      description: True keeps outdated instances until their Machines are deleted.
+                      type: boolean
+                    instanceWarmup:
+                      description: "Has no effect: a rollout waits until the new Machine is Available."
+                      format: int64
+                      type: integer
+                    maxHealthyPercentage:
+                      description: "The most instances in a rollout, in percent of the replicas. Default: one more than the replicas."
+                      format: int32
+                      maximum: 200.0
+                      minimum: 100.0
+                      type: integer
+                    minHealthyPercentage:
+                      description: The share of the replicas that stays available in a rollout. Default 100.
+                      format: int32
+                      maximum: 100.0
+                      minimum: 0.0
+                      type: integer
+                    strategy:
+                      description: Only Rolling exists.
+                      enum:
+                        - Rolling
+                      type: string
+                  type: object
+                subnets:
+                  description: "Subnets of the instances, by ID. They take precedence over zones."
+                  items:
+                    properties:
+                      filters:
+                        description: Filters of the EC2 API that select the resource.
+                        items:
+                          properties:
+                            name:
+                              description: Name of the filter.
+                              type: string
+                            values:
+                              description: Values of the filter.
+                              items:
+                                type: string
+                              type: array
+                          required:
+                            - name
+                            - values
+                          type: object
+                        type: array
+                      id:
+                        description: ID of the resource.
+                        type: string
+                    type: object
+                  maxItems: 100
+                  type: array
+              required:
+                - awsLaunchTemplate
+              type: object
+            status:
+              properties:
+                conditions:
+                  description: "Conditions of the object, one for each type."
+                  items:
+                    properties:
+                      lastTransitionTime:
+                        description: Time of the last change of status.
+                        format: date-time
+                        type: string
+                      message:
+                        description: Description of the cause.
+                        maxLength: 10240
+                        minLength: 1
+                        type: string
+                      reason:
+                        description: Code of the cause.
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                      severity:
+                        description: "Error, Warning or Info when the status is False; otherwise absent."
+                        maxLength: 32
+                        type: string
+                      status:
+                        description: "True, False or Unknown."
+                        type: string
+                      type:
+                        description: Type of the condition.
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                    required:
+                      - lastTransitionTime
+                      - status
+                      - type
+                    type: object
+                  type: array
+                instances:
+                  description: The instances of the group.
+                  items:
+                    properties:
+                      instanceID:
+                        description: ID of the instance.
+                        type: string
+                      version:
+                        description: Kubernetes version that it was started for.
+                        type: string
+                    type: object
+                  type: array
+                launchTemplateID:
+                  description: ID of the launch template.
+                  type: string
+                launchTemplateVersion:
+                  description: The version of the launch template that new instances get.
+                  type: string
+                ready:
+                  description: The group exists.
+                  type: boolean
+                replicas:
+                  description: Number of instances.
+                  format: int32
+                  type: integer
+              type: object
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+          required:
+            - spec
+          type: object
+      served: true
+      storage: true
+      subresources:
+        status: {}

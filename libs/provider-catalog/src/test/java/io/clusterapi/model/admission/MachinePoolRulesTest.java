@@ -1,0 +1,54 @@
+package io.clusterapi.model.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MachinePoolRulesTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "MachinePool | spec.replicas | 1001 | must be at most 1000",
+        "MachinePool | spec.replicas | -1 | must be at least 0",
+        "MachinePool | spec.template.spec.clusterName | other | must be the same",
+        "MachinePool | spec.template.spec.infrastructureRef.kind | AWSMachineTemplate | must not be a template",
+        "MachinePool | spec.template.spec.bootstrap.configRef.kind | KubeadmConfigTemplate | must not be a template",
+        "AWSMachinePool | spec.minSize | 2 | must be at most spec.maxSize, which is 1",
+        "AWSMachinePool | spec.defaultCoolDown | soon | must be a duration",
+        "AWSMachinePool | spec.mixedInstancesPolicy | {} | spec.mixedInstancesPolicy: Forbidden: not supported",
+        "AWSMachinePool | spec.awsLaunchTemplate.rootVolume | {size: 20, type: io1} | spec.awsLaunchTemplate.rootVolume.iops"
+      })
+  void aWrongFieldIsRefused(String kind, String path, String value, String message) {
+    assertThat(Objects.refusals(Objects.with(kind, path, value)))
+        .singleElement()
+        .asString()
+        .contains(message);
+  }
+
+  @Test
+  void theInfrastructurePoolCannotBeExchanged() {
+    assertThat(
+            Objects.refusals(
+                Objects.valid("MachinePool"),
+                Objects.with("MachinePool", "spec.template.spec.infrastructureRef.name", "other")))
+        .singleElement()
+        .asString()
+        .contains("field is immutable, stored is AWSMachinePool mp1");
+  }
+
+  @Test
+  void aManifestWithoutReplicasKeepsTheSizeThatAnAutoscalerChose() {
+    ObjectNode declared =
+        Objects.with(
+            "MachinePool",
+            "metadata.annotations",
+            "{cluster.x-k8s.io/replicas-managed-by: autoscaler}");
+    ObjectNode stored = Objects.create(Objects.with(declared, "spec.replicas", "7")).object();
+
+    assertThat(Objects.update(stored, declared).object().at("/spec/replicas").asInt()).isEqualTo(7);
+  }
+}

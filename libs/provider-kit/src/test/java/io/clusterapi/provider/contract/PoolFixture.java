@@ -1,0 +1,19 @@
+package io.clusterapi.provider.contract;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+
+/** The provider-specific part of the contracts for pools. */
+public interface PoolFixture extends ProviderFixture {
+  /** A new infrastructure pool for up to three instances. */
+  HasMetadata declarePool(String name);
+
+  /** The calls, {@code service:Action}, that create the pool's parts. */
+  List<String> creatingCalls();
+
+  /** The call that changes the group's size. */
+  String resizingCall();
+
+  /** The call that ends a released instance. */
+  String releasingCall();
+}

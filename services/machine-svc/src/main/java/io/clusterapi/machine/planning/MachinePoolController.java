@@ -1,0 +1,183 @@
+package io.clusterapi.machine.planning;
+
+import io.clusterapi.events.BootstrapObserved;
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.ClusterObserved;
+import io.clusterapi.events.ControlPlaneDesired;
+import io.clusterapi.events.PoolInstance;
+import io.clusterapi.events.PoolInstancesObserved;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.core.MachinePoolSpec;
+import io.clusterapi.model.core.MachinePoolStatus;
+import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.planning.Note;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Plans a MachinePool. The cloud starts the instances, and each becomes a Machine. An instance
+ * leaves by the deletion of its Machine, so its Node is drained first.
+ */
+public final class MachinePoolController implements Controller<MachinePool> {
+  @Override
+  public Class<MachinePool> type() {
+    return MachinePool.class;
+  }
+
+  @Override
+  public boolean isAffectedBy(MachinePool pool, Object change) {
+    MachineSpec template = pool.getSpec().template.spec;
+    if (change instanceof Machine machine) {
+      return MachineController.isControlPlane(machine)
+          || PoolMachines.refersTo(machine, template.infrastructureRef);
+    }
+    if (change instanceof PoolInstancesObserved report) {
+      return report.getMeta().getName().equals(template.infrastructureRef.name);
+    }
+    if (change instanceof BootstrapObserved bootstrap) {
+      return template.bootstrap.configRef != null
+          && bootstrap.getMeta().getName().equals(template.bootstrap.configRef.name);
+    }
+    return change instanceof ClusterDesired
+        || change instanceof ClusterObserved
+        || change instanceof ControlPlaneDesired
+        || change instanceof Gone;
+  }
+
+  @Override
+  public ResourcePlan<MachinePool> plan(MachinePool pool, ClusterSnapshot snapshot) {
+    PoolScope scope = new PoolScope(pool, snapshot);
+    Optional<ClusterSummary> cluster = ClusterSummary.of(snapshot);
+    if (pool.getStatus() == null) {
+      pool.setStatus(new MachinePoolStatus());
+    }
+    if (!Objects.isDeleting(pool)) {
+      Objects.addFinalizer(pool, Labels.MACHINEPOOL_FINALIZER);
+      Objects.setLabel(pool, Labels.CLUSTER, pool.getSpec().clusterName);
+    }
+    if (cluster.isPresent() && cluster.get().pauses(pool)) {
+      PoolConditions.setPaused(scope);
+      return scope.build();
+    }
+    List<Machine> machines = PoolMachines.claim(scope);
+    List<String> blocked = List.of();
+    if (Objects.isDeleting(pool)) {
+      delete(machines, scope);
+    } else if (cluster.isPresent()) {
+      Objects.ensureClusterOwner(pool, pool.getSpec().clusterName, cluster.get().uid());
+      if (cluster.get().removesWorkers()) {
+        scope.effect(
+            new Effect.Delete(
+                pool, new Note(MachineReason.ClusterDeleting, "the Cluster is being deleted")));
+      } else if (!cluster.get().deleting()) {
+        blocked = maintain(machines, scope);
+      }
+    }
+    PoolConditions.updateStatus(scope, machines, blocked);
+    return scope.build();
+  }
+
+  /**
+   * @return why missing instances are not requested yet
+   */
+  private static List<String> maintain(List<Machine> machines, PoolScope scope) {
+    List<String> failing =
+        PreflightChecks.failing(PoolMachines.asSet(scope.object()), scope.snapshot());
+    updateLaunch(failing.isEmpty(), scope);
+    followGroup(scope);
+    List<Machine> listed = PoolMachines.followInstances(machines, scope);
+    List<String> blocked = new PoolScaling(scope, machines, listed, failing).plan();
+    PoolRequests.publish(scope, machines, false);
+    return blocked;
+  }
+
+  /**
+   * A new version waits for the control plane, and then for its bootstrap data. Until then the
+   * cloud starts instances of the previous version. The first launch also waits for the provider's
+   * report, so a pool without a report has nothing in the cloud.
+   */
+  private static void updateLaunch(boolean mayStart, PoolScope scope) {
+    if (mayStart || scope.memory().version() == null) {
+      String declared = scope.template().version;
+      scope.remember(scope.memory().withVersion(declared == null ? "" : declared));
+    }
+    Optional<PoolMemory.Launch> launch = currentLaunch(scope);
+
+    if (scope.memory().launch() != null || (mayStart && scope.report().isPresent())) {
+      launch.ifPresent(ready -> scope.remember(scope.memory().withLaunch(ready)));
+    }
+  }
+
+  private static Optional<PoolMemory.Launch> currentLaunch(PoolScope scope) {
+    String version = scope.memory().version();
+    MachineSpec.Bootstrap declared = scope.template().bootstrap;
+    if (declared.configRef == null) {
+      return Optional.ofNullable(declared.dataSecretName)
+          .map(secret -> new PoolMemory.Launch(version, secret, secret));
+    }
+    return scope
+        .bootstrap()
+        .filter(BootstrapObserved::getDataSecretCreated)
+        .filter(
+            data ->
+                version.equals(
+                    data.getMeta().getAnnotations().getOrDefault(PoolBootstrap.VERSION, version)))
+        .map(
+            data ->
+                new PoolMemory.Launch(
+                    version,
+                    data.getDataSecretName(),
+                    data.getMeta()
+                        .getAnnotations()
+                        .getOrDefault(PoolBootstrap.REVISION, data.getDataSecretName())));
+  }
+
+  /** Writes the group's instances into the spec, and its size if an autoscaler owns that. */
+  private static void followGroup(PoolScope scope) {
+    MachinePoolSpec spec = scope.object().getSpec();
+    scope
+        .group()
+        .ifPresent(
+            group -> {
+              spec.providerIDList =
+                  group.getInstances().isEmpty()
+                      ? null
+                      : group.getInstances().stream()
+                          .map(PoolInstance::getProviderId)
+                          .sorted()
+                          .toList();
+              if (scope.isAutoscaled() && !group.getCapacity().equals(spec.replicas)) {
+                scope.because(
+                    Note.of(
+                        MachineReason.Autoscaled,
+                        "the group's size in the cloud is %d",
+                        group.getCapacity()));
+                spec.replicas = group.getCapacity();
+              }
+            });
+  }
+
+  /**
+   * Drains all Nodes, then deletes the group as a whole. So the deletion also ends if the provider
+   * cannot change the group.
+   */
+  private static void delete(List<Machine> machines, PoolScope scope) {
+    machines.forEach(
+        machine ->
+            PoolMachines.delete(
+                machine,
+                new Note(MachineReason.OwnerDeleting, "its MachinePool is being deleted"),
+                scope));
+    if (machines.isEmpty() && scope.report().isEmpty() && scope.bootstrap().isEmpty()) {
+      Objects.removeFinalizer(scope.object(), Labels.MACHINEPOOL_FINALIZER);
+      return;
+    }
+    PoolRequests.publish(scope, machines, machines.stream().allMatch(PoolMachines::isReleased));
+  }
+}

@@ -1,0 +1,240 @@
+package io.clusterapi.machine.planning;
+
+import io.clusterapi.events.PoolInstance;
+import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.ContractVersionedObjectReference;
+import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.core.MachineSetSpec;
+import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.core.TemplateMetadata;
+import io.clusterapi.planning.ChildNames;
+import io.clusterapi.planning.Note;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Keeps one Machine for each instance of a pool. Its infrastructureRef names the infrastructure
+ * pool.
+ */
+final class PoolMachines {
+  /**
+   * A cloud's list may be stale, and the deletion of a Machine ends its instance. So an instance
+   * must be missing for this long.
+   */
+  static final Duration MISSING_GRACE = Duration.ofSeconds(90);
+
+  /**
+   * The usual five characters would be equal for two of a thousand instances in one of 30 pools.
+   */
+  private static final int SUFFIX = 10;
+
+  private PoolMachines() {}
+
+  /** Whether a pool controls the Machine. */
+  static boolean isOfPool(Machine machine) {
+    return Objects.controller(machine)
+        .filter(owner -> owner.getKind().equals("MachinePool"))
+        .isPresent();
+  }
+
+  static boolean refersTo(Machine machine, ContractVersionedObjectReference infrastructure) {
+    ContractVersionedObjectReference own = machine.getSpec().infrastructureRef;
+    return own.kind.equals(infrastructure.kind) && own.name.equals(infrastructure.name);
+  }
+
+  /** Whether the Machine's deletion has passed the drain and the hooks. */
+  static boolean isReleased(Machine machine) {
+    return Conditions.reason(MachineConditions.conditions(machine), "Deleting")
+        .equals(MachineReason.WaitingForInfrastructureDeletion.name());
+  }
+
+  /**
+   * Returns the pool's Machines, which follow its template. It adopts those that have lost their
+   * owner.
+   */
+  static List<Machine> claim(PoolScope scope) {
+    MachinePool pool = scope.object();
+    InPlaceChanges changes =
+        InPlaceChanges.of(asSet(pool), fresh(scope), scope.memory().handedDown());
+    scope.remember(scope.memory().withHandedDown(changes.keys()));
+    List<Machine> machines = new ArrayList<>();
+    for (Machine machine : scope.snapshot().all(Machine.class)) {
+      if (Objects.isControlledBy(machine, pool)) {
+        machines.add(changes.isAppliedTo(machine) ? machine : update(machine, changes, scope));
+      } else if (isAdoptable(machine, scope)) {
+        Machine adopted = Adoption.adoptedCopy(machine, pool, Machine.class);
+        scope.effect(
+            new Effect.Update(
+                adopted,
+                Note.of(
+                    MachineReason.Adopted,
+                    "MachinePool %s adopts the Machine of its instance",
+                    scope.name())));
+        machines.add(adopted);
+      }
+    }
+    return machines;
+  }
+
+  private static Machine update(Machine machine, InPlaceChanges changes, PoolScope scope) {
+    Machine next = Mapper.copy(machine, Machine.class);
+    changes.applyTo(next);
+    scope.effect(
+        new Effect.Update(
+            next,
+            Note.of(
+                MachineReason.TemplateChanged,
+                "updated in place from MachinePool %s",
+                scope.name())));
+    return next;
+  }
+
+  private static boolean isAdoptable(Machine machine, PoolScope scope) {
+    return refersTo(machine, scope.template().infrastructureRef)
+        && machine.getSpec().providerID != null
+        && Objects.controller(machine).isEmpty()
+        && !Objects.isDeleting(machine)
+        && !Objects.isDeleting(scope.object())
+        && scope.report().isPresent();
+  }
+
+  /**
+   * Creates the Machines of new instances, and deletes those of ended instances.
+   *
+   * @return the existing Machines that stay and whose instances are listed
+   */
+  static List<Machine> followInstances(List<Machine> machines, PoolScope scope) {
+    if (scope.group().isEmpty()) {
+      return List.of();
+    }
+    Map<String, PoolInstance> withoutMachine = new TreeMap<>();
+    scope
+        .group()
+        .get()
+        .getInstances()
+        .forEach(instance -> withoutMachine.put(instance.getProviderId(), instance));
+    List<Machine> listed = new ArrayList<>();
+    Map<String, Long> missingSince = new TreeMap<>();
+    for (Machine machine : machines) {
+      String id = String.valueOf(machine.getSpec().providerID);
+      PoolInstance instance = withoutMachine.remove(id);
+      if (Objects.isDeleting(machine)) {
+        continue;
+      }
+      if (instance == null
+          ? isMissingForGood(id, missingSince, scope)
+          : instance.getTerminating()) {
+        delete(
+            machine,
+            Note.of(MachineReason.InstanceEnded, "instance %s has left the group", id),
+            scope);
+      } else if (instance != null) {
+        listed.add(machine);
+      }
+    }
+    scope.remember(scope.memory().withMissingSince(missingSince));
+    withoutMachine.values().stream()
+        .filter(instance -> !instance.getTerminating())
+        .forEach(
+            instance ->
+                scope.effect(
+                    new Effect.Create(
+                        machine(instance, scope),
+                        Note.of(
+                            MachineReason.InstanceStarted,
+                            "MachinePool %s has the new instance %s",
+                            scope.name(),
+                            instance.getProviderId()))));
+    return listed;
+  }
+
+  private static boolean isMissingForGood(
+      String id, Map<String, Long> missingSince, PoolScope scope) {
+    long now = scope.now().toEpochMilli();
+    // A later time means that the clock was set back.
+    long since = Math.min(now, scope.memory().missingSince().getOrDefault(id, now));
+    missingSince.put(id, since);
+    Instant due = Instant.ofEpochMilli(since).plus(MISSING_GRACE);
+    if (scope.now().isBefore(due)) {
+      scope.wakeAt(due);
+      return false;
+    }
+    return true;
+  }
+
+  static void delete(Machine machine, Note because, PoolScope scope) {
+    if (!Objects.isDeleting(machine)) {
+      scope.effect(new Effect.Delete(machine, because));
+    }
+  }
+
+  private static Machine machine(PoolInstance instance, PoolScope scope) {
+    String id = instance.getProviderId();
+    Machine machine = fresh(scope);
+    machine.getMetadata().setName(ChildNames.child(scope.name(), SUFFIX, scope.uid(), id));
+    MachineSpec spec = machine.getSpec();
+    spec.providerID = id;
+    spec.version = instance.getVersion().isEmpty() ? null : instance.getVersion();
+    spec.failureDomain = instance.getFailureDomain().isEmpty() ? null : instance.getFailureDomain();
+    return machine;
+  }
+
+  /** A Machine of the pool's template, without a name and an instance. */
+  private static Machine fresh(PoolScope scope) {
+    MachinePool pool = scope.object();
+    TemplateMetadata metadata = pool.getSpec().template.metadata;
+    Map<String, String> labels =
+        new HashMap<>(metadata == null || metadata.labels == null ? Map.of() : metadata.labels);
+    labels.put(Labels.CLUSTER, pool.getSpec().clusterName);
+    labels.put(Labels.POOL, LabelValues.of(scope.name()));
+    labels.remove(Labels.CONTROL_PLANE);
+    MachineSpec spec = Mapper.value(Mapper.valueToTree(scope.template()), MachineSpec.class);
+    // The bootstrap data is the pool's. No Machine may discard it.
+    spec.bootstrap = new MachineSpec.Bootstrap();
+    spec.bootstrap.dataSecretName = "";
+    if (spec.deletion == null) {
+      spec.deletion = new MachineSpec.Deletion();
+    }
+    if (spec.deletion.nodeDeletionTimeoutSeconds == null) {
+      spec.deletion.nodeDeletionTimeoutSeconds = 10;
+    }
+    Machine machine = new Machine();
+    machine.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace(pool.getMetadata().getNamespace())
+            .withLabels(labels)
+            .withAnnotations(
+                new HashMap<>(
+                    metadata == null || metadata.annotations == null
+                        ? Map.of()
+                        : metadata.annotations))
+            .withFinalizers(Labels.MACHINE_FINALIZER)
+            .withOwnerReferences(Objects.controllerReference(pool))
+            .build());
+    machine.setSpec(spec);
+    return machine;
+  }
+
+  /**
+   * The pool's metadata and template as a MachineSet, for the rules that both kinds share. It is
+   * never stored.
+   */
+  static MachineSet asSet(MachinePool pool) {
+    MachineSet set = new MachineSet();
+    set.setMetadata(pool.getMetadata());
+    set.setSpec(new MachineSetSpec());
+    set.getSpec().clusterName = pool.getSpec().clusterName;
+    set.getSpec().template = pool.getSpec().template;
+    return set;
+  }
+}

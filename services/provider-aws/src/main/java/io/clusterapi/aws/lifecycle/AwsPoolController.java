@@ -1,0 +1,202 @@
+package io.clusterapi.aws.lifecycle;
+
+import io.clusterapi.aws.planning.AwsNames;
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.aws.planning.PoolParams;
+import io.clusterapi.aws.planning.PoolParts;
+import io.clusterapi.events.Address;
+import io.clusterapi.events.PoolInstance;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolStatus;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.provider.lifecycle.InfraClusterController;
+import io.clusterapi.provider.lifecycle.InfraPoolController;
+import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
+import io.clusterapi.provider.lifecycle.V1Beta1Conditions.Severity;
+import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import io.fabric8.kubernetes.model.annotation.Group;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keeps the Auto Scaling group of a MachinePool. */
+public final class AwsPoolController extends InfraPoolController<AWSMachinePool, AWSCluster> {
+  private static final String GROUP_READY = "ASGReady";
+
+  @Override
+  public Class<AWSMachinePool> type() {
+    return AWSMachinePool.class;
+  }
+
+  @Override
+  protected String finalizer() {
+    return "awsmachinepool.infrastructure.cluster.x-k8s.io";
+  }
+
+  @Override
+  protected Class<AWSCluster> clusterType() {
+    return AWSCluster.class;
+  }
+
+  @Override
+  protected Account account(AWSCluster cluster, ClusterSnapshot snapshot) {
+    return AwsClusterController.accountOf(cluster);
+  }
+
+  /** An existing group keeps its subnets when a zone is wrong, so that it still scales. */
+  @Override
+  protected Optional<String> refusal(
+      AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts, ClusterSnapshot snapshot) {
+    return PrincipalUsage.refusal(context.cluster(), snapshot)
+        .map(InfraClusterController.Refusal::message)
+        .or(() -> parts.empty() ? new PoolParts(pool, context).unknownZone() : Optional.empty());
+  }
+
+  @Override
+  protected DesiredParts desired(
+      AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
+    return new PoolParts(pool, context).desired();
+  }
+
+  @Override
+  protected Optional<String> problem(
+      AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
+    return new PoolParts(pool, context)
+        .unknownZone()
+        .or(() -> state(parts).map(PoolParams.GroupState::problem));
+  }
+
+  @Override
+  protected Limits limits(AWSMachinePool pool, int replicas) {
+    AWSMachinePoolSpec spec = pool.getSpec();
+    AWSMachinePoolSpec.RefreshPreferences refresh =
+        spec.refreshPreferences == null
+            ? new AWSMachinePoolSpec.RefreshPreferences()
+            : spec.refreshPreferences;
+    if (Boolean.TRUE.equals(refresh.disable)) {
+      return new Limits(PoolParts.minSize(spec), PoolParts.maxSize(spec), 0, 0, false);
+    }
+    int unavailable =
+        refresh.minHealthyPercentage == null
+            ? 0
+            : replicas * (100 - refresh.minHealthyPercentage) / 100;
+    int surge =
+        refresh.maxHealthyPercentage == null
+            ? 1
+            : replicas * (refresh.maxHealthyPercentage - 100) / 100;
+    // As in an instance refresh, limits that allow nothing still replace one instance at a time.
+    return new Limits(
+        PoolParts.minSize(spec),
+        PoolParts.maxSize(spec),
+        surge + unavailable == 0 ? 1 : surge,
+        unavailable,
+        false);
+  }
+
+  @Override
+  protected Optional<Group> group(Parts parts) {
+    // While a new version is being written, instances of both revisions may start.
+    Set<String> current = new HashSet<>();
+    parts
+        .part(PartKinds.KEY_LAUNCH_TEMPLATE)
+        .filter(PartState::ready)
+        .ifPresent(
+            template -> {
+              current.add(template.attribute(PoolParams.REVISION));
+              PoolParams.read(template.parameters(), PoolParams.LaunchTemplate.class)
+                  .ifPresent(wanted -> current.add(wanted.revision()));
+            });
+    return state(parts)
+        .map(
+            state ->
+                new Group(
+                    state.capacity(),
+                    state.members().stream().map(member -> instance(member, current)).toList()));
+  }
+
+  private static Optional<PoolParams.GroupState> state(Parts parts) {
+    return parts
+        .part(PartKinds.KEY_SCALING_GROUP)
+        .flatMap(
+            group ->
+                PoolParams.read(group.attribute(PoolParams.STATE), PoolParams.GroupState.class));
+  }
+
+  /**
+   * @param current the revisions that are up to date; empty without a launch template
+   */
+  private static PoolInstance instance(PoolParams.Member member, Set<String> current) {
+    return PoolInstance.newBuilder()
+        .setProviderId(AwsNames.providerId(member.zone(), member.id()))
+        .setVersion(member.version())
+        .setFailureDomain(member.zone())
+        .setAddresses(
+            member.addresses().entrySet().stream()
+                .map(
+                    address ->
+                        Address.newBuilder()
+                            .setType(address.getKey())
+                            .setAddress(address.getValue())
+                            .build())
+                .toList())
+        .setState(member.state())
+        .setRunning(member.state().equals("running"))
+        .setTerminating(member.terminating())
+        .setOutdated(!current.isEmpty() && !current.contains(member.revision()))
+        .build();
+  }
+
+  @Override
+  protected void report(
+      AWSMachinePool pool, Parts parts, Optional<Obstacle> obstacle, Instant now) {
+    if (pool.getStatus() == null) {
+      pool.setStatus(new AWSMachinePoolStatus());
+    }
+    AWSMachinePoolStatus status = pool.getStatus();
+    parts
+        .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
+        .ifPresent(
+            template -> {
+              status.launchTemplateID = template.id();
+              status.launchTemplateVersion = template.attribute(PoolParams.VERSION);
+            });
+    state(parts)
+        .ifPresent(
+            state -> {
+              pool.getSpec().providerID = state.arn();
+              pool.getSpec().providerIDList =
+                  state.members().stream()
+                      .map(member -> AwsNames.providerId(member.zone(), member.id()))
+                      .sorted()
+                      .toList();
+              status.ready = true;
+              status.replicas = state.members().size();
+              status.instances = state.members().stream().map(AwsPoolController::status).toList();
+            });
+    V1Beta1Conditions conditions = new V1Beta1Conditions(status.conditions, now);
+    obstacle.ifPresentOrElse(
+        found ->
+            conditions.isFalse(
+                GROUP_READY,
+                found.failure() ? Severity.Warning : Severity.Info,
+                found.reason(),
+                found.message()),
+        () -> conditions.isTrue(GROUP_READY));
+    status.conditions = conditions.summarize(List.of(GROUP_READY)).list();
+  }
+
+  private static AWSMachinePoolStatus.InstanceStatus status(PoolParams.Member member) {
+    AWSMachinePoolStatus.InstanceStatus status = new AWSMachinePoolStatus.InstanceStatus();
+    status.instanceID = member.id();
+    status.version = member.version();
+    return status;
+  }
+}

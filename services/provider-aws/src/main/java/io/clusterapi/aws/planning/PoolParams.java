@@ -1,0 +1,99 @@
+package io.clusterapi.aws.planning;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.clusterapi.model.Mapper;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Parameters and attributes of the parts of a pool. They are stored as JSON. */
+public final class PoolParams {
+  /** Attribute of the launch template: the revision of its latest version. */
+  public static final String REVISION = "revision";
+
+  /** Attribute of the launch template: the number of its latest version. */
+  public static final String VERSION = "version";
+
+  /** Attribute of the group: a {@link GroupState} as JSON. */
+  public static final String STATE = "state";
+
+  private PoolParams() {}
+
+  /**
+   * @param revision a hash of the settings and of the bootstrap data without its token
+   * @param secret has the bootstrap data; empty for none
+   * @param instanceTags tags of instances and their volumes
+   */
+  public record LaunchTemplate(
+      String name,
+      String revision,
+      Settings settings,
+      String secret,
+      Map<String, String> tags,
+      Map<String, String> instanceTags) {}
+
+  /**
+   * A change of these settings replaces the instances. So a new component must be null unless the
+   * user sets it.
+   *
+   * @param image key of the image's part
+   */
+  public record Settings(
+      String image,
+      String type,
+      List<String> securityGroups,
+      String keyName,
+      String profile,
+      Params.Metadata metadata,
+      Params.Disk rootDisk,
+      List<Params.Disk> disks,
+      Params.Spot spot,
+      Params.PrivateName privateName) {}
+
+  /**
+   * @param autoscaled whether the capacity applies only to a new group
+   * @param subnets empty to keep the present ones
+   * @param released providerIDs of the instances to terminate
+   */
+  public record ScalingGroup(
+      String name,
+      int minSize,
+      int maxSize,
+      int capacity,
+      boolean autoscaled,
+      List<String> subnets,
+      int coolDown,
+      int warmup,
+      List<String> released,
+      Map<String, String> tags) {}
+
+  /**
+   * @param problem why the last launch failed, while instances are missing; else null
+   */
+  public record GroupState(String arn, int capacity, List<Member> members, String problem) {}
+
+  /**
+   * An instance of a group.
+   *
+   * @param state EC2's word for it
+   * @param terminating whether the group is ending it
+   * @param addresses by type of address
+   */
+  public record Member(
+      String id,
+      String zone,
+      String state,
+      boolean terminating,
+      String revision,
+      String version,
+      Map<String, String> addresses) {}
+
+  /** Reads stored parameters or an attribute; empty if the text is empty. */
+  public static <T> Optional<T> read(String json, Class<T> type) {
+    try {
+      return json.isEmpty() ? Optional.empty() : Optional.of(Mapper.json().readValue(json, type));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a stored " + type.getSimpleName() + " is unreadable", e);
+    }
+  }
+}

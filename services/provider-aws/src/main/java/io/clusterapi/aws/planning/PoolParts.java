@@ -1,0 +1,237 @@
+package io.clusterapi.aws.planning;
+
+import io.clusterapi.events.PoolInstancesDesired;
+import io.clusterapi.events.PoolLaunch;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
+import io.clusterapi.model.infrastructure.aws.AWSResourceReference;
+import io.clusterapi.planning.ChildNames;
+import io.clusterapi.provider.lifecycle.InfraPoolController;
+import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The parts of one pool: image, launch template and Auto Scaling group. */
+public final class PoolParts {
+  private static final String ROLE = "node";
+  private static final int DEFAULT_SECONDS = 300;
+
+  private final AWSMachinePoolSpec spec;
+  private final AWSClusterSpec cluster;
+  private final Parts clusterParts;
+  private final PoolInstancesDesired request;
+  private final AwsTags tags;
+
+  /**
+   * Of the group and the launch template. Pools of one name in two namespaces may share an account.
+   */
+  private final String name;
+
+  public PoolParts(AWSMachinePool pool, InfraPoolController.PoolContext<AWSCluster> context) {
+    this.spec = pool.getSpec();
+    this.cluster = context.cluster().getSpec();
+    this.clusterParts = context.clusterParts();
+    this.request = context.request();
+    String uid = pool.getMetadata().getUid();
+    this.name = ChildNames.child(pool.getMetadata().getName(), 10, uid, "");
+    Map<String, String> additional =
+        new TreeMap<>(cluster.additionalTags == null ? Map.of() : cluster.additionalTags);
+    additional.putAll(spec.additionalTags == null ? Map.of() : spec.additionalTags);
+    this.tags = new AwsTags(context.clusterName(), uid, additional);
+  }
+
+  public DesiredParts desired() {
+    PartSpec image = image();
+    return DesiredParts.all(
+        List.of(
+            image,
+            PartSpec.of(
+                    PartKinds.KEY_LAUNCH_TEMPLATE, PartKinds.LAUNCH_TEMPLATE, template(image.key()))
+                .after(image.key())
+                .watched(),
+            PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group())
+                .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
+                .watched()));
+  }
+
+  /**
+   * The image is looked up once for each declaration, so a newly published image replaces nothing.
+   */
+  private PartSpec image() {
+    AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
+    Params.Image image =
+        MachineParts.lookUp(
+            declared.ami,
+            declared.imageLookupOrg,
+            declared.imageLookupFormat,
+            declared.imageLookupBaseOS,
+            declared.instanceType,
+            request.getLaunch().getVersion(),
+            cluster);
+    return PartSpec.of(PartKinds.KEY_IMAGE + "-" + hash(image, ""), PartKinds.IMAGE, image)
+        .lookedUp();
+  }
+
+  private PoolParams.LaunchTemplate template(String image) {
+    AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
+    List<String> groups =
+        Stream.concat(
+                Stream.of(SecurityRules.NODE, SecurityRules.LB)
+                    .flatMap(role -> clusterParts.id(PartKinds.group(role)).stream()),
+                ids(declared.additionalSecurityGroups).stream())
+            .toList();
+    String key =
+        declared.sshKeyName != null
+            ? declared.sshKeyName
+            : cluster.sshKeyName != null ? cluster.sshKeyName : "default";
+    PoolParams.Settings settings =
+        new PoolParams.Settings(
+            image,
+            declared.instanceType,
+            groups,
+            key,
+            declared.iamInstanceProfile,
+            MachineParts.metadata(declared.instanceMetadataOptions),
+            MachineParts.disk(declared.rootVolume),
+            declared.nonRootVolumes == null
+                ? List.of()
+                : declared.nonRootVolumes.stream().map(MachineParts::disk).toList(),
+            declared.spotMarketOptions == null
+                ? null
+                : new Params.Spot(declared.spotMarketOptions.maxPrice),
+            LaunchOptions.privateName(declared.privateDnsName));
+    PoolLaunch launch = request.getLaunch();
+    String revision = hash(settings, launch.getBootstrapRevision());
+    Map<String, String> instanceTags = tags.of("", ROLE, name, tags.kubernetesCluster());
+    // An instance is no part: the group has many.
+    instanceTags.remove(AwsTags.PART);
+    instanceTags.put(AwsTags.REVISION, revision);
+    instanceTags.put(AwsTags.VERSION, launch.getVersion());
+    return new PoolParams.LaunchTemplate(
+        name,
+        revision,
+        settings,
+        launch.getDataSecretName(),
+        tags.of(PartKinds.KEY_LAUNCH_TEMPLATE, ROLE, name),
+        instanceTags);
+  }
+
+  /**
+   * machine-svc keeps the replicas within the limits, but a surge or a first batch may leave them.
+   */
+  private PoolParams.ScalingGroup group() {
+    int capacity = request.getCapacity();
+    boolean autoscaled = request.getAutoscaled();
+    int min = minSize(spec);
+    int max = maxSize(spec);
+    return new PoolParams.ScalingGroup(
+        name,
+        autoscaled ? min : Math.min(min, capacity),
+        autoscaled ? max : Math.max(max, capacity),
+        autoscaled ? Math.max(min, Math.min(max, capacity)) : capacity,
+        autoscaled,
+        unknownZone().isPresent() ? List.of() : subnets(),
+        seconds(spec.defaultCoolDown),
+        seconds(spec.defaultInstanceWarmup),
+        request.getReleased(),
+        tags.of(PartKinds.KEY_SCALING_GROUP, ROLE, name, tags.kubernetesCluster()));
+  }
+
+  public static int minSize(AWSMachinePoolSpec spec) {
+    return spec.minSize == null ? 1 : spec.minSize;
+  }
+
+  public static int maxSize(AWSMachinePoolSpec spec) {
+    return spec.maxSize == null ? 1 : spec.maxSize;
+  }
+
+  /** Why the pool has no subnet, or none in one of its zones; empty if it has them. */
+  public Optional<String> unknownZone() {
+    if (!ids(spec.subnets).isEmpty()) {
+      return Optional.empty();
+    }
+    String type =
+        spec.availabilityZoneSubnetType == null ? "private" : spec.availabilityZoneSubnetType;
+    String field =
+        declaresZones() ? "spec.availabilityZones" : "spec.failureDomains of the MachinePool";
+    return zones().stream()
+        .filter(zone -> subnetsIn(zone).isEmpty())
+        .findFirst()
+        .map(
+            zone ->
+                "%s: the cluster has no subnet of type %s in %s: name a failure domain of the AWSCluster"
+                    .formatted(field, type, zone))
+        .or(
+            () ->
+                subnets().isEmpty()
+                    ? Optional.of(
+                        "spec.availabilityZoneSubnetType: the cluster has no subnet of type %s: choose another type"
+                            .formatted(type))
+                    : Optional.empty());
+  }
+
+  private boolean declaresZones() {
+    return spec.availabilityZones != null && !spec.availabilityZones.isEmpty();
+  }
+
+  private List<String> zones() {
+    return declaresZones() ? spec.availabilityZones : request.getFailureDomains();
+  }
+
+  private List<String> subnets() {
+    List<String> ids =
+        !ids(spec.subnets).isEmpty()
+            ? ids(spec.subnets)
+            : zones().isEmpty() ? subnetsWhere(zone -> true) : subnetsWhere(zones()::contains);
+    return ids.stream().distinct().sorted().toList();
+  }
+
+  private List<String> subnetsIn(String zone) {
+    return subnetsWhere(zone::equals);
+  }
+
+  private List<String> subnetsWhere(Predicate<String> zone) {
+    String type = spec.availabilityZoneSubnetType;
+    List<Boolean> publics =
+        "all".equals(type) ? List.of(false, true) : List.of("public".equals(type));
+    return publics.stream()
+        .map(isPublic -> PartKinds.subnet(isPublic, ""))
+        .flatMap(
+            prefix ->
+                clusterParts
+                    .ofKind(PartKinds.SUBNET)
+                    .filter(
+                        part ->
+                            part.id() != null
+                                && part.key().startsWith(prefix)
+                                && zone.test(part.key().substring(prefix.length())))
+                    .map(PartState::id))
+        .toList();
+  }
+
+  private static List<String> ids(List<AWSResourceReference> references) {
+    return references == null
+        ? List.of()
+        : references.stream().map(reference -> reference.id).toList();
+  }
+
+  private static int seconds(String duration) {
+    return Optional.ofNullable(duration)
+        .flatMap(AWSMachinePoolSpec::seconds)
+        .orElse(DEFAULT_SECONDS);
+  }
+
+  private static String hash(Object value, String more) {
+    return ChildNames.suffix(16, Mapper.valueToTree(value).toString(), more);
+  }
+}
