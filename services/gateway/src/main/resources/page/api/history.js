@@ -22,7 +22,7 @@ export class Timeline {
   older = "";
   #version = "";
 
-  /** @param {{level: string, until?: string}} selection @param {AbortSignal} signal */
+  /** @param {{level: string, until?: string, uid?: string}} selection @param {AbortSignal} signal */
   constructor(namespace, name, selection, signal) {
     Object.assign(this, { namespace, name, selection, signal });
     keepTrying("the history", signal, (connected) => this.#follow(connected));

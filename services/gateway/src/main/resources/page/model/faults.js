@@ -27,6 +27,7 @@ export function isFault(found) {
   if (!found || found.status === "True") return false;
   // A new Cluster has this reason until the other services have reported.
   if (found.reason === "InternalError") return !/not reported/.test(found.message ?? "");
+  if (found.message?.startsWith("no provider serves")) return true;
   return ADVICE.has(found.reason) || found.severity === "Error" || /(?<!Inspection|Probe)Failed$|Unsupported|Invalid/.test(found.reason ?? "");
 }
 

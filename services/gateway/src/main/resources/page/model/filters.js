@@ -1,6 +1,5 @@
 // Selects and orders the rows of the fleet by the parameters of the address.
 import { compareText } from "./objects.js";
-import { HEALTH } from "./summary.js";
 
 /** @typedef {import("./summary.js").Summary} Summary */
 
@@ -15,8 +14,8 @@ export const STATES = new Map([
 /** The parameters that must equal the row's field of the same name. */
 export const FACETS = ["namespace", "provider", "version"];
 
-const RANKS = Object.keys(HEALTH);
-const rank = (row) => RANKS.indexOf(row.health) * 2 + (row.activity ? 0 : 1);
+const RANKS = ["failing", "degraded", "creating", "deleting", "changing", "paused", "ready"];
+const rank = (row) => RANKS.indexOf(row.health === "ready" && row.activity ? "changing" : row.health);
 
 /** The values of the parameter `sort`. A minus before one turns the order around. */
 const ORDERS = new Map([
@@ -39,7 +38,7 @@ export function search(rows, query) {
 export function arrange(rows, { show, sort = "" }) {
   const order = ORDERS.get(sort.replace(/^-/, "")) ?? ORDERS.get("health");
   const sign = sort.startsWith("-") ? -1 : 1;
-  return rows.filter(STATES.get(show) ?? (() => true)).sort((a, b) => sign * order(a, b) || compareText(a.id, b.id));
+  return rows.filter(STATES.get(show) ?? (() => true)).sort((a, b) => sign * order(a, b) || (a.order < b.order ? -1 : 1));
 }
 
 /** The different values of a facet. @param {Summary[]} rows */

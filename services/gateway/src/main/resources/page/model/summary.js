@@ -8,6 +8,7 @@ import { cause } from "./words.js";
 /**
  * @typedef {object} Summary
  * @property {string} id namespace/name
+ * @property {string} order sorts like the id with its numbers by value, and much faster than a collator
  * @property {keyof HEALTH} health
  * @property {string} problem the cause of bad health, or the step of a creation
  * @property {string} activity what is changing; apart from health, as a healthy cluster may change
@@ -15,7 +16,6 @@ import { cause } from "./words.js";
  * @property {string} words all that a search looks at, in lower case
  */
 
-/** In the order of the fleet: trouble first. */
 export const HEALTH = {
   failing: { title: "Failing", tone: "bad" },
   degraded: { title: "Degraded", tone: "warn" },
@@ -97,10 +97,10 @@ export function summarize(cluster, now) {
   const starting = verdict.health === "ready" && machines.ready < machines.desired;
   const summary = {
     id: `${namespace}/${name}`,
+    order: `${namespace} ${name}`.replace(/\d+/g, (digits) => digits.padStart(8, "0")),
     namespace,
     name,
     created: creationTimestamp,
-    resourceVersion: cluster.metadata.resourceVersion,
     provider: providerOf(cluster.spec?.infrastructureRef?.kind),
     className: cluster.spec?.topology?.classRef?.name ?? "",
     version,

@@ -33,5 +33,7 @@ export const moment = (time, now) => (day(time) === day(now) ? clock(time) : `${
 /** Conditions sum up others as nested lists. This returns the first innermost item, which is the cause. */
 export function cause(message = "") {
   const lines = message.split("\n").map((line) => line.replace(/^\s*\*\s*/, "").trim());
-  return lines.find((line) => line && !line.endsWith(":")) ?? "";
+  const item = lines.find((line) => line && !line.endsWith(":")) ?? "";
+  // An item begins with the type of the condition that it quotes.
+  return item.replace(/^(?:[A-Z][a-z]+(?:[A-Z][a-z]+)+: )+/, "");
 }

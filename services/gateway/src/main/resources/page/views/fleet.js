@@ -20,7 +20,7 @@ const MOST_REVIEWS = 10;
 
 function row(cluster, index, height, now) {
   const { machines, version, oldestVersion, activity, problem } = cluster;
-  return html`<div class="row" role="row" aria-rowindex=${index + 2} data-cluster=${cluster.id} data-version=${cluster.resourceVersion} .style=${`top: ${index * height}px`}>
+  return html`<div class="row" role="row" aria-rowindex=${index + 2} data-cluster=${cluster.id} .style=${`top: ${index * height}px`}>
     <span class="name" role="cell"><a data-step href=${clusterLink(cluster.namespace, cluster.name)}>${cluster.name}</a><small>${cluster.namespace}</small></span>
     <span class="health" role="cell">${badge(HEALTH[cluster.health])}</span>
     <span class="happening" role="cell">${activity ? html`<span class="activity">${activity}</span>` : nothing}${problem}</span>
@@ -48,7 +48,6 @@ function facet(name, values, chosen = "") {
 
 export class FleetScreen {
   title = "Fleet";
-  #marked = false;
   #deleted;
 
   /** @param {import("../api/live-fleet.js").LiveFleet} fleet */
@@ -125,11 +124,5 @@ export class FleetScreen {
     return html`<ul class="card deleted" data-steps>${items?.slice(0, 200).map((item) => html`<li>
       <a data-step href=${clusterLink(item.namespace, item.name, { at: lastMoment(item) })}>${item.name}</a><small>${item.namespace}</small>
       <span class="muted">deleted ${since(item.deletedAt, now)} ago</span></li>`)}</ul>`;
-  }
-
-  drawn() {
-    if (this.#marked || !this.fleet.loaded) return;
-    this.#marked = true;
-    performance.mark("fleet-shown");
   }
 }

@@ -12,7 +12,7 @@ const SHAPES = {
   back: svg`<path d="M10 4L6 8l4 4"/>`,
   close: svg`<path d="M4 4l8 8m0-8l-8 8"/>`,
   search: svg`<circle cx="7" cy="7" r="4.5"/><path d="M10.5 10.5L14 14"/>`,
-  theme: svg`<circle cx="8" cy="8" r="6"/><path class="solid" d="M8 2a6 6 0 010 12z"/>`,
+  theme: svg`<path d="M13.5 9.5A6 6 0 116.5 2.5a4.7 4.7 0 007 7z"/>`,
 };
 
 export const icon = (name) => html`<svg class="icon ${name}" viewBox="0 0 16 16" aria-hidden="true">${SHAPES[name]}</svg>`;

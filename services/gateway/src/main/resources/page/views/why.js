@@ -66,12 +66,17 @@ export class Why {
       this.#earlier = undefined;
     }
     const reaches = ({ entries, older }) => !older || chosen >= Date.parse(entries.at(-1)?.at);
-    if (chosen === undefined || reaches(this.recent)) {
+    const { cluster, clusters = [] } = this.recent.about ?? {};
+    // The moment may belong to an earlier cluster of the same name.
+    const life = clusters.findLast(({ createdAt }) => Date.parse(createdAt) <= chosen) ?? cluster;
+    if (chosen === undefined || (life?.uid === cluster?.uid && reaches(this.recent))) {
       this.#earlier = undefined;
-    } else if (!this.#earlier || !reaches(this.#earlier) || chosen > Date.parse(this.#earlier.selection.until)) {
-      const until = new Date(chosen).toISOString();
-      if (this.#earlier?.selection.until !== until) this.#earlier = this.#start("earlier", { level, until });
+      return;
     }
+    const until = new Date(chosen).toISOString();
+    const held = this.#earlier?.selection;
+    const covered = held?.uid === life?.uid && (held?.until === until || (held?.until > until && reaches(this.#earlier)));
+    if (!covered) this.#earlier = this.#start("earlier", { level, until, uid: life?.uid });
   }
 
   #start(slot, selection) {
