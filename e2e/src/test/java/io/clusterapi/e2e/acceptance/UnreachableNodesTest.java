@@ -7,16 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
-import io.clusterapi.local.Component;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,25 +82,8 @@ class UnreachableNodesTest {
     assertThat(names(cluster.machines())).isEqualTo(before);
   }
 
-  /** Calls StopInstances of this stack's simulator, which checks no signature. */
   private void stop(List<ObjectNode> machines) throws IOException, InterruptedException {
-    StringBuilder form = new StringBuilder("Action=StopInstances&Version=2016-11-15");
-    for (int i = 0; i < machines.size(); i++) {
-      form.append(
-          "&InstanceId.%d=%s"
-              .formatted(
-                  i + 1, machines.get(i).at("/spec/providerID").asText().replaceFirst(".*/", "")));
-    }
-    HttpRequest request =
-        HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + stack.local().port(Component.SIMULATOR) + "/"))
-            .header(
-                "Authorization",
-                "AWS4-HMAC-SHA256 Credential=test/20260101/%s/ec2/aws4_request"
-                    .formatted(user.the("AWSCluster").at("/spec/region").asText()))
-            .POST(BodyPublishers.ofString(form.toString()))
-            .build();
-    HttpResponse<String> answer = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    new SimulatedClouds(stack)
+        .stopInstances(user.the("AWSCluster").at("/spec/region").asText(), machines);
   }
 }

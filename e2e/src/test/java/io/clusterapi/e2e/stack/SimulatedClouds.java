@@ -87,6 +87,27 @@ public final class SimulatedClouds implements AutoCloseable {
     return live;
   }
 
+  /** Stops the instances of these Machines. The simulated AWS checks no signature. */
+  public void stopInstances(String region, List<ObjectNode> machines)
+      throws IOException, InterruptedException {
+    StringBuilder form = new StringBuilder("Action=StopInstances&Version=2016-11-15");
+    for (int i = 0; i < machines.size(); i++) {
+      String id = machines.get(i).at("/spec/providerID").asText().replaceFirst(".*/", "");
+      form.append("&InstanceId.%d=%s".formatted(i + 1, id));
+    }
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
+            .header(
+                "Authorization",
+                "AWS4-HMAC-SHA256 Credential=test/20260101/%s/ec2/aws4_request".formatted(region))
+            .POST(BodyPublishers.ofString(form.toString()))
+            .build();
+    HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
+    if (answer.statusCode() != 200) {
+      throw new IllegalStateException("the simulator stopped no instance: " + answer.body());
+    }
+  }
+
   private String send(String method, String body) throws IOException, InterruptedException {
     HttpResponse<String> answer =
         client.send(

@@ -65,9 +65,11 @@ public final class Stack implements AutoCloseable {
     for (String infrastructure : infrastructures) {
       options = options.withInfrastructure(infrastructure);
     }
+    Map<String, String> services = new HashMap<>(Settings.services());
+    Path roles = Settings.root().resolve("e2e/src/test/resources/page/roles.yaml");
+    services.putIfAbsent("capi.gateway.roles-file", roles.toString());
     return new Stack(
-        LocalStack.start(
-            options.withServiceSettings(Settings.services()).withSimulatorSettings(simulator)),
+        LocalStack.start(options.withServiceSettings(services).withSimulatorSettings(simulator)),
         options.ports().get(Component.SIMULATOR));
   }
 

@@ -1,0 +1,203 @@
+// Cases for the page's pure modules. PageTest runs this text as the body of an async function in the browser.
+const names = ["changes", "filters", "objects", "parts", "route", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
+const model = Object.assign({}, ...(await Promise.all(names.map((name) => import(`/page/model/${name}.js`)))));
+
+const results = [];
+function test(name, body) {
+  try {
+    body();
+    results.push({ name, failure: "" });
+  } catch (error) {
+    results.push({ name, failure: error.stack });
+  }
+}
+function same(found, wanted) {
+  const text = (value) => JSON.stringify(value instanceof Map ? [...value] : value);
+  if (text(found) !== text(wanted)) throw new Error(`wanted ${text(wanted)}, found ${text(found)}`);
+}
+
+const NOW = Date.parse("2026-01-01T12:00:00Z");
+const ago = (minutes) => new Date(NOW - minutes * 60_000).toISOString();
+const is = (type, status, minutes = 1, reason = "", message = "") => ({ type, status, reason, message, lastTransitionTime: ago(minutes) });
+const owner = (kind, name) => ({ ownerReferences: [{ kind, name, controller: true }] });
+const object = (kind, name, spec = {}, conditions = [], metadata = {}, status = {}) => ({
+  apiVersion: "cluster.x-k8s.io/v1beta2",
+  kind,
+  metadata: { name, namespace: "team", uid: `uid-${name}`, generation: 3, creationTimestamp: ago(5), ...metadata },
+  spec,
+  status: { conditions, ...status },
+});
+const RUNNING = [is("Available", "True", 4), is("ControlPlaneInitialized", "True", 4)];
+const cluster = (conditions = RUNNING, spec = {}, metadata = {}, status = {}) =>
+  object("Cluster", "shop", { infrastructureRef: { kind: "AWSCluster", name: "shop" }, ...spec }, conditions, metadata, status);
+const joined = (name, conditions = [is("Ready", "True")], spec = {}, metadata = {}) => object("Machine", name, spec, conditions, metadata, { nodeRef: { name } });
+const health = (...args) => model.summarize(cluster(...args), NOW).health;
+const wait = (root, ...others) => model.findWait(root, model.indexObjects([root, ...others]), NOW);
+const outline = (node) => (node.children.length > 0 ? { [node.key]: node.children.map(outline) } : node.key);
+
+test("an address survives the way there and back", () => {
+  const route = { view: "cluster", namespace: "team", name: "shop", query: { at: ago(1), object: "Machine/a", q: "a&b=c #+" } };
+  same(model.parseRoute(model.formatRoute(route)), route);
+  same(model.parseRoute("#/clusters/../secrets").view, "fleet");
+});
+
+test("the cause of a nested message is its innermost item", () => {
+  same(model.cause("* Machine a:\n  * NodeHealthy:\n    * Node.Ready: down\n* Machine b: x"), "Node.Ready: down");
+});
+
+test("a cluster is being created until it was available once, unless that takes too long", () => {
+  const conditions = [is("Available", "False", 5), is("ControlPlaneInitialized", "True", 2)];
+  same(health(conditions), "creating");
+  same(health(conditions, {}, { creationTimestamp: ago(60) }), "failing");
+});
+
+test("a refusal of the cloud is trouble at once", () => {
+  same(health([is("InfrastructureReady", "False", 0, "Unauthorized", "no credentials")]), "failing");
+});
+
+test("a new machine is a change, and a broken machine is trouble", () => {
+  same(health([...RUNNING, is("WorkerMachinesReady", "Unknown", 1, "ReadyUnknown", "* Machine a:\n  * NodeHealthy: Waiting for a Node")]), "ready");
+  same(health([...RUNNING, is("WorkerMachinesReady", "False", 1, "NotReady", "* Machine a:\n  * HealthCheckSucceeded: Node is gone")]), "degraded");
+  same(health([...RUNNING, is("WorkerMachinesReady", "False", 30, "NotReady", "* Machine a: unknown words")]), "degraded");
+  same(health([...RUNNING, is("ControlPlaneAvailable", "False")]), "failing");
+});
+
+test("an upgrade shows apart from health, with its progress", () => {
+  const versions = [{ version: "v1.9.0", replicas: 2 }, { version: "v1.10.0", replicas: 1 }];
+  const found = model.summarize(cluster([...RUNNING, is("RollingOut", "True")], {}, {}, { workers: { desiredReplicas: 3, versions } }), NOW);
+  same([found.health, found.activity, found.oldestVersion, found.version], ["ready", "Upgrading, 1 of 3", "v1.9.0", "v1.10.0"]);
+});
+
+test("trouble comes first, and a search takes every word and labels", () => {
+  const rows = [
+    cluster(RUNNING, {}, { name: "a", labels: { tier: "Gold" } }),
+    cluster(RUNNING, { paused: true }, { name: "b" }),
+    cluster([...RUNNING, is("ControlPlaneAvailable", "False")], {}, { name: "c" }),
+  ].map((one) => model.summarize(one, NOW));
+  const shown = (query) => model.arrange(model.search(rows, query), query).map((row) => row.name).join("");
+  same([{}, { show: "trouble" }, { q: "aws tier=gold" }, { provider: "Azure" }, { sort: "-name" }, { sort: "constructor" }].map(shown), ["cba", "c", "a", "", "cba", "cba"]);
+});
+
+test("few of 3,000 rows are drawn, also after the list has shrunk", () => {
+  same(model.visibleRange(3000, 40, 40_000, 800), { from: 992, to: 1028 });
+  same(model.visibleRange(5, 40, 40_000, 800), { from: 0, to: 5 });
+});
+
+test("a settled cluster waits for nothing", () => same(wait(cluster(), joined("a")).tone, "good"));
+
+test("the sentence names the cloud's refusal, its time and what to do", () => {
+  const network = object("AWSCluster", "shop", {}, [is("Ready", "False", 1, "NotReady", "2 of 5"), is("VpcReady", "False", 3, "QuotaExceeded", "too many VPCs")]);
+  const found = wait(cluster([is("InfrastructureReady", "False")]), network);
+  same([found.tone, found.subject, found.since, found.detail, /quota/.test(found.advice)], ["bad", "AWSCluster/shop", ago(3), "too many VPCs", true]);
+});
+
+test("a broken machine comes before a new one, and the control plane before workers", () => {
+  const worker = object("Machine", "a", {}, [is("BootstrapConfigReady", "False")]);
+  const first = object("Machine", "b", {}, [is("InfrastructureReady", "False")], { labels: { "cluster.x-k8s.io/control-plane": "" } });
+  same(wait(cluster(), worker, first).text, "Machine b (and 1 other) waits for its host");
+  same(wait(cluster(), worker, first, joined("c", [is("HealthCheckSucceeded", "False")])).subject, "Machine/c");
+});
+
+test("a long drain is a warning with advice", () => {
+  const draining = joined("a", [is("Deleting", "True", 40, "DrainingNode", "Pod x: would violate its disruption budget")], {}, { deletionTimestamp: ago(40) });
+  const found = wait(cluster(), draining);
+  same([found.tone, /disruption budget/.test(found.advice)], ["warn", true]);
+});
+
+test("the tree follows owners and references, also of unknown kinds, and drops emptied sets", () => {
+  const objects = model.indexObjects([
+    cluster(),
+    object("MachinePool", "pool", { template: { spec: { infrastructureRef: { kind: "NewPool", name: "p" } } } }),
+    object("NewPool", "p"),
+    object("MachineDeployment", "md"),
+    object("MachineSet", "old", { replicas: 0 }, [], owner("MachineDeployment", "md")),
+    joined("leaving", [], {}, owner("MachineSet", "old")),
+    object("AWSCluster", "shop"),
+  ]);
+  same(outline(model.buildTree(objects.get("Cluster/shop"), objects)), {
+    "Cluster/shop": ["AWSCluster/shop", { "MachineDeployment/md": ["Machine/leaving"] }, { "MachinePool/pool": ["NewPool/p"] }],
+  });
+});
+
+test("an upgrade counts ready machines of the new version, and says which group waits", () => {
+  const group = (name, version) => object("MachineDeployment", name, { replicas: 2, template: { spec: { version } } });
+  const machine = (name, of, version) => joined(name, undefined, { version }, owner("MachineDeployment", of));
+  const root = cluster(RUNNING, { topology: { version: "v2" } });
+  const objects = model.indexObjects([root, group("a", "v2"), group("b", "v1"), machine("a1", "a", "v1"), machine("a2", "a", "v2"), machine("b1", "b", "v1")]);
+  same(model.rolloutProgress(model.buildTree(root, objects), objects).map((row) => [row.from, row.done, row.queued]), [["v1", 1, false], ["v1", 0, true]]);
+});
+
+test("machines are in their failure domains, and empty domains show", () => {
+  const root = cluster(RUNNING, {}, {}, { failureDomains: [{ name: "z2" }, { name: "z1" }] });
+  const objects = model.indexObjects([joined("a", undefined, { providerID: "aws:///z1/i-1" }), joined("b")]);
+  same(model.machinesByDomain(root, objects, model.locateMachine).map(({ name, machines }) => [name, machines.length]), [["z1", 1], ["z2", 0], ["", 1]]);
+});
+
+const hosts = { type: "array", items: { type: "object", properties: { name: { type: "string" }, port: { type: "integer" } } } };
+const CLASS = {
+  metadata: { name: "small", namespace: "classes" },
+  spec: {
+    variables: Object.entries({
+      size: { type: "integer", default: 2 },
+      spot: { type: "boolean" },
+      zones: { type: "array", items: { type: "string" } },
+      tags: { type: "object", additionalProperties: { type: "string" } },
+      proxy: { type: "object", properties: { hosts } },
+      free: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
+      region: { type: "string", enum: ["a", "b"] },
+    }).map(([name, openAPIV3Schema]) => ({ name, required: name === "region" || name === "size", schema: { openAPIV3Schema } })),
+  },
+};
+const VALUES = Object.entries({
+  region: "b", size: 0, spot: false, zones: ["x", "y"], tags: { a: "b=c" }, proxy: { hosts: [{ name: "h", port: 1 }, { name: "007" }] }, free: { any: [1] },
+}).map(([name, value]) => ({ name, value }));
+const read = (draft) => model.readVariables(model.variableFields(CLASS, draft), draft);
+
+test("variables of every type survive the form", () => same(read(model.draftOf(CLASS, VALUES)).variables, VALUES));
+
+test("an empty field leaves the default to the class, and wrong text is refused at its field", () => {
+  same([...read(new Map()).errors.keys()], ["region"]);
+  const draft = new Map([["region", '"a"'], ["size", "1.5"], ["tags", "a"], ["proxy.hosts", "1"], ["proxy.hosts[0].port", "x"], ["free", "{"]]);
+  same([...read(draft).errors.keys()], ["size", "tags", "proxy.hosts[0].port", "free"]);
+});
+
+test("later items move up when one is removed", () => {
+  const draft = model.draftOf(CLASS, VALUES);
+  model.removeItem(draft, model.variableFields(CLASS, draft).find(({ name }) => name === "proxy").fields[0], 0);
+  same(read(draft).variables.find(({ name }) => name === "proxy").value, { hosts: [{ name: "007" }] });
+});
+
+test("a refusal goes to the input with the longest matching field", () => {
+  const inputs = ["proxy", "proxy.hosts[0].port"].map((id) => ({ id, fields: [model.variableField(id)] }));
+  const refusals = [{ field: "spec.topology.variables[proxy].value.hosts[0].port", message: "too low" }, { field: "spec.other", message: "wrong" }];
+  same(model.placeRefusals(refusals, inputs), [["proxy.hosts[0].port", ["too low"]], ["", ["spec.other: wrong"]]]);
+});
+
+test("a topology scales through its Cluster, and only if nobody has changed that since the plan", () => {
+  const root = cluster(RUNNING, { topology: { workers: { machineDeployments: [{ name: "a", replicas: 1 }, { name: "b", replicas: 1 }] } } });
+  const [change, ...more] = model.scale(model.scalableGroups(root, new Map()), new Map([["machineDeployments/a", 1], ["machineDeployments/b", 4]]));
+  same([change.kind, more, change.patch.map(({ op, path, value }) => `${op} ${path} ${value}`)], [
+    "Cluster", [], ["test /metadata/uid uid-shop", "test /metadata/generation 3", "add /spec/topology/workers/machineDeployments/1/replicas 4"],
+  ]);
+});
+
+test("without a topology an upgrade changes the control plane first", () => {
+  const root = cluster(RUNNING, { controlPlaneRef: { kind: "KubeadmControlPlane", name: "z" } });
+  const objects = model.indexObjects([object("MachineDeployment", "a", { template: { spec: { version: "v1" } } }), object("KubeadmControlPlane", "z", { version: "v1" })]);
+  same(model.upgrade(root, objects, "v2").map((change) => change.patch.at(-1).path), ["/spec/version", "/spec/template/spec/version"]);
+});
+
+test("a change of one variable keeps the others", () => {
+  const root = cluster(RUNNING, { topology: { variables: [{ name: "a", value: 1 }, { name: "b", value: 2 }] } });
+  same(model.setVariables(root, [{ name: "a", value: 5 }], new Set(["a"]))[0].patch.at(-1).value, [{ name: "a", value: 5 }, { name: "b", value: 2 }]);
+  same(model.setVariables(root, [{ name: "a", value: 1 }], new Set(["a"])), []);
+});
+
+test("entries that come late or twice find their place", () => {
+  const entry = (id, minutes) => ({ id, at: ago(minutes) });
+  const merged = model.mergeEntries([entry("10", 1), entry("8", 3)], [entry("11", 2), entry("9", 1), entry("8", 3)]);
+  same(merged.map(({ id }) => id), ["10", "9", "11", "8"]);
+  same([-1, 1].map((direction) => model.neighbour(merged, Date.parse(ago(2)), direction)), [ago(3), ago(1)]);
+});
+
+return results;

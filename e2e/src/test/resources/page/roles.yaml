@@ -1,0 +1,5 @@
+# The rights of the shared stack's users who are no administrators.
+grants:
+- groups: [page-viewers]
+  namespaces: [page]
+  role: view
