@@ -63,9 +63,17 @@ test("a new machine is a change, and a broken machine is trouble", () => {
 });
 
 test("an upgrade shows apart from health, with its progress", () => {
-  const versions = [{ version: "v1.9.0", replicas: 2 }, { version: "v1.10.0", replicas: 1 }];
-  const found = model.summarize(cluster([...RUNNING, is("RollingOut", "True")], {}, {}, { workers: { desiredReplicas: 3, versions } }), NOW);
-  same([found.health, found.activity, found.oldestVersion, found.version], ["ready", "Upgrading, 1 of 3", "v1.9.0", "v1.10.0"]);
+  const rolling = is("RollingOut", "True", 1, "RollingOut", "* MachineDeployment md:\n  * Version v1.9.0, v1.10.0 required");
+  const status = { controlPlane: { desiredReplicas: 1, replicas: 1, upToDateReplicas: 1 }, workers: { desiredReplicas: 3, replicas: 4, upToDateReplicas: 1 } };
+  const found = model.summarize(cluster([...RUNNING, rolling], {}, {}, status), NOW);
+  same([found.health, found.activity, found.oldestVersion, found.version], ["ready", "Upgrading workers, 1 of 3", "v1.9.0", "v1.10.0"]);
+});
+
+test("a Cluster without a topology has the version of its control plane", () => same(model.summarize(cluster(), NOW, "v1.2.3").version, "v1.2.3"));
+
+test("a new cluster whose first host the cloud refuses is failing", () => {
+  const machines = (message) => [is("ControlPlaneMachinesReady", "False", 1, "NotReady", `* Machine a:\n  * InfrastructureReady: ${message}`)];
+  same(["image: m9.huge is not offered", "Waiting for spec.bootstrap.dataSecretName to be set"].map((message) => health(machines(message))), ["failing", "creating"]);
 });
 
 test("trouble comes first, and a search takes every word and labels", () => {

@@ -81,8 +81,9 @@ export class Timeline {
     this.#version = object.id;
     if (type === "BOOKMARK") return;
     this.entries = mergeEntries(this.entries, [object]);
-    if (this.entries.length > MOST_ENTRIES) {
-      // Begin again with the newest page, so that "older" leaves no gap.
+    const successor = object.type === "Created" && object.object.kind === "Cluster" && this.about && object.object.uid !== this.about.cluster?.uid;
+    if (successor || this.entries.length > MOST_ENTRIES) {
+      // Begin again with the newest page, so that "older" leaves no gap and two clusters of one name do not mix.
       this.entries = [];
       throw new ApiError(410);
     }

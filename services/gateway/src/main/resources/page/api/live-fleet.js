@@ -9,20 +9,22 @@ import { keepTrying } from "./retry.js";
 /** Health also depends on how long a step has taken, so summaries expire. */
 const SUMMARY_MILLIS = 60_000;
 
+const itemsOf = (collections) => collections.flatMap((collection) => [...collection.items.values()]);
+const placeOf = (kind, namespace, name) => `${kind}/${namespace}/${name}`;
+
 export class LiveFleet {
   #collections;
   #summaries = new WeakMap();
   #summarizedAt = 0;
   #rows;
-  #probed = new Set();
+  #controlPlanes = [];
+  #begun = new Set();
+  #discovery;
 
   /** @param {string[]} namespaces names, or "*" @param {AbortSignal} signal */
   constructor(namespaces, signal) {
-    this.signal = signal;
-    this.#collections = namespaces.map((namespace) => new Collection(sourceOf(CLUSTER, namespace), signal, () => {
-      this.#rows = undefined;
-      redraw();
-    }));
+    Object.assign(this, { namespaces, signal });
+    this.#collections = this.#watch(CLUSTER);
   }
 
   get loaded() {
@@ -36,25 +38,48 @@ export class LiveFleet {
       this.#summarizedAt = now;
       this.#rows = undefined;
     }
-    this.#rows ??= this.#collections.flatMap((collection) => [...collection.items.values()]).map((cluster) => {
-      if (!this.#summaries.has(cluster)) {
-        this.#summaries.set(cluster, summarize(cluster, now));
-        const references = [{ apiGroup: CORE, kind: "MachineDeployment" }, cluster.spec?.controlPlaneRef, cluster.spec?.infrastructureRef];
-        references.forEach((reference) => this.#probe(reference, cluster.metadata.namespace));
-      }
-      return this.#summaries.get(cluster);
-    });
+    this.#rows ??= this.#summarize(now);
     return this.#rows;
+  }
+
+  #summarize(now) {
+    const versions = new Map(itemsOf(this.#controlPlanes).map((found) => [placeOf(found.kind, found.metadata.namespace, found.metadata.name), found.spec?.version]));
+    return itemsOf(this.#collections).map((cluster) => {
+      const { controlPlaneRef, infrastructureRef, topology } = cluster.spec ?? {};
+      const { namespace } = cluster.metadata;
+      const version = versions.get(placeOf(controlPlaneRef?.kind, namespace, controlPlaneRef?.name));
+      const known = this.#summaries.get(cluster);
+      if (known && known.version === version) return known.summary;
+      const summary = summarize(cluster, now, version);
+      this.#summaries.set(cluster, { version, summary });
+      [{ apiGroup: CORE, kind: "MachineDeployment" }, controlPlaneRef, infrastructureRef].forEach((reference) => this.#probe(reference, namespace));
+      if (!topology) this.#followControlPlanes(controlPlaneRef);
+      return summary;
+    });
   }
 
   /** A Cluster's status stands still while another service is down. A watch that selects nothing breaks then, and so tells. */
   #probe(reference, namespace) {
-    if (!reference || this.#probed.has(reference.kind)) return;
-    this.#probed.add(reference.kind);
-    this.discovery ??= keepTrying("the kinds of the API", this.signal, () => discoverKinds(this.signal).then(() => true));
-    this.discovery.then(() => {
-      const kind = kindOf(reference);
-      if (kind) new Collection(sourceOf(kind, namespace, { fieldSelector: "metadata.name=-" }), this.signal, () => {});
-    });
+    this.#once("probe", reference, (kind) => new Collection(sourceOf(kind, namespace, { fieldSelector: "metadata.name=-" }), this.signal, () => {}));
+  }
+
+  /** Only its control plane knows the version of a Cluster without a topology. The first view does not wait for it. */
+  #followControlPlanes(reference) {
+    this.#once("follow", reference, (kind) => this.#controlPlanes.push(...this.#watch(kind)));
+  }
+
+  #watch(kind) {
+    return this.namespaces.map((namespace) => new Collection(sourceOf(kind, namespace), this.signal, () => {
+      this.#rows = undefined;
+      redraw();
+    }));
+  }
+
+  /** Begins a task once for each kind that the API serves. */
+  #once(task, reference, begin) {
+    if (!reference || this.#begun.has(`${task}/${reference.kind}`)) return;
+    this.#begun.add(`${task}/${reference.kind}`);
+    this.#discovery ??= keepTrying("the kinds of the API", this.signal, () => discoverKinds(this.signal).then(() => true));
+    this.#discovery.then(() => kindOf(reference) && begin(kindOf(reference)));
   }
 }

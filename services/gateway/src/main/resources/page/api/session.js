@@ -1,5 +1,5 @@
 // Signs in and out.
-import { redraw } from "../views/redraw.js";
+import { drawNow, redraw } from "../views/redraw.js";
 import { onExpiry, request, sessionKey } from "./http.js";
 import { keepTrying } from "./retry.js";
 import { forgetRights } from "./rights.js";
@@ -76,6 +76,9 @@ export function signInAtIssuer() {
 
 /** Forgets the key even if the gateway does not answer: the cookie alone opens nothing. */
 export async function signOut() {
+  // The screen goes first, and its watches with it. They would be refused after the session.
+  Object.assign(session, { user: undefined, checking: true });
+  drawNow();
   await request(PATH, { method: "DELETE" }).catch(() => {});
   sessionKey.set("");
   become(undefined);

@@ -1,6 +1,6 @@
-// Sums up a cluster for the fleet. It reads the Cluster alone, so the fleet needs no list of Machines.
+// Sums up a cluster for the fleet. It reads the Cluster, so the fleet needs no list of Machines.
 import { isFault, isOverdue } from "./faults.js";
-import { compareText, condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
+import { condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
 import { cause } from "./words.js";
 
 /** @typedef {"bad" | "warn" | "busy" | "idle" | "good"} Tone */
@@ -28,7 +28,7 @@ export const HEALTH = {
 const PROVIDERS = new Map([["VSphere", "vSphere"], ["Maas", "MAAS"], ["Dev", "Docker"]]);
 
 /** The Cluster's conditions quote those of its Machines. These words mark a Machine that is broken, not just new. */
-const BROKEN_MACHINE = /HealthCheckSucceeded:|stopped posting|has been deleted|failed|terminated|stopped|quota|capacity/i;
+const BROKEN_MACHINE = /HealthCheckSucceeded:|InfrastructureReady: (?!waiting)[\w./-]+: |stopped posting|has been deleted|failed|terminated|stopped|quota|capacity/i;
 
 /** The provider's name, from the kind of an infrastructure cluster or of its template. */
 export function providerOf(kind = "") {
@@ -72,26 +72,30 @@ function judge(cluster, now) {
   return stuck ? verdict("degraded", stuck) : verdict("ready");
 }
 
-function activityOf(cluster, versions, version, machines) {
+function activityOf(cluster, upgrading) {
   if (isDeleting(cluster) || isPaused(cluster) || isNew(cluster)) return "";
-  const behind = versions.some((found) => found.version !== version);
-  if (behind && (isTrue(cluster, "RollingOut") || unmet(cluster, "TopologyReconciled")?.reason === "ClusterUpgrading")) {
-    const done = versions.filter((found) => found.version === version).reduce((sum, found) => sum + (found.replicas ?? 0), 0);
-    return `Upgrading, ${Math.min(done, machines.desired)} of ${machines.desired}`;
+  if (upgrading || isTrue(cluster, "RollingOut")) {
+    const verb = upgrading ? "Upgrading" : "Rolling out";
+    const parts = [["the control plane", cluster.status.controlPlane], ["workers", cluster.status.workers]];
+    const [name, part] = parts.find(([, found]) => found?.upToDateReplicas < Math.max(found?.desiredReplicas, found?.replicas ?? 0)) ?? [];
+    return part ? `${verb} ${name}, ${Math.min(part.upToDateReplicas, part.desiredReplicas)} of ${part.desiredReplicas}` : verb;
   }
-  if (isTrue(cluster, "RollingOut")) return `Rolling out, ${Math.min(machines.upToDate, machines.desired)} of ${machines.desired}`;
   if (isTrue(cluster, "Remediating")) return "Replacing unhealthy machines";
   if (isTrue(cluster, "ScalingDown")) return "Scaling down";
   return isTrue(cluster, "ScalingUp") ? "Scaling up" : "";
 }
 
-/** @param {import("./objects.js").Resource} cluster @returns {Summary} */
-export function summarize(cluster, now) {
+/**
+ * @param {import("./objects.js").Resource} cluster
+ * @param {string} [controlPlaneVersion] a Cluster without a topology names no version itself
+ * @returns {Summary}
+ */
+export function summarize(cluster, now, controlPlaneVersion = "") {
   const { namespace, name, labels = {}, creationTimestamp } = cluster.metadata;
   const { controlPlane, workers } = cluster.status ?? {};
-  const versions = [...(controlPlane?.versions ?? []), ...(workers?.versions ?? [])];
-  const running = versions.map((found) => found.version).sort(compareText);
-  const version = cluster.spec?.topology?.version ?? running.at(-1) ?? "";
+  const [, leaving, arriving = ""] = /Version (v\S+), (v\S+) required/.exec(condition(cluster, "RollingOut")?.message ?? "") ?? [];
+  const version = cluster.spec?.topology?.version ?? (controlPlaneVersion || arriving);
+  const upgrading = Boolean(leaving) || unmet(cluster, "TopologyReconciled")?.reason === "ClusterUpgrading";
   const machines = countMachines(controlPlane, workers);
   const verdict = judge(cluster, now);
   const starting = verdict.health === "ready" && machines.ready < machines.desired;
@@ -104,10 +108,10 @@ export function summarize(cluster, now) {
     provider: providerOf(cluster.spec?.infrastructureRef?.kind),
     className: cluster.spec?.topology?.classRef?.name ?? "",
     version,
-    oldestVersion: running[0] ?? version,
+    oldestVersion: leaving ?? version,
     machines,
     ...verdict,
-    activity: activityOf(cluster, versions, version, machines) || (starting ? "Waiting for machines" : ""),
+    activity: activityOf(cluster, upgrading) || (starting ? "Waiting for machines" : ""),
   };
   const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
   const words = [summary.id, summary.provider, summary.className, version, summary.health, summary.activity, summary.problem, ...pairs];

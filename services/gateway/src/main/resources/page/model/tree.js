@@ -50,12 +50,14 @@ export function buildTree(cluster, objects) {
     if (first.includes(object)) return first.indexOf(object) - first.length;
     return object.kind === "Machine" ? TONES.indexOf(state.tone) : TONES.length;
   };
-  const node = (object) => ({
-    key: keyOf(object),
-    object,
-    state: stateOf(object, objects),
-    children: (children.get(keyOf(object)) ?? []).map(node).sort((a, b) => place(a) - place(b) || byName(a.object, b.object)),
-  });
+  const node = (object) => {
+    const below = (children.get(keyOf(object)) ?? []).map(node).sort((a, b) => place(a) - place(b) || byName(a.object, b.object));
+    const own = stateOf(object, objects);
+    // An owner of something broken is not just waiting.
+    const degraded = ["Waiting", "Ready"].includes(own.title) && below.some(({ state }) => state.tone === "bad" || state.title === "Degraded");
+    const state = degraded && object.kind !== "Machine" ? { ...own, tone: "warn", title: "Degraded" } : own;
+    return { key: keyOf(object), object, state, children: below };
+  };
   return node(cluster);
 }
 

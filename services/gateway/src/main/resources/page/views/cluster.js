@@ -2,6 +2,7 @@
 import { Moment } from "../api/history.js";
 import { LiveCluster } from "../api/live-cluster.js";
 import { html, nothing } from "../lit/lit-html.js";
+import { follow } from "../model/objects.js";
 import { HEALTH, summarize } from "../model/summary.js";
 import { buildTree, rolloutProgress } from "../model/tree.js";
 import { findWait } from "../model/waiting.js";
@@ -20,7 +21,7 @@ import { Why } from "./why.js";
 function sentence({ tone, text, since, detail, advice, subject }, then, now) {
   return html`<section class="sentence ${tone}" aria-label="State">${icon(tone)}
     <div>
-      <p class="says"><span aria-live="polite">${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)})</span>` : nothing}.</p>
+      <p class="says"><span aria-live="polite">${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)}).</span>` : "."}</p>
       ${detail ? html`<p class="detail">${capitalized(detail)}</p>` : nothing}
       ${advice ? html`<p class="advice">${advice} ${subject ? html`<a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a>` : nothing}</p>` : nothing}
     </div>
@@ -66,7 +67,8 @@ export class ClusterScreen {
   #analyze = remember((cluster, objects, minute) => {
     const tree = buildTree(cluster, objects);
     const time = minute * 60_000;
-    return { tree, summary: summarize(cluster, time), wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
+    const summary = summarize(cluster, time, follow(objects, cluster.spec?.controlPlaneRef)?.spec?.version);
+    return { tree, summary, wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
   });
 
   #domains = remember(domains);
@@ -87,6 +89,7 @@ export class ClusterScreen {
         <h1>${this.name}</h1>
         ${analysis ? badge(HEALTH[analysis.summary.health]) : nothing}
         ${cluster && !query.at ? this.actions.buttons(cluster, objects) : nothing}
+        ${past && this.moment.at ? html`<span class="as-it-was">As it was at ${moment(then, now)}</span>` : nothing}
       </div>
       ${analysis ? facts(cluster, analysis.summary) : nothing}
       ${analysis && (past || this.live.complete) ? sentence(analysis.wait, then, now) : nothing}

@@ -37,7 +37,7 @@ function body(object, objects, now) {
     <p>${badge(stateOf(object, objects))} <span class="muted">created ${since(metadata.creationTimestamp, now)} ago</span></p>
     ${conditionList(conditions.filter((found) => !fine.includes(found)), now)}
     ${partList([...partsOf(object, objects), ...facts.map(([type, id]) => ({ type, id }))])}
-    ${fine.length > 0 ? html`<details><summary>Conditions in order (${fine.length})</summary>${conditionList(fine, now)}</details>` : nothing}
+    ${fine.length > 0 ? html`<details><summary>Conditions that are fine (${fine.length})</summary>${conditionList(fine, now)}</details>` : nothing}
     ${marks.length > 0
       ? html`<details class="labels"><summary>Labels and annotations (${marks.length})</summary>
           ${partList(marks.map(([type, id]) => ({ type, id })))}</details>`

@@ -17,11 +17,14 @@ export function partList(parts) {
   return html`<dl class="parts">${parts.map(({ type, id, note }) => html`<div><dt>${type}${note ? html` <small>${note}</small>` : nothing}</dt><dd>${id}</dd></div>`)}</dl>`;
 }
 
+/** Names differ at their ends, so a card leaves out the cluster's name at the start. */
+const shortName = ({ metadata: { name }, spec }) => (name.startsWith(`${spec?.clusterName}-`) ? name.slice(spec.clusterName.length + 1) : name);
+
 function card({ object, state }, objects) {
   const [host] = partsOf(object, objects);
-  const line = [isControlPlane(object) ? "Control plane" : "Worker", state.tone === "good" ? host?.note : state.title];
-  return html`<a class="machine ${state.tone}" href=${linkWith({ object: keyOf(object) })}>${icon(state.tone)}
-    <b>${object.metadata.name}</b><small>${line.filter(Boolean).join(" · ")}</small></a>`;
+  const line = [isControlPlane(object) ? "Control plane" : "Worker", state.tone === "good" ? host?.note.split(" · ")[0] : state.title];
+  return html`<a class="machine ${state.tone}" title=${object.metadata.name} href=${linkWith({ object: keyOf(object) })}>${icon(state.tone)}
+    <b>${shortName(object)}</b><small>${line.filter(Boolean).join(" · ")}</small></a>`;
 }
 
 function tile({ object, state }) {

@@ -52,7 +52,7 @@ export function timeBar({ about, entries: all }, entries, chosen, now) {
       ${stepLink(neighbour(entries, chosen ?? Infinity, -1), "[", "One act earlier", "back")}
       ${stepLink(chosen === undefined ? undefined : neighbour(entries, chosen, 1), "]", "One act later", "open")}
       ${chosen === undefined
-        ? html`<b>Now</b>`
+        ? html`<a class="button plain" href=${linkWith({ at: "1s" })}>Choose a time</a><b>Now</b>`
         : html`<input type="datetime-local" step="1" aria-label="Date and time" .value=${localTime(chosen)} @change=${enter}>
             <a class="button primary" href=${linkWith({ at: "" })} data-key=".">Back to now</a>`}
     </div>

@@ -9,6 +9,9 @@ import { redraw } from "./redraw.js";
 
 const LEVELS = new Map([["request", "Requests"], ["act", "Decisions"], ["status", "Everything"]]);
 const STEP = 60;
+const FIRST_REASONS = 2;
+
+const reasonView = (reason) => html`<p class="reason">${reason}</p>`;
 
 /** @param {{path: string, before?: any, after?: any, hidden?: boolean}[]} changes */
 export function fieldChanges(changes) {
@@ -28,6 +31,7 @@ function changesOf({ changes = [], moreChanges = 0, level }) {
 
 function entryView(entry, previous, chosen, now) {
   const { title, reasons } = describeEntry(entry);
+  const rest = reasons.slice(FIRST_REASONS);
   const time = Date.parse(entry.at);
   const place = time === chosen ? "chosen" : time > chosen ? "later" : "";
   return html`${day(entry.at) === day(previous?.at ?? now) ? nothing : html`<li class="day">${day(entry.at)}</li>`}
@@ -35,8 +39,10 @@ function entryView(entry, previous, chosen, now) {
       <a class="at" data-step href=${linkWith({ at: entry.at })} title="Show the cluster at this moment">${clock(entry.at)}</a>
       <div>
         <p><b>${title}</b> <a class="subject" href=${linkWith({ object: subjectOf(entry) })}>${entry.object.kind} ${entry.object.name}</a></p>
-        ${reasons.map((reason) => html`<p class="reason">${reason}</p>`)}
-        <div class="by"><span>${authorOf(entry)}</span>${changesOf(entry)}</div>
+        ${reasons.slice(0, FIRST_REASONS).map(reasonView)}
+        <div class="by"><span>${authorOf(entry)}</span>
+          ${rest.length > 0 ? html`<details><summary>${count(rest.length, "more reason")}</summary>${rest.map(reasonView)}</details>` : nothing}
+          ${changesOf(entry)}</div>
       </div>
     </li>`;
 }

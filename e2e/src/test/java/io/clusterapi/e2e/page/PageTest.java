@@ -477,7 +477,8 @@ class PageTest {
         apiVersion: %s
         kind: Cluster
         metadata: {namespace: %s, name: %s}
-        spec: {controlPlaneEndpoint: {host: 127.0.0.1, port: 1}}
+        spec:
+          infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: none}
         """
             .formatted(CORE, namespace, name));
   }
