@@ -75,16 +75,19 @@ public final class Timeline {
     lines.add("%s  %s %s %s".formatted(entry.path("at").asText(), nameOf(entry), verb, actor));
     for (JsonNode act : entry.path("acts")) {
       // The message of a request repeats the user.
-      String message = by.has("user") ? "" : ": " + act.path("message").asText();
-      lines.add(INDENT + act.path("reason").asText() + message);
+      String message = act.path("message").asText();
+      boolean repeats = by.has("user") || message.startsWith("by system:capi:");
+      lines.add(INDENT + act.path("reason").asText() + (repeats ? "" : ": " + message));
     }
     boolean all = withStatus || by.has("user");
+    boolean shown = true;
     for (JsonNode change : entry.path("changes")) {
-      if (all || !change.path("path").asText().startsWith("status")) {
+      shown = all || !change.path("path").asText().startsWith("status");
+      if (shown) {
         lines.add(INDENT + describeChange(change));
       }
     }
-    if (all && entry.has("moreChanges")) {
+    if (shown && entry.has("moreChanges")) {
       lines.add(INDENT + "and " + entry.path("moreChanges").asInt() + " more fields");
     }
   }

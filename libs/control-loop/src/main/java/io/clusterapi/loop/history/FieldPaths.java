@@ -1,9 +1,12 @@
 package io.clusterapi.loop.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Names fields as the history shows them, such as {@code status.conditions[Ready].reason}. */
@@ -15,8 +18,12 @@ public final class FieldPaths {
 
   private FieldPaths() {}
 
-  /** The fields of an object or the items of a list, by their steps: {@code .spec}, {@code [0]}. */
-  public static Map<String, JsonNode> children(JsonNode node) {
+  /**
+   * The fields of an object or the items of a list, by their steps: {@code .spec}, {@code [0]}.
+   *
+   * @param other the same field in another state; both name their items in the same way
+   */
+  public static Map<String, JsonNode> children(JsonNode node, JsonNode other) {
     Map<String, JsonNode> children = new LinkedHashMap<>();
     if (node.isObject()) {
       for (Map.Entry<String, JsonNode> field : node.properties()) {
@@ -25,18 +32,20 @@ public final class FieldPaths {
       }
       return children;
     }
-    for (String identifier : IDENTIFIERS) {
-      for (JsonNode item : node) {
-        if (item.path(identifier).isTextual()) {
-          children.put("[" + item.get(identifier).textValue() + "]", item);
-        }
-      }
-      if (children.size() == node.size()) {
-        return children;
-      }
-      children.clear();
+    Optional<String> identifier =
+        IDENTIFIERS.stream()
+            .filter(field -> identifies(field, node) && identifies(field, other))
+            .findFirst();
+    for (JsonNode item : node) {
+      String step = identifier.map(field -> item.get(field).asText()).orElse("" + children.size());
+      children.put("[" + step + "]", item);
     }
-    node.forEach(item -> children.put("[" + children.size() + "]", item));
     return children;
+  }
+
+  private static boolean identifies(String field, JsonNode list) {
+    Set<String> seen = new HashSet<>();
+    return list.valueStream()
+        .allMatch(item -> item.path(field).isTextual() && seen.add(item.get(field).asText()));
   }
 }

@@ -23,18 +23,19 @@ public final class Redaction {
   private static final Set<String> PLAIN =
       Set.of(
           """
-          address after apiGroup apiVersion architecture arn availabilityZone availabilityZones
-          biosUUID cachingType capacityReservationId cidr cidrBlock cidrBlocks class className
-          cloneMode clusterName clusterResourceSetName computeCluster conditionType customImage
-          dataSecretName datacenter datastore deviceName dnsDomain dnsName effect encoding
-          failureDomain failureDomains folder format gallery host hostname iamInstanceProfile id
-          image imageRepository imageTag instanceID instanceType internetGatewayId kind
-          loadBalancerType location marketType maxInFlight maxSurge maxUnavailable name namespace
-          natGatewayId networkName offer operator order osType path permissions polarity
-          propagation protocol providerID providerIDList publisher region resourceGroup resourceID
-          resourcePool role routeTableId scheme secretName serviceDomain sku sshKeyName status
-          storageAccountType strategy subnetName template tenancy type uid
-          unhealthyInRange unhealthyLessThanOrEqualTo version vmSize zone zones
+          address after allowedCIDRBlocks apiGroup apiVersion architecture arn availabilityZone
+          availabilityZones biosUUID cachingType capacityReservationId cidr cidrBlock cidrBlocks
+          class className cloneMode clusterName clusterResourceSetName computeCluster
+          conditionType customImage datacenter dataSecretName datastore deviceName dnsDomain
+          dnsName effect encoding failureDomain failureDomains folder format gallery host hostname
+          httpEndpoint httpTokens iamInstanceProfile id image imageRepository imageTag instanceID
+          instanceType internetGatewayId kind loadBalancerType location marketType maxInFlight
+          maxSurge maxUnavailable name namespace natGatewayId networkName offer operator order
+          osType path permissions polarity propagation protocol providerID providerIDList
+          publisher region resourceGroup resourceID resourcePool role routeTableId scheme
+          secretName serviceDomain sku sshKeyName status storageAccountType strategy subnetName
+          template tenancy type uid unhealthyInRange unhealthyLessThanOrEqualTo version vmSize
+          zone zones zoneType
           """
               .strip()
               .split("\\s+"));
@@ -62,7 +63,7 @@ public final class Redaction {
 
   /** Other tools copy whole manifests into their annotations. */
   private static final Pattern OWN_ANNOTATION =
-      Pattern.compile("([^/]+\\.)?cluster\\.x-k8s\\.io/.*");
+      Pattern.compile("([^/]+\\.)?(clusters?\\.x-k8s|capi\\.clusterapi)\\.io/.*");
 
   /** A document, such as kubeadm's configuration, does not match. */
   private static final Pattern SIMPLE_VALUE = Pattern.compile("[\\w.,:/+-]{0,253}");
@@ -109,10 +110,10 @@ public final class Redaction {
       paths.add(path);
       return;
     }
-    Map<String, JsonNode> earlier = FieldPaths.children(before);
-    Map<String, JsonNode> later = FieldPaths.children(after);
+    Map<String, JsonNode> earlier = FieldPaths.children(before, after);
+    Map<String, JsonNode> later = FieldPaths.children(after, before);
     JsonNode missing = MissingNode.getInstance();
-    FieldPaths.children(redacted)
+    FieldPaths.children(redacted, before)
         .forEach(
             (step, child) ->
                 collect(

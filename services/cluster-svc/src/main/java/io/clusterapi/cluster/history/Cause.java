@@ -2,6 +2,8 @@ package io.clusterapi.cluster.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -58,6 +60,13 @@ public record Cause(ObjectNode shown, Instant settledAt) {
   }
 
   private static boolean isBusy(ObjectNode object) {
+    if (!object.has("status")) {
+      // Its controller has not seen it yet.
+      return Kinds.findByApiVersion(
+              object.path("apiVersion").asText(), object.path("kind").asText())
+          .filter(Kind::statusSubresource)
+          .isPresent();
+    }
     JsonNode observed = object.at("/status/observedGeneration");
     if (object.path("metadata").hasNonNull("deletionTimestamp")
         || (observed.isNumber()

@@ -80,8 +80,8 @@ final class FieldChanges {
       }
       return;
     }
-    Map<String, JsonNode> earlier = FieldPaths.children(before);
-    Map<String, JsonNode> later = FieldPaths.children(after);
+    Map<String, JsonNode> earlier = FieldPaths.children(before, after);
+    Map<String, JsonNode> later = FieldPaths.children(after, before);
     Set<String> steps = new LinkedHashSet<>(later.keySet());
     steps.addAll(earlier.keySet());
     if (path.endsWith("]") && path.contains(".conditions[")) {

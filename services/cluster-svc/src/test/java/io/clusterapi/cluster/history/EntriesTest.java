@@ -51,6 +51,28 @@ class EntriesTest {
   }
 
   @Test
+  void bothStatesOfAListNameTheirItemsInTheSameWay() {
+    assertThat(
+            diff(
+                "'spec':{'checks':[{'type':'A','s':1},{'type':'A'}]}",
+                "'spec':{'checks':[{'type':'A','s':2}]}"))
+        .containsExactly(
+            "{'path':'spec.checks[0].s','before':1,'after':2}",
+            "{'path':'spec.checks[1].type','before':'A'}");
+  }
+
+  @Test
+  void aNewObjectKeepsItsCauseUntilASlowControllerHasSeenIt() {
+    store(
+        change("cluster", "", 0, 1, "")
+            .setObject("{\"apiVersion\":\"cluster.x-k8s.io/v1beta2\",\"kind\":\"Cluster\"}")
+            .setUser("alice"));
+
+    assertThat(store(change("md", "cluster", 20, 1, SCALING)).get(0).at("/cause/user").asText())
+        .isEqualTo("alice");
+  }
+
+  @Test
   void anEntryShowsThirtyFieldsAndCountsTheRest() {
     ObjectNode many = Entry.parse("{}");
     IntStream.range(0, 50).forEach(i -> many.put("f" + i, "x".repeat(5_000)));
