@@ -10,6 +10,7 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.schemas.Topics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,9 @@ class SecretsStayInsideTest {
 
   /** A user writes it into a spec. Only the owner's tables and the bootstrap data may hold it. */
   private static final String INLINE = "inline-password-7f3a9c1e5b";
+
+  /** The state topics carry annotations. The history hides those of other tools. */
+  private static final String ANNOTATED = "annotated-password-2d8b4f6a0c";
 
   private static final String HISTORY =
       "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusterhistories/secretive";
@@ -71,12 +75,16 @@ class SecretsStayInsideTest {
         .as("in logs, at its end")
         .isEmpty();
     canaries.put("inline", INLINE);
+    assertThat(new Leaks(canaries).inRecords(stack.events().records()))
+        .as("in Kafka, inline")
+        .isEmpty();
+    canaries.put("annotation", ANNOTATED);
     assertNothingInTheHistory(new Leaks(canaries), ready);
   }
 
   private static void addInlineSecret(ObjectNode object) {
     if (object.path("kind").asText().equals("KubeadmControlPlane")) {
-      object.withObject("/metadata/annotations").put("example.com/original", INLINE);
+      object.withObject("/metadata/annotations").put("example.com/original", ANNOTATED);
       ObjectNode file = object.withArray("/spec/kubeadmConfigSpec/files").addObject();
       file.put("path", "/etc/registry-login").put("content", INLINE);
     }
@@ -93,7 +101,7 @@ class SecretsStayInsideTest {
     assertThat(timeline).contains("DeletionRequested");
     assertThat(moment).contains("/etc/registry-login", "KubeadmConfig", "AWSMachine");
     assertThat(leaks.finds((timeline + moment).getBytes(StandardCharsets.UTF_8))).isEmpty();
-    assertThat(leaks.inRecords(stack.events().records())).as("in Kafka, inline").isEmpty();
+    assertThat(leaks.inRecords(stack.events().records(Topics.HISTORY.name()))).isEmpty();
     assertThat(leaks.inDatabase(stack.local())).noneMatch(leak -> leak.contains(".history_"));
   }
 
