@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -164,6 +165,30 @@ class AwsFixture implements PoolFixture {
   @Override
   public List<String> creatingCalls() {
     return List.of("ec2:CreateLaunchTemplate", "autoscaling:CreateAutoScalingGroup");
+  }
+
+  @Override
+  public List<String> changingCalls() {
+    return Stream.concat(
+            creatingCalls().stream(),
+            Stream.of(
+                "ec2:CreateLaunchTemplateVersion",
+                "ec2:DeleteLaunchTemplateVersions",
+                "ec2:DeleteLaunchTemplate",
+                "autoscaling:UpdateAutoScalingGroup",
+                "autoscaling:SuspendProcesses",
+                "autoscaling:TerminateInstanceInAutoScalingGroup",
+                "autoscaling:DeleteAutoScalingGroup"))
+        .toList();
+  }
+
+  @Override
+  public List<String> readingCalls() {
+    return List.of(
+        "ec2:DescribeLaunchTemplates",
+        "ec2:DescribeLaunchTemplateVersions",
+        "ec2:DescribeInstances",
+        "autoscaling:DescribeAutoScalingGroups");
   }
 
   @Override

@@ -8,8 +8,14 @@ public interface PoolFixture extends ProviderFixture {
   /** A new infrastructure pool for up to three instances. */
   HasMetadata declarePool(String name);
 
-  /** The calls, {@code service:Action}, that create the pool's parts. */
+  /** The calls, {@code service:Action}, that change the cloud in the life of a pool. */
+  List<String> changingCalls();
+
+  /** Those of them that create the pool's parts. */
   List<String> creatingCalls();
+
+  /** The calls that read the pool's parts. */
+  List<String> readingCalls();
 
   /** The call that changes the group's size. */
   String resizingCall();

@@ -1,0 +1,12 @@
+package io.clusterapi.aws;
+
+import io.clusterapi.provider.contract.PoolFaultsContract;
+import org.junit.jupiter.api.Tag;
+
+@Tag("long")
+@Tag("turn-3")
+class AwsPoolFaultsTest extends PoolFaultsContract<AwsFixture> {
+  AwsPoolFaultsTest() {
+    super(new AwsFixture());
+  }
+}
