@@ -59,6 +59,7 @@ public final class ClassPatches {
    */
   public Result apply(ObjectNode template, TemplateUse use, ObjectNode variables) {
     ObjectNode result = template.deepCopy();
+    GlobalPools pools = GlobalPools.of(template);
     List<PatchStep> steps = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     for (Patch patch : patches) {
@@ -78,6 +79,7 @@ public final class ClassPatches {
               new PatchStep(
                   patch.name, field, operation.op, operation.path, value.tree(), value.variables());
           result = step.applyTo(result);
+          pools.requireNoOther(result, step);
           steps.add(step);
           warnings.addAll(value.warnings());
         } catch (LimitExceeded e) {
