@@ -32,6 +32,6 @@
     <!-- What the tests of the services share. -->
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
       <executions><execution><id>test-slice</id><goals><goal>test-jar</goal></goals>
-        <configuration><includes><include>io/clusterapi/loop/runtime/TestCluster*</include><include>io/clusterapi/loop/testing/*</include><include>archunit.properties</include></includes></configuration></execution></executions></plugin>
+        <configuration><includes><include>io/clusterapi/loop/runtime/TestCluster*</include><include>io/clusterapi/loop/runtime/ForwardingSnapshot*</include><include>io/clusterapi/loop/testing/*</include><include>archunit.properties</include></includes></configuration></execution></executions></plugin>
   </plugins></build>
 </project>
