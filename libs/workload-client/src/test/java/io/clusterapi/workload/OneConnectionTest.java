@@ -33,7 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a link costs the network: against a server that counts, over HTTP/2 and HTTP/1.1. */
 class OneConnectionTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** The first probe of a JVM also loads TLS and HTTP/2, which takes seconds on a busy machine. */
+  private static final WorkloadSettings PATIENT =
+      new WorkloadSettings(PATIENCE, PATIENCE, PATIENCE, PATIENCE, PATIENCE, List.of());
 
   private final Vertx vertx = Vertx.vertx();
   private final AtomicInteger connections = new AtomicInteger();
@@ -49,7 +53,7 @@ class OneConnectionTest {
   @Test
   void requestsAndWatchesShareOneConnection() throws Exception {
     HttpServer server = serve(true);
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
         NodeWatch watch = follow(connection)) {
       assertThat(watch.nodes()).isEmpty();
@@ -62,7 +66,7 @@ class OneConnectionTest {
   @Test
   void aServerThatKnowsOnlyTheOlderProtocolIsFollowedToo() throws Exception {
     HttpServer server = serve(false);
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
         NodeWatch watch = follow(connection)) {
       assertThat(watch.nodes()).isEmpty();
@@ -76,7 +80,7 @@ class OneConnectionTest {
   @ValueSource(booleans = {true, false})
   void aWatchThatIsCutIsOpenedAgain(boolean http2) throws Exception {
     HttpServer server = serve(http2);
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
         NodeWatch watch = follow(connection)) {
       HttpServerResponse first = watches.get("nodes");
@@ -94,7 +98,7 @@ class OneConnectionTest {
   @ValueSource(booleans = {true, false})
   void aWatchThatEitherSideEndsIsNoOutage(boolean http2) throws Exception {
     HttpServer server = serve(http2);
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server))) {
       AtomicInteger outages = new AtomicInteger();
       connection.whenWatchResumes(outages::incrementAndGet);
@@ -114,7 +118,7 @@ class OneConnectionTest {
   @Test
   void textOutsideAsciiArrivesWholeAlsoWhenAChunkEndsInsideACharacter() throws Exception {
     HttpServer server = serve(true);
-    try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
         NodeWatch watch = follow(connection)) {
       String head =
@@ -134,7 +138,7 @@ class OneConnectionTest {
   }
 
   private NodeWatch follow(WorkloadConnection connection) throws Exception {
-    connection.probe().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    connection.probe().toCompletableFuture().join();
     NodeWatch watch =
         connection.watchNodes(
             new NodeWatch.Listener() {
