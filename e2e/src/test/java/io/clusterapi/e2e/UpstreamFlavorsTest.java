@@ -2,6 +2,7 @@ package io.clusterapi.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
@@ -36,7 +37,9 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Each of upstream's flavors has the outcome that {@code upstream-flavors.txt} states. A flavor is
  * a file {@code flavors/PROVIDER/NAME.yaml} among upstream's manifests, with its class if it has
- * one. The test prints one line for each.
+ * one. A flavor that becomes ready is also scaled, and each is deleted with nothing left. The test
+ * prints one line for each. The property {@code capi.e2e.flavors} chooses some by a regular
+ * expression.
  */
 @Tag("ci")
 @OnTheStack
@@ -70,7 +73,9 @@ class UpstreamFlavorsTest {
         Settings.upstreamManifests().map(all -> all.resolve("flavors")).filter(Files::isDirectory);
     Assumptions.assumeTrue(flavors.isPresent(), "needs upstream's flavors");
     try (Stream<Path> files = Files.walk(flavors.get())) {
+      String chosen = System.getProperty("capi.e2e.flavors", ".*");
       return files.filter(Files::isRegularFile).sorted().toList().stream()
+          .filter(file -> name(file).matches(chosen))
           .map(file -> DynamicTest.dynamicTest(name(file), () -> tryOut(file)));
     }
   }
@@ -95,12 +100,15 @@ class UpstreamFlavorsTest {
     }
     try {
       Outcome outcome =
-          refusals.isEmpty() ? awaitOutcome(cluster, objects) : new Outcome("api", refusals.get(0));
+          refusals.isEmpty() ? awaitOutcome(cluster) : new Outcome("api", refusals.get(0));
       System.out.printf(
           "flavor %s %s %s%n", name(file), outcome.end(), outcome.refusal().replace('\n', ' '));
       Outcome expected = expectedOutcome(name(file));
       assertThat(outcome.end()).as(outcome.refusal()).isEqualTo(expected.end());
       assertThat(outcome.refusal()).contains(expected.refusal());
+      if (outcome.end().equals("ready")) {
+        addWorker(cluster);
+      }
     } finally {
       cluster.deleteAndAwaitGone(new Bundle(stored));
     }
@@ -120,28 +128,70 @@ class UpstreamFlavorsTest {
     }
   }
 
-  private Outcome awaitOutcome(TestCluster cluster, List<ObjectNode> objects) throws Exception {
+  private Outcome awaitOutcome(TestCluster cluster) throws Exception {
     cluster.await(
         "a control plane or a refusal",
         () -> cluster.isInitialized() || refusal(cluster).isPresent());
     if (cluster.isInitialized() && cluster.name().startsWith("azure")) {
       WorkloadCluster.installAzureControllers(cluster);
     }
-    int workers =
-        (int)
-            Math.max(
-                1,
-                objects.stream()
-                    .filter(object -> object.path("kind").asText().equals("MachineDeployment"))
-                    .count());
-    cluster.await(
-        "it ready or a refusal",
-        () ->
-            ClusterProgress.of(cluster.cluster().orElseThrow()).isReady(1, workers)
-                || refusal(cluster).isPresent());
+    cluster.await("it ready or a refusal", () -> isReady(cluster) || refusal(cluster).isPresent());
     return refusal(cluster)
         .map(text -> new Outcome("condition", text))
         .orElse(new Outcome("ready", ""));
+  }
+
+  /** A control plane that a cloud manages has no Machines to count. */
+  private boolean isReady(TestCluster cluster) {
+    ObjectNode object = cluster.cluster().orElseThrow();
+    ClusterProgress progress = ClusterProgress.of(object);
+    List<ObjectNode> groups = workerGroups(cluster);
+    return progress.available()
+        && progress.controlPlane() >= progress.controlPlaneWanted()
+        && (!groups.isEmpty() || !object.at("/spec/topology").has("workers"))
+        && progress.workers() == groups.stream().mapToInt(UpstreamFlavorsTest::replicas).sum();
+  }
+
+  private List<ObjectNode> workerGroups(TestCluster cluster) {
+    return Stream.of("MachineDeployment", "MachinePool")
+        .flatMap(
+            kind ->
+                stack.api().list(TestCluster.CORE, kind, cluster.namespace(), "").items().stream())
+        .toList();
+  }
+
+  private static int replicas(JsonNode group) {
+    return group.at("/spec/replicas").asInt();
+  }
+
+  /** Scales one group of workers up by one. The flavor eks-fargate has no such group. */
+  private void addWorker(TestCluster cluster) throws InterruptedException {
+    List<ObjectNode> groups = workerGroups(cluster);
+    if (groups.isEmpty()) {
+      return;
+    }
+    ObjectNode object = cluster.cluster().orElseThrow();
+    int wanted = ClusterProgress.of(object).workers() + 1;
+    if (object.path("spec").has("topology")) {
+      new ClassCluster(stack, cluster)
+          .edit(
+              topology -> {
+                ObjectNode group = ClassCluster.workers(topology);
+                group.put("replicas", group.path("replicas").asInt() + 1);
+              });
+    } else {
+      ObjectNode group = groups.get(0);
+      cluster.scale(
+          TestCluster.CORE,
+          group.path("kind").asText(),
+          group.at("/metadata/name").asText(),
+          replicas(group) + 1);
+    }
+    cluster.await(
+        wanted + " ready workers",
+        () ->
+            isReady(cluster)
+                && ClusterProgress.of(cluster.cluster().orElseThrow()).workers() == wanted);
   }
 
   private Optional<String> refusal(TestCluster cluster) {
