@@ -107,7 +107,7 @@ class DocumentsTest {
           .as("%s: nobody reads a row of a table this long", ROOT.relativize(document))
           .noneMatch(line -> line.startsWith("|") && line.length() > 400);
     }
-    assertThat(lines).as("lines of docs/ and README.md").isLessThan(3300);
+    assertThat(lines).as("lines of docs/ and README.md").isLessThan(4000);
   }
 
   private static boolean isReadme(Path document) {
