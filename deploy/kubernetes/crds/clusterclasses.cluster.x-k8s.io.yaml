@@ -253,7 +253,7 @@ spec:
                       minProperties: 1
                       properties:
                         template:
-                          description: "Go template of the name; knows .cluster.name, .random and, for MachineDeployments, .machineDeployment.topologyName."
+                          description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -361,7 +361,7 @@ spec:
                       minProperties: 1
                       properties:
                         template:
-                          description: "Go template of the name; knows .cluster.name, .random and, for MachineDeployments, .machineDeployment.topologyName."
+                          description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -834,7 +834,7 @@ spec:
                             minProperties: 1
                             properties:
                               template:
-                                description: "Go template of the name; knows .cluster.name, .random and, for MachineDeployments, .machineDeployment.topologyName."
+                                description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
                                 maxLength: 1024
                                 minLength: 1
                                 type: string
@@ -898,6 +898,189 @@ spec:
                                 required:
                                   - type
                                 type: object
+                            type: object
+                          taints:
+                            description: Taints of the Nodes.
+                            items:
+                              properties:
+                                effect:
+                                  description: Effect of the taint on Pods that do not tolerate it.
+                                  enum:
+                                    - NoSchedule
+                                    - PreferNoSchedule
+                                    - NoExecute
+                                  type: string
+                                key:
+                                  description: Key of the taint.
+                                  maxLength: 317
+                                  minLength: 1
+                                  pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$"
+                                  type: string
+                                propagation:
+                                  description: "Always keeps the taint on the Node; OnInitialization sets it once, so that users can remove it."
+                                  enum:
+                                    - Always
+                                    - OnInitialization
+                                  type: string
+                                value:
+                                  description: Value of the taint.
+                                  maxLength: 63
+                                  minLength: 1
+                                  pattern: "^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$"
+                                  type: string
+                              required:
+                                - effect
+                                - key
+                                - propagation
+                              type: object
+                            maxItems: 64
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-map-keys:
+                              - key
+                              - effect
+                            x-kubernetes-list-type: map
+                        required:
+                          - bootstrap
+                          - class
+                          - infrastructure
+                        type: object
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-map-keys:
+                        - class
+                      x-kubernetes-list-type: map
+                    machinePools:
+                      description: Classes of MachinePools.
+                      items:
+                        properties:
+                          bootstrap:
+                            description: Template of the pool's bootstrap configuration.
+                            properties:
+                              templateRef:
+                                description: The template.
+                                properties:
+                                  apiVersion:
+                                    description: "API version of the template, as group/version."
+                                    maxLength: 317
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                                    type: string
+                                  kind:
+                                    description: Kind of the template.
+                                    maxLength: 63
+                                    minLength: 1
+                                    pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                                    type: string
+                                  name:
+                                    description: Name of the template.
+                                    maxLength: 253
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                    type: string
+                                required:
+                                  - apiVersion
+                                  - kind
+                                  - name
+                                type: object
+                            required:
+                              - templateRef
+                            type: object
+                          class:
+                            description: Name by which Clusters choose it.
+                            maxLength: 256
+                            minLength: 1
+                            type: string
+                          deletion:
+                            description: How Machines are deleted.
+                            minProperties: 1
+                            properties:
+                              nodeDeletionTimeoutSeconds:
+                                description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                                format: int32
+                                minimum: 0.0
+                                type: integer
+                              nodeDrainTimeoutSeconds:
+                                description: "Maximum time for draining the Node, in seconds; without a value or with 0 there is no limit."
+                                format: int32
+                                minimum: 0.0
+                                type: integer
+                              nodeVolumeDetachTimeoutSeconds:
+                                description: "Maximum time to wait until volumes are detached from the Node, in seconds; without a value or with 0 there is no limit."
+                                format: int32
+                                minimum: 0.0
+                                type: integer
+                            type: object
+                          failureDomains:
+                            description: Failure domains for the instances.
+                            items:
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            maxItems: 100
+                            type: array
+                          infrastructure:
+                            description: Template of the infrastructure pool.
+                            properties:
+                              templateRef:
+                                description: The template.
+                                properties:
+                                  apiVersion:
+                                    description: "API version of the template, as group/version."
+                                    maxLength: 317
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\\/[a-z]([-a-z0-9]*[a-z0-9])?$"
+                                    type: string
+                                  kind:
+                                    description: Kind of the template.
+                                    maxLength: 63
+                                    minLength: 1
+                                    pattern: "^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$"
+                                    type: string
+                                  name:
+                                    description: Name of the template.
+                                    maxLength: 253
+                                    minLength: 1
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                    type: string
+                                required:
+                                  - apiVersion
+                                  - kind
+                                  - name
+                                type: object
+                            required:
+                              - templateRef
+                            type: object
+                          metadata:
+                            description: Labels and annotations of the MachinePool and its Machines.
+                            minProperties: 1
+                            properties:
+                              annotations:
+                                additionalProperties:
+                                  type: string
+                                description: Annotations to set.
+                                type: object
+                              labels:
+                                additionalProperties:
+                                  type: string
+                                description: Labels to set.
+                                type: object
+                            type: object
+                          minReadySeconds:
+                            description: Seconds a Machine must be Ready before it is Available.
+                            format: int32
+                            minimum: 0.0
+                            type: integer
+                          naming:
+                            description: How MachinePools are named.
+                            minProperties: 1
+                            properties:
+                              template:
+                                description: "Go template of the name; knows .cluster.name, .random and, for workers, .machineDeployment.topologyName or .machinePool.topologyName."
+                                maxLength: 1024
+                                minLength: 1
+                                type: string
                             type: object
                           taints:
                             description: Taints of the Nodes.

@@ -877,6 +877,151 @@ spec:
                           x-kubernetes-list-map-keys:
                             - name
                           x-kubernetes-list-type: map
+                        machinePools:
+                          description: The MachinePools.
+                          items:
+                            properties:
+                              class:
+                                description: Class of the MachinePool.
+                                maxLength: 256
+                                minLength: 1
+                                type: string
+                              deletion:
+                                description: "How Machines are deleted, in place of what the class says."
+                                minProperties: 1
+                                properties:
+                                  nodeDeletionTimeoutSeconds:
+                                    description: "Maximum time for deleting the Node after the Machine is deleted, in seconds; with 0 there is no limit. Default 10."
+                                    format: int32
+                                    minimum: 0.0
+                                    type: integer
+                                  nodeDrainTimeoutSeconds:
+                                    description: "Maximum time for draining the Node, in seconds; without a value or with 0 there is no limit."
+                                    format: int32
+                                    minimum: 0.0
+                                    type: integer
+                                  nodeVolumeDetachTimeoutSeconds:
+                                    description: "Maximum time to wait until volumes are detached from the Node, in seconds; without a value or with 0 there is no limit."
+                                    format: int32
+                                    minimum: 0.0
+                                    type: integer
+                                type: object
+                              failureDomains:
+                                description: "Failure domains for the instances, in place of those of the class."
+                                items:
+                                  maxLength: 256
+                                  minLength: 1
+                                  type: string
+                                maxItems: 100
+                                minItems: 1
+                                type: array
+                              metadata:
+                                description: "Labels and annotations of the MachinePool and its Machines, besides those of the class."
+                                minProperties: 1
+                                properties:
+                                  annotations:
+                                    additionalProperties:
+                                      type: string
+                                    description: Annotations to set.
+                                    type: object
+                                  labels:
+                                    additionalProperties:
+                                      type: string
+                                    description: Labels to set.
+                                    type: object
+                                type: object
+                              minReadySeconds:
+                                description: "Seconds a Machine must be Ready before it is Available, in place of what the class says."
+                                format: int32
+                                minimum: 0.0
+                                type: integer
+                              name:
+                                description: Name that tells it from the other pools of this Cluster.
+                                maxLength: 63
+                                minLength: 1
+                                type: string
+                              replicas:
+                                description: "How many Machines are wanted. Absent leaves the number to others, such as an autoscaler."
+                                format: int32
+                                type: integer
+                              taints:
+                                description: "Taints of the Nodes, in place of those of the class."
+                                items:
+                                  properties:
+                                    effect:
+                                      description: Effect of the taint on Pods that do not tolerate it.
+                                      enum:
+                                        - NoSchedule
+                                        - PreferNoSchedule
+                                        - NoExecute
+                                      type: string
+                                    key:
+                                      description: Key of the taint.
+                                      maxLength: 317
+                                      minLength: 1
+                                      pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$"
+                                      type: string
+                                    propagation:
+                                      description: "Always keeps the taint on the Node; OnInitialization sets it once, so that users can remove it."
+                                      enum:
+                                        - Always
+                                        - OnInitialization
+                                      type: string
+                                    value:
+                                      description: Value of the taint.
+                                      maxLength: 63
+                                      minLength: 1
+                                      pattern: "^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$"
+                                      type: string
+                                  required:
+                                    - effect
+                                    - key
+                                    - propagation
+                                  type: object
+                                maxItems: 64
+                                minItems: 1
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                  - key
+                                  - effect
+                                x-kubernetes-list-type: map
+                              variables:
+                                description: Variables with other values for this MachinePool.
+                                minProperties: 1
+                                properties:
+                                  overrides:
+                                    description: The values.
+                                    items:
+                                      properties:
+                                        name:
+                                          description: Name of the variable.
+                                          maxLength: 256
+                                          minLength: 1
+                                          type: string
+                                        value:
+                                          description: Any value that the schema of the variable allows.
+                                          x-kubernetes-preserve-unknown-fields: true
+                                      required:
+                                        - name
+                                        - value
+                                      type: object
+                                    maxItems: 1000
+                                    minItems: 1
+                                    type: array
+                                    x-kubernetes-list-map-keys:
+                                      - name
+                                    x-kubernetes-list-type: map
+                                type: object
+                            required:
+                              - class
+                              - name
+                            type: object
+                          maxItems: 2000
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-map-keys:
+                            - name
+                          x-kubernetes-list-type: map
                       type: object
                   required:
                     - classRef

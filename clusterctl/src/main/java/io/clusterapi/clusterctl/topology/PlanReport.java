@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.topology;
 
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.UpgradeSteps;
 import io.clusterapi.topology.proposal.PlannedCluster;
@@ -110,11 +111,13 @@ public final class PlanReport {
     }
     boolean goes =
         change.action() == TopologyChange.Action.DELETE
-            && change.kind().equals("MachineDeployment");
+            && WorkerKind.find(change.kind()).isPresent();
     if (goes || change.replacesMachines()) {
       List<String> machines = planned.machines(stored, change);
       replaced += goes ? 0 : machines.size();
       machines.forEach(name -> lines.add(4, (goes ? "deletes" : "replaces") + " Machine " + name));
+    } else if (change.mayReplaceInstances(planned.before())) {
+      planned.machines(stored, change).forEach(name -> lines.add(4, "may replace Machine " + name));
     }
   }
 }

@@ -2,9 +2,12 @@ package io.clusterapi.topology;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.plan.TopologyLabels;
@@ -12,8 +15,10 @@ import io.clusterapi.topology.plan.VersionCorrection;
 import io.clusterapi.topology.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.semver4j.Semver;
 
@@ -52,8 +57,10 @@ public final class TopologyCheck {
     Optional<JsonNode> old = existing.map(stored -> stored.path("spec").path("topology"));
     List<FieldError> errors =
         new ArrayList<>(Variables.complete(spec, topology, old, new Budget()));
-    checkWorkerClasses(topology, spec, errors);
-    checkAutoscaledReplicas(topology, spec, errors);
+    for (WorkerKind kind : WorkerKind.values()) {
+      checkWorkers(kind, kind.entries(topology), workerClasses(kind, spec), errors);
+    }
+    checkControlPlane(topology.path("controlPlane"), spec, errors);
     checkKinds(cluster, spec, errors);
     String version = topology.path("version").asText();
     if (spec.kubernetesVersions != null && !spec.kubernetesVersions.contains(version)) {
@@ -73,53 +80,63 @@ public final class TopologyCheck {
     return errors;
   }
 
-  private static void checkWorkerClasses(
-      ObjectNode topology, ClusterClassSpec spec, List<FieldError> errors) {
-    Set<String> classes = workerClasses(spec);
-    JsonNode workers = topology.path("workers").path("machineDeployments");
+  private static void checkWorkers(
+      WorkerKind kind, JsonNode workers, Map<String, Boolean> classes, List<FieldError> errors) {
     for (int i = 0; i < workers.size(); i++) {
-      if (!classes.contains(workers.get(i).path("class").asText())) {
+      String path = PATH + kind.path() + "[" + i + "]";
+      String name = workers.get(i).path("class").asText();
+      if (!classes.containsKey(name)) {
         errors.add(
             FieldError.notSupported(
-                PATH + "workers.machineDeployments[" + i + "].class",
-                workers.get(i).path("class"),
-                classes));
-      }
-    }
-  }
-
-  /** The topology would undo every decision of an autoscaler that the class asks for. */
-  private static void checkAutoscaledReplicas(
-      ObjectNode topology, ClusterClassSpec spec, List<FieldError> errors) {
-    JsonNode workers = topology.at("/workers/machineDeployments");
-    for (int i = 0; i < workers.size(); i++) {
-      String name = workers.get(i).path("class").asText();
-      if (workers.get(i).has("replicas") && isAutoscaled(spec, name)) {
+                path + ".class", workers.get(i).path("class"), classes.keySet()));
+      } else if (workers.get(i).has("replicas") && classes.get(name)) {
+        // The topology would undo every decision of the autoscaler.
         errors.add(
             FieldError.forbidden(
-                PATH + "workers.machineDeployments[" + i + "].replicas",
+                path + ".replicas",
                 "must be left out: the class " + name + " has the autoscaler's annotations"));
       }
     }
   }
 
-  private static boolean isAutoscaled(ClusterClassSpec spec, String workerClass) {
-    return workerClasses(spec).contains(workerClass)
-        && spec.workers.machineDeployments.stream()
-            .filter(definition -> definition.className.equals(workerClass))
-            .filter(
-                definition ->
-                    definition.metadata != null && definition.metadata.annotations != null)
-            .flatMap(definition -> definition.metadata.annotations.keySet().stream())
-            .anyMatch(key -> key.startsWith("cluster.x-k8s.io/cluster-api-autoscaler-node-group-"));
-  }
-
-  private static Set<String> workerClasses(ClusterClassSpec spec) {
-    Set<String> classes = new TreeSet<>();
-    if (spec.workers != null && spec.workers.machineDeployments != null) {
-      spec.workers.machineDeployments.forEach(definition -> classes.add(definition.className));
+  /** The names of the worker classes, each with whether it asks for an autoscaler. */
+  private static Map<String, Boolean> workerClasses(WorkerKind kind, ClusterClassSpec spec) {
+    ObjectNode holder =
+        Mapper.json().createObjectNode().set("workers", Mapper.json().valueToTree(spec.workers));
+    Map<String, Boolean> classes = new TreeMap<>();
+    for (JsonNode definition : kind.entries(holder)) {
+      JsonNode annotations = definition.at("/metadata/annotations");
+      classes.put(
+          definition.path("class").asText(),
+          !annotations.path(Groups.REPLICAS_MANAGED_BY_ANNOTATION).asText("false").equals("false")
+              || annotations
+                  .propertyStream()
+                  .anyMatch(
+                      annotation ->
+                          annotation
+                              .getKey()
+                              .startsWith("cluster.x-k8s.io/cluster-api-autoscaler-node-group-")));
     }
     return classes;
+  }
+
+  /** A managed control plane has no Machines that these fields could describe. */
+  private static void checkControlPlane(
+      JsonNode controlPlane, ClusterClassSpec spec, List<FieldError> errors) {
+    if (spec.controlPlane.machineInfrastructure != null) {
+      return;
+    }
+    for (String field :
+        List.of("replicas", "rollout", "healthCheck", "deletion", "taints", "readinessGates")) {
+      if (controlPlane.has(field)) {
+        errors.add(
+            FieldError.forbidden(
+                PATH + "controlPlane." + field,
+                "must be left out: the class's "
+                    + spec.controlPlane.templateRef.kind
+                    + " makes a control plane without Machines"));
+      }
+    }
   }
 
   /** A Cluster keeps its infrastructure and control plane when it moves to another class. */
@@ -172,7 +189,10 @@ public final class TopologyCheck {
   private static boolean isUpgrading(ObjectNode cluster) {
     for (JsonNode condition : cluster.at("/status/conditions")) {
       if (condition.path("type").asText().equals("TopologyReconciled")) {
-        return Set.of("ClusterUpgrading", "MachineDeploymentsUpgradeDeferred")
+        return Set.of(
+                "ClusterUpgrading",
+                "MachineDeploymentsUpgradeDeferred",
+                "MachinePoolsUpgradeDeferred")
             .contains(condition.path("reason").asText());
       }
     }
@@ -190,40 +210,43 @@ public final class TopologyCheck {
   /** Checks that a changed class still has everything that its Clusters use. */
   public static List<FieldError> checkUsers(ClusterClassSpec spec, List<Cluster> clusters) {
     List<FieldError> errors = new ArrayList<>();
-    Set<String> classes = workerClasses(spec);
+    for (WorkerKind kind : WorkerKind.values()) {
+      Map<String, Boolean> classes = workerClasses(kind, spec);
+      clusters.forEach(cluster -> errors.addAll(checkUser(kind, classes, cluster)));
+    }
     for (Cluster cluster : clusters) {
       var topology = cluster.getSpec().topology;
       String name = cluster.getMetadata().getName();
-      if (topology.workers != null && topology.workers.machineDeployments != null) {
-        for (var entry : topology.workers.machineDeployments) {
-          if (entry.replicas != null && isAutoscaled(spec, entry.className)) {
-            errors.add(
-                FieldError.forbidden(
-                    "spec.workers.machineDeployments[" + entry.className + "].metadata.annotations",
-                    "Cluster "
-                        + name
-                        + " sets replicas of "
-                        + entry.name
-                        + "; remove them before the autoscaler takes over"));
-          }
-        }
-        topology.workers.machineDeployments.stream()
-            .map(entry -> entry.className)
-            .filter(className -> !classes.contains(className))
-            .distinct()
-            .forEach(
-                className ->
-                    errors.add(
-                        FieldError.forbidden(
-                            "spec.workers.machineDeployments",
-                            "Cluster " + name + " uses the class " + className)));
-      }
       if (spec.kubernetesVersions != null && !spec.kubernetesVersions.contains(topology.version)) {
         errors.add(
             FieldError.forbidden(
                 "spec.kubernetesVersions", "Cluster " + name + " has version " + topology.version));
       }
     }
+    return errors;
+  }
+
+  private static List<FieldError> checkUser(
+      WorkerKind kind, Map<String, Boolean> classes, Cluster cluster) {
+    List<FieldError> errors = new ArrayList<>();
+    String user = "Cluster " + cluster.getMetadata().getName();
+    Set<String> missing = new TreeSet<>();
+    for (JsonNode entry : kind.entries(Mapper.valueToTree(cluster.getSpec().topology))) {
+      String name = entry.path("class").asText();
+      if (!classes.containsKey(name)) {
+        missing.add(name);
+      } else if (entry.has("replicas") && classes.get(name)) {
+        errors.add(
+            FieldError.forbidden(
+                "spec." + kind.path() + "[" + name + "].metadata.annotations",
+                "%s sets replicas of %s; remove them before the autoscaler takes over"
+                    .formatted(user, entry.path("name").asText())));
+      }
+    }
+    missing.forEach(
+        name ->
+            errors.add(
+                FieldError.forbidden("spec." + kind.path(), user + " uses the class " + name)));
     return errors;
   }
 }

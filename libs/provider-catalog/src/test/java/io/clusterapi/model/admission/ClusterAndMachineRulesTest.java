@@ -20,9 +20,8 @@ class ClusterAndMachineRulesTest {
       value = {
         "version: v1.33 | spec.topology.version: Invalid value: \"v1.33\": must be 'v' and a"
             + " semantic version, such as v1.33.1",
-        "workers: {machinePools: [{class: a, name: b}]} | spec.topology.workers.machinePools:"
-            + " Forbidden: machine pools are not supported; use"
-            + " spec.topology.workers.machineDeployments",
+        "workers: {machinePools: [{class: a, name: b, replicas: 1001}]} | spec.topology.workers.machinePools[0].replicas:"
+            + " Invalid value: 1001: must be at most 1000; add another pool",
         "controlPlane: {replicas: -1} | spec.topology.controlPlane.replicas: Invalid value: -1:"
             + " must be at least 0",
         "workers: {machineDeployments: [{class: a, name: b, replicas: 1, metadata: {annotations:"

@@ -8,6 +8,8 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.NameTemplate;
 import io.clusterapi.model.Schemas;
 import io.clusterapi.model.UnservedKinds;
+import io.clusterapi.model.core.WorkerKind;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,16 +22,11 @@ import org.semver4j.Semver;
  * and templates of patches are checked where they are evaluated, in cluster-svc.
  */
 final class ClusterClassRules implements Rules {
-  private static final String WORKERS = "spec.workers.machineDeployments";
 
   @Override
   public void refuseUnsupported(ObjectNode object, Problems problems) {
     JsonNode spec = object.path("spec");
-    if (!spec.path("workers").path("machinePools").isEmpty()) {
-      problems.forbidden(
-          "spec.workers.machinePools",
-          "machine pools are not supported; use spec.workers.machineDeployments");
-    }
+
     if (spec.hasNonNull("upgrade")) {
       problems.forbidden(
           "spec.upgrade",
@@ -52,15 +49,17 @@ final class ClusterClassRules implements Rules {
     naming(spec, "controlPlane", Set.of(), problems);
     String controlPlane = "spec.controlPlane";
     TopologyRules.machines(spec.path("controlPlane"), controlPlane, true, problems);
-    JsonNode workers = Trees.at(object, WORKERS);
-    for (int i = 0; i < workers.size(); i++) {
-      String path = "workers.machineDeployments[" + i + "]";
-      TopologyRules.machines(workers.get(i), "spec." + path, false, problems);
-      name(
-          Trees.text(workers.get(i), "naming.template"),
-          "spec." + path + ".naming.template",
-          Set.of("machineDeployment.topologyName"),
-          problems);
+    for (WorkerKind kind : WorkerKind.values()) {
+      JsonNode workers = kind.entries(spec);
+      for (int i = 0; i < workers.size(); i++) {
+        String path = "spec." + kind.path() + "[" + i + "]";
+        TopologyRules.machines(workers.get(i), path, false, problems);
+        name(
+            Trees.text(workers.get(i), "naming.template"),
+            path + ".naming.template",
+            Set.of(kind.field() + ".topologyName"),
+            problems);
+      }
     }
     unique(spec.path("variables"), "spec.variables", problems);
     unique(spec.path("patches"), "spec.patches", problems);
@@ -80,11 +79,20 @@ final class ClusterClassRules implements Rules {
       problems.required(
           "spec.controlPlane.machineInfrastructure",
           "the control plane needs a template of its hosts");
+    } else if (spec.path("controlPlane").has("healthCheck")) {
+      problems.forbidden(
+          "spec.controlPlane.healthCheck",
+          "the control plane has no Machines to check; leave it out");
     }
-    JsonNode workers = spec.path("workers").path("machineDeployments");
+    for (WorkerKind kind : WorkerKind.values()) {
+      workerTemplates(kind, kind.entries(spec), problems);
+    }
+  }
+
+  private static void workerTemplates(WorkerKind kind, JsonNode workers, Problems problems) {
     for (int i = 0; i < workers.size(); i++) {
       JsonNode worker = workers.get(i);
-      String path = WORKERS + "[" + i + "]";
+      String path = "spec." + kind.path() + "[" + i + "]";
       reference(
           Trees.at(worker, "bootstrap.templateRef"),
           path + ".bootstrap.templateRef",
@@ -94,8 +102,8 @@ final class ClusterClassRules implements Rules {
       reference(
           Trees.at(worker, "infrastructure.templateRef"),
           path + ".infrastructure.templateRef",
-          infrastructure,
-          "MachineTemplate",
+          Groups.INFRASTRUCTURE,
+          kind.templateEnding(),
           problems);
     }
   }
@@ -161,8 +169,8 @@ final class ClusterClassRules implements Rules {
             "must contain {{ .cluster.name }} or {{ .random }}, or names would collide");
       }
       Map<String, String> sample =
-          Map.of(
-              "cluster.name", "cluster", "random", "x5x5x", "machineDeployment.topologyName", "md");
+          new HashMap<>(Map.of("cluster.name", "cluster", "random", "x5x5x"));
+      more.forEach(variable -> sample.put(variable, "workers"));
       Names.dnsSubdomain(parsed.render(sample))
           .ifPresent(why -> problems.invalid(path, template, "names made from it " + why));
     } catch (IllegalArgumentException e) {

@@ -9,11 +9,6 @@ import java.util.Optional;
 final class ClusterRules implements Rules {
 
   @Override
-  public void refuseUnsupported(ObjectNode object, Problems problems) {
-    TopologyRules.refuseUnsupported(object, problems);
-  }
-
-  @Override
   public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
     if (object.path("spec").path("topology").isObject()) {
       Versions.prefix(object, "spec.topology.version");

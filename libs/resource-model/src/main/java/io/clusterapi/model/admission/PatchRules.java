@@ -1,6 +1,7 @@
 package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.core.WorkerKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -68,28 +69,11 @@ final class PatchRules {
       references.add(Trees.at(spec, "controlPlane.templateRef"));
       references.add(Trees.at(spec, "controlPlane.machineInfrastructure.templateRef"));
     }
-    if (!match.path("machinePoolClass").path("names").isEmpty()) {
-      problems.forbidden(
-          path + ".matchResources.machinePoolClass",
-          "machine pools are not supported; leave it out");
-    }
-    JsonNode names = match.path("machineDeploymentClass").path("names");
-    for (int i = 0; i < names.size(); i++) {
-      String name = names.get(i).asText();
-      boolean found = false;
-      for (JsonNode worker : Trees.at(spec, "workers.machineDeployments")) {
-        if (matches(name, worker.path("class").asText())) {
-          found = true;
-          references.add(Trees.at(worker, "bootstrap.templateRef"));
-          references.add(Trees.at(worker, "infrastructure.templateRef"));
-        }
-      }
-      if (!found) {
-        problems.invalid(
-            path + ".matchResources.machineDeploymentClass.names[" + i + "]",
-            name,
-            "must match a class of spec.workers.machineDeployments");
-      }
+    for (WorkerKind kind : WorkerKind.values()) {
+      String field = kind.field() + "Class";
+      references.addAll(
+          workerTemplates(
+              kind, match.path(field).path("names"), path + ".matchResources." + field));
     }
     if (references.stream().noneMatch(reference -> isOf(reference, selector))) {
       problems.invalid(
@@ -97,6 +81,26 @@ final class PatchRules {
           selector.path("apiVersion").asText() + " " + selector.path("kind").asText(),
           "must match a template of the class with its apiVersion, kind and use");
     }
+  }
+
+  /** The references to the templates of the named classes of workers. */
+  private List<JsonNode> workerTemplates(WorkerKind kind, JsonNode names, String path) {
+    List<JsonNode> references = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i).asText();
+      int before = references.size();
+      for (JsonNode worker : kind.entries(spec)) {
+        if (matches(name, worker.path("class").asText())) {
+          references.add(Trees.at(worker, "bootstrap.templateRef"));
+          references.add(Trees.at(worker, "infrastructure.templateRef"));
+        }
+      }
+      if (references.size() == before) {
+        problems.invalid(
+            path + ".names[" + i + "]", name, "must match a class of spec." + kind.path());
+      }
+    }
+    return references;
   }
 
   private static boolean isOf(JsonNode reference, JsonNode selector) {

@@ -3,6 +3,10 @@ package io.clusterapi.model.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.core.MachinePoolSpec;
+import io.clusterapi.model.core.WorkerKind;
+import java.util.List;
 import java.util.Optional;
 
 /** The rules for {@code spec.topology} of a Cluster that do not depend on its class. */
@@ -10,16 +14,13 @@ final class TopologyRules {
   private static final String PATH = "spec.topology";
   private static final String CONCURRENCY = "topology.cluster.x-k8s.io/upgrade-concurrency";
 
-  private TopologyRules() {}
+  private static final List<String> AUTOSCALED =
+      List.of(
+          MachineSpecRules.MIN_SIZE,
+          MachineSpecRules.MAX_SIZE,
+          Groups.REPLICAS_MANAGED_BY_ANNOTATION);
 
-  static void refuseUnsupported(ObjectNode cluster, Problems problems) {
-    JsonNode topology = cluster.path("spec").path("topology");
-    if (!topology.path("workers").path("machinePools").isEmpty()) {
-      problems.forbidden(
-          PATH + ".workers.machinePools",
-          "machine pools are not supported; use " + PATH + ".workers.machineDeployments");
-    }
-  }
+  private TopologyRules() {}
 
   static void validate(ObjectNode cluster, Optional<ObjectNode> existing, Problems problems) {
     JsonNode topology = cluster.path("spec").path("topology");
@@ -44,18 +45,8 @@ final class TopologyRules {
     machines(topology.path("controlPlane"), PATH + ".controlPlane", true, problems);
     JsonNode storedTopology =
         existing.map(old -> old.at("/spec/topology")).orElse(MissingNode.getInstance());
-    JsonNode workers = Trees.at(topology, "workers.machineDeployments");
-    for (int i = 0; i < workers.size(); i++) {
-      String path = PATH + ".workers.machineDeployments[" + i + "]";
-      machines(workers.get(i), path, false, problems);
-      String name = workers.get(i).path("name").asText();
-      JsonNode stored = findWorkers(storedTopology, name);
-      // The name becomes a label and a part of object names. A stored name stays, so that it can be
-      // removed.
-      Names.labelValue(name)
-          .or(() -> stored.isMissingNode() ? Names.dnsSubdomain(name) : Optional.empty())
-          .ifPresent(why -> problems.invalid(path + ".name", name, why));
-      replicas(workers.get(i), stored, path, problems);
+    for (WorkerKind kind : WorkerKind.values()) {
+      workers(kind, kind.entries(topology), kind.entries(storedTopology), problems);
     }
     replicas(
         topology.path("controlPlane"),
@@ -71,8 +62,32 @@ final class TopologyRules {
     }
   }
 
-  private static JsonNode findWorkers(JsonNode topology, String name) {
-    for (JsonNode entry : topology.at("/workers/machineDeployments")) {
+  private static void workers(
+      WorkerKind kind, JsonNode workers, JsonNode storedWorkers, Problems problems) {
+    for (int i = 0; i < workers.size(); i++) {
+      String path = PATH + "." + kind.path() + "[" + i + "]";
+      machines(workers.get(i), path, false, problems);
+      String name = workers.get(i).path("name").asText();
+      JsonNode stored = findWorkers(storedWorkers, name);
+      // The name becomes a label and a part of object names. A stored name stays, so that it can be
+      // removed.
+      Names.labelValue(name)
+          .or(() -> stored.isMissingNode() ? Names.dnsSubdomain(name) : Optional.empty())
+          .ifPresent(why -> problems.invalid(path + ".name", name, why));
+      JsonNode replicas = workers.get(i).path("replicas");
+      if (kind == WorkerKind.POOL && replicas.asInt() > MachinePoolSpec.MAX_REPLICAS) {
+        problems.invalid(
+            path + ".replicas",
+            replicas,
+            "must be at most " + MachinePoolSpec.MAX_REPLICAS + "; add another pool");
+      } else {
+        replicas(workers.get(i), stored, path, problems);
+      }
+    }
+  }
+
+  private static JsonNode findWorkers(JsonNode workers, String name) {
+    for (JsonNode entry : workers) {
       if (entry.path("name").asText().equals(name)) {
         return entry;
       }
@@ -85,8 +100,8 @@ final class TopologyRules {
     MachineSpecRules.checkReplicaCount(
         replicas, stored.path("replicas"), path + ".replicas", problems);
     JsonNode annotations = machines.path("metadata").path("annotations");
-    for (String annotation : new String[] {MachineSpecRules.MIN_SIZE, MachineSpecRules.MAX_SIZE}) {
-      if (replicas.isInt() && annotations.has(annotation)) {
+    for (String annotation : AUTOSCALED) {
+      if (replicas.isInt() && !annotations.path(annotation).asText("false").equals("false")) {
         problems.forbidden(
             path + ".replicas",
             "must be left out beside the annotation " + annotation + ": the autoscaler decides");

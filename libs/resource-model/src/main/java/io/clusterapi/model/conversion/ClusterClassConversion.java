@@ -30,13 +30,15 @@ final class ClusterClassConversion {
                       template("machineInfrastructure"),
                       move("namingStrategy", "naming"),
                       machines()),
-                  each("workers.machineDeployments", machineDeploymentClass()),
+                  each("workers.machineDeployments", workerClass(), machines(), strategy()),
+                  each("workers.machinePools", workerClass(), pool()),
                   each(
                       "variables",
                       move("metadata", "deprecatedV1Beta1Metadata"),
                       dropIfEmpty("deprecatedV1Beta1Metadata")),
                   dropIfEmpty(
                       "workers.machineDeployments",
+                      "workers.machinePools",
                       "workers",
                       "variables",
                       "patches",
@@ -58,8 +60,14 @@ final class ClusterClassConversion {
     return Step.all(
         within("controlPlane", machines(), overrides()),
         each("workers.machineDeployments", machines(), strategy(), overrides()),
+        each("workers.machinePools", pool(), overrides()),
         each("variables", discarded("definitionFrom")),
-        dropIfEmpty("controlPlane", "workers.machineDeployments", "workers", "variables"));
+        dropIfEmpty(
+            "controlPlane",
+            "workers.machineDeployments",
+            "workers.machinePools",
+            "workers",
+            "variables"));
   }
 
   private static Step overrides() {
@@ -82,16 +90,20 @@ final class ClusterClassConversion {
         move(at + "ref", at + "templateRef"));
   }
 
-  private static Step machineDeploymentClass() {
+  private static Step workerClass() {
     return Step.all(
         within("template", template("bootstrap"), template("infrastructure")),
         move("template.metadata", "metadata"),
         move("template.bootstrap", "bootstrap"),
         move("template.infrastructure", "infrastructure"),
         dropIfEmpty("template"),
-        move("namingStrategy", "naming"),
-        machines(),
-        strategy());
+        move("namingStrategy", "naming"));
+  }
+
+  private static Step pool() {
+    return Step.all(
+        dropIfEmpty("metadata", "naming", "failureDomains"),
+        MachineConversion.deletionTimeouts("deletion."));
   }
 
   /** What classes and topologies say of Machines, be they of the control plane or workers. */

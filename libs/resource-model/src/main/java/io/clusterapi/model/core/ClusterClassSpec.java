@@ -91,6 +91,49 @@ public class ClusterClassSpec {
     @Size(min = 1, max = 100)
     @ListMap("class")
     public List<MachineDeploymentClass> machineDeployments;
+
+    @JsonPropertyDescription("Classes of MachinePools.")
+    @Size(min = 1, max = 100)
+    @ListMap("class")
+    public List<MachinePoolClass> machinePools;
+  }
+
+  public static class MachinePoolClass {
+    @JsonPropertyDescription("Labels and annotations of the MachinePool and its Machines.")
+    public TemplateMetadata metadata;
+
+    @JsonPropertyDescription("Name by which Clusters choose it.")
+    @JsonProperty("class")
+    @Required
+    @Size(min = 1, max = 256)
+    public String className;
+
+    @JsonPropertyDescription("Template of the pool's bootstrap configuration.")
+    @Required
+    public TemplateHolder bootstrap;
+
+    @JsonPropertyDescription("Template of the infrastructure pool.")
+    @Required
+    public TemplateHolder infrastructure;
+
+    @JsonPropertyDescription("Failure domains for the instances.")
+    @Size(max = 100)
+    public List<@Size(min = 1, max = 256) String> failureDomains;
+
+    @JsonPropertyDescription("How MachinePools are named.")
+    public Naming naming;
+
+    @JsonPropertyDescription("How Machines are deleted.")
+    public MachineSpec.Deletion deletion;
+
+    @JsonPropertyDescription("Taints of the Nodes.")
+    @Size(min = 1, max = 64)
+    @ListMap({"key", "effect"})
+    public List<MachineTaint> taints;
+
+    @JsonPropertyDescription("Seconds a Machine must be Ready before it is Available.")
+    @Min(0)
+    public Integer minReadySeconds;
   }
 
   public static class MachineDeploymentClass {
@@ -151,8 +194,8 @@ public class ClusterClassSpec {
   @MinProperties(1)
   public static class Naming {
     @JsonPropertyDescription(
-        "Go template of the name; knows .cluster.name, .random and, for MachineDeployments,"
-            + " .machineDeployment.topologyName.")
+        "Go template of the name; knows .cluster.name, .random and, for workers,"
+            + " .machineDeployment.topologyName or .machinePool.topologyName.")
     @Size(min = 1, max = 1024)
     public String template;
   }

@@ -83,6 +83,52 @@ public class ClusterTopology {
     @Size(min = 1, max = 2000)
     @ListMap("name")
     public List<MachineDeploymentTopology> machineDeployments;
+
+    @JsonPropertyDescription("The MachinePools.")
+    @Size(min = 1, max = 2000)
+    @ListMap("name")
+    public List<MachinePoolTopology> machinePools;
+  }
+
+  public static class MachinePoolTopology {
+    @JsonPropertyDescription(
+        "Labels and annotations of the MachinePool and its Machines, besides those of the class.")
+    public TemplateMetadata metadata;
+
+    @JsonPropertyDescription("Class of the MachinePool.")
+    @JsonProperty("class")
+    @Required
+    @Size(min = 1, max = 256)
+    public String className;
+
+    @JsonPropertyDescription("Name that tells it from the other pools of this Cluster.")
+    @Required
+    @Size(min = 1, max = 63)
+    public String name;
+
+    @JsonPropertyDescription("Failure domains for the instances, in place of those of the class.")
+    @Size(min = 1, max = 100)
+    public List<@Size(min = 1, max = 256) String> failureDomains;
+
+    @JsonPropertyDescription("How Machines are deleted, in place of what the class says.")
+    public MachineSpec.Deletion deletion;
+
+    @JsonPropertyDescription("Taints of the Nodes, in place of those of the class.")
+    @Size(min = 1, max = 64)
+    @ListMap({"key", "effect"})
+    public List<MachineTaint> taints;
+
+    @JsonPropertyDescription(
+        "Seconds a Machine must be Ready before it is Available, in place of what the class says.")
+    @Min(0)
+    public Integer minReadySeconds;
+
+    @JsonPropertyDescription(
+        "How many Machines are wanted. Absent leaves the number to others, such as an autoscaler.")
+    public Integer replicas;
+
+    @JsonPropertyDescription("Variables with other values for this MachinePool.")
+    public Overrides variables;
   }
 
   public static class MachineDeploymentTopology {

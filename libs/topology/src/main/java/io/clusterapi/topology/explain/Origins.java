@@ -9,6 +9,7 @@ import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.conversion.ConversionRefused;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.topology.patch.PatchStep;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.PatchedTemplate;
@@ -36,7 +37,8 @@ public final class Origins {
           Map.entry("spec.", "healthCheck."));
 
   private static final Set<String> VERSIONS = Set.of("spec.version", "spec.template.spec.version");
-  private static final Set<String> WORKER_KINDS = Set.of("MachineDeployment", "MachineHealthCheck");
+  private static final Set<String> WORKER_KINDS =
+      Set.of("MachineDeployment", "MachinePool", "MachineHealthCheck");
 
   /**
    * One link in the chain from a value to its source.
@@ -46,7 +48,7 @@ public final class Origins {
    */
   public record Origin(String source, String detail) {}
 
-  /** The control plane or one MachineDeployment, in the Cluster or in the class. */
+  /** The control plane or one entry of the workers, in the Cluster or in the class. */
   private record Settings(String path, JsonNode tree) {}
 
   private final String kind;
@@ -71,26 +73,23 @@ public final class Origins {
     values = FieldValues.declared(object);
     topology = Mapper.valueToTree(cluster.getSpec().topology);
     spec = Mapper.valueToTree(clusterClass);
-    String deployment =
-        object
-            .at(
-                kind.equals("MachineHealthCheck")
-                    ? "/spec/selector/matchLabels"
-                    : "/metadata/labels")
-            .path(TopologyLabels.DEPLOYMENT)
-            .asText("");
-    if (deployment.isEmpty()) {
+    JsonNode labels =
+        object.at(
+            kind.equals("MachineHealthCheck") ? "/spec/selector/matchLabels" : "/metadata/labels");
+    WorkerKind workers = labels.has(TopologyLabels.POOL) ? WorkerKind.POOL : WorkerKind.DEPLOYMENT;
+    String entry = labels.path(workers.label()).asText("");
+    if (entry.isEmpty()) {
       String part = kind.endsWith("Cluster") ? "infrastructure" : "controlPlane";
       ofTopology = new Settings("spec.topology." + part, topology.path(part));
       ofClass = new Settings("spec." + part, spec.path(part));
     } else {
-      ofTopology = workers("spec.topology", topology, "name", deployment);
-      ofClass = workers("spec", spec, "class", ofTopology.tree().path("class").asText());
+      ofTopology = workers(workers, "spec.topology", topology, "name", entry);
+      ofClass = workers(workers, "spec", spec, "class", ofTopology.tree().path("class").asText());
     }
     String from = kind.endsWith("Template") ? kind : kind + "Template";
     template =
         plan.sources().stream()
-            .filter(source -> source.deployment().equals(deployment))
+            .filter(source -> source.workers().equals(workers.key(entry)))
             .filter(source -> source.original().path("kind").asText().equals(from))
             .findFirst();
     versions = template.map(Origins::replay).orElse(List.of());
@@ -217,10 +216,10 @@ public final class Origins {
     return path;
   }
 
-  private static Settings workers(String path, JsonNode holder, String key, String name) {
+  private static Settings workers(
+      WorkerKind kind, String path, JsonNode holder, String key, String name) {
     return new Settings(
-        path + ".workers.machineDeployments[" + name + "]",
-        findItem(holder.at("/workers/machineDeployments"), key, name));
+        path + "." + kind.path() + "[" + name + "]", findItem(kind.entries(holder), key, name));
   }
 
   private static JsonNode findItem(JsonNode list, String key, String name) {

@@ -3,6 +3,8 @@ package io.clusterapi.topology.explain;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.TopologyPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,7 @@ public record TopologyChange(
   private static final List<String> CONTROL_PLANE_ROLLOUT =
       List.of("spec.version", KUBEADM, "spec.machineTemplate.spec.infrastructureRef");
 
-  /** A change of these fields makes a MachineDeployment replace its Machines. */
+  /** A change of these fields makes a MachineDeployment or MachinePool replace its Machines. */
   private static final List<String> WORKERS_ROLLOUT =
       List.of(
           "spec.template.spec.version",
@@ -99,15 +101,29 @@ public record TopologyChange(
 
   /** Whether the object's owner replaces its Machines because of this change. */
   public boolean replacesMachines() {
-    return (kind.endsWith("ControlPlane") || kind.equals("MachineDeployment"))
+    return ((kind.endsWith("ControlPlane") && !kind.endsWith("ManagedControlPlane"))
+            || WorkerKind.find(kind).isPresent())
         && fields.stream().anyMatch(this::causesRollout);
+  }
+
+  /**
+   * Whether this changes the spec of a pool's infrastructure or bootstrap configuration. Its owner
+   * knows which fields replace the instances.
+   *
+   * @param before the stored objects
+   */
+  public boolean mayReplaceInstances(List<ObjectNode> before) {
+    return action == Action.CHANGE
+        && among(before).filter(CurrentTopology::isOfPool).isPresent()
+        && fields.stream().anyMatch(field -> field.path().startsWith("spec."));
   }
 
   private boolean causesRollout(Field field) {
     if (field.path().equals("spec.rollout.after")) {
       return !field.after().isMissingNode();
     }
-    List<String> paths = kind.equals("MachineDeployment") ? WORKERS_ROLLOUT : CONTROL_PLANE_ROLLOUT;
+    List<String> paths =
+        WorkerKind.find(kind).isPresent() ? WORKERS_ROLLOUT : CONTROL_PLANE_ROLLOUT;
     return paths.stream().anyMatch(outer -> FieldValues.isWithin(field.path(), outer))
         && !FieldValues.isWithin(field.path(), KUBEADM + ".clusterConfiguration.dns");
   }

@@ -172,12 +172,15 @@ public final class ClassPatches {
     return switch (use.role()) {
       case INFRASTRUCTURE -> Boolean.TRUE.equals(match.infrastructureCluster);
       case CONTROL_PLANE -> Boolean.TRUE.equals(match.controlPlane);
-      case WORKERS ->
-          match.machineDeploymentClass != null
-              && match.machineDeploymentClass.names != null
-              && match.machineDeploymentClass.names.stream()
-                  .anyMatch(name -> matches(name, use.workerClass()));
+      case WORKERS -> names(match.machineDeploymentClass, use.workerClass());
+      case POOL -> names(match.machinePoolClass, use.workerClass());
     };
+  }
+
+  private static boolean names(ClusterClassSpec.ClassNames classes, String workerClass) {
+    return classes != null
+        && classes.names != null
+        && classes.names.stream().anyMatch(name -> matches(name, workerClass));
   }
 
   private static boolean matches(String pattern, String name) {

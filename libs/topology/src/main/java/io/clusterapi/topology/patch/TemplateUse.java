@@ -10,7 +10,8 @@ public record TemplateUse(Role role, String workerClass) {
   public enum Role {
     INFRASTRUCTURE,
     CONTROL_PLANE,
-    WORKERS
+    WORKERS,
+    POOL
   }
 
   public static final TemplateUse INFRASTRUCTURE = new TemplateUse(Role.INFRASTRUCTURE, "");
@@ -20,5 +21,9 @@ public record TemplateUse(Role role, String workerClass) {
 
   public static TemplateUse workers(String workerClass) {
     return new TemplateUse(Role.WORKERS, workerClass);
+  }
+
+  public static TemplateUse pool(String poolClass) {
+    return new TemplateUse(Role.POOL, poolClass);
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
@@ -8,6 +9,7 @@ import io.clusterapi.model.core.ClusterSpec;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.Overrides;
 import io.clusterapi.model.core.ClusterTopology.VariableValue;
+import io.clusterapi.model.core.WorkerKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +71,17 @@ final class Builtins {
       setValues(variables, overrides.overrides);
     }
     return variables;
+  }
+
+  /** The key of the entry whose templates see these variables; empty for other parts. */
+  static String workersKey(ObjectNode variables) {
+    for (WorkerKind kind : WorkerKind.values()) {
+      JsonNode name = variables.path("builtin").path(kind.field()).path("topologyName");
+      if (name.isTextual()) {
+        return kind.key(name.asText());
+      }
+    }
+    return "";
   }
 
   private static void setValues(ObjectNode variables, List<VariableValue> values) {

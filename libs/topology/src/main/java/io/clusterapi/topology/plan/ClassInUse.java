@@ -70,10 +70,17 @@ public final class ClassInUse {
     if (workers != null && workers.machineDeployments != null) {
       workers.machineDeployments.forEach(entry -> uses.add(TemplateUse.workers(entry.className)));
     }
+    if (workers != null && workers.machinePools != null) {
+      workers.machinePools.forEach(entry -> uses.add(TemplateUse.pool(entry.className)));
+    }
     ClusterClassSpec used = Mapper.value(Mapper.valueToTree(spec), ClusterClassSpec.class);
     if (used.workers != null && used.workers.machineDeployments != null) {
       used.workers.machineDeployments.removeIf(
           workerClass -> !uses.contains(TemplateUse.workers(workerClass.className)));
+    }
+    if (used.workers != null && used.workers.machinePools != null) {
+      used.workers.machinePools.removeIf(
+          poolClass -> !uses.contains(TemplateUse.pool(poolClass.className)));
     }
     if (used.patches != null) {
       for (ClusterClassSpec.Patch patch : used.patches) {

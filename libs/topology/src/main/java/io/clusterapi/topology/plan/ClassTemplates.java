@@ -67,7 +67,7 @@ final class ClassTemplates {
       ObjectNode result = Conversion.toStorage(patched.template());
       dropEmptyLists(result.path("spec"), false);
       return new PatchedTemplate(
-          variables.at("/builtin/machineDeployment/topologyName").asText(""),
+          Builtins.workersKey(variables),
           template,
           patched.steps(),
           result,
@@ -113,7 +113,7 @@ final class ClassTemplates {
       String prefix,
       Optional<String> currentName) {
     ObjectNode patched = template.result();
-    String deployment = template.deployment();
+    String deployment = template.workers();
     ObjectNode copy = Mapper.json().createObjectNode();
     copy.set("apiVersion", patched.get("apiVersion"));
     copy.set("kind", patched.get("kind"));

@@ -1,6 +1,7 @@
 package io.clusterapi.topology.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,9 +24,41 @@ public record ControlPlaneFacts(
         object.path("kind").asText(),
         object.at("/spec/version").asText(""),
         object.at("/status/version").asText(""),
-        object.at("/status/initialization/controlPlaneInitialized").asBoolean(),
+        // The older contract, which AWS follows, has the second field.
+        object.at("/status/initialization/controlPlaneInitialized").asBoolean()
+            || object.at("/status/initialized").asBoolean(),
         Optional.ofNullable(
             object.at("/spec/machineTemplate/spec/infrastructureRef/name").textValue()));
+  }
+
+  /**
+   * A cloud chooses the patch release of a control plane without Machines, and may report {@code
+   * 1.34}. So such a control plane has every version of its minor version.
+   *
+   * @param listed the versions of the class, oldest first
+   */
+  ControlPlaneFacts inTermsOf(String target, List<String> listed) {
+    if (machineTemplate.isPresent()) {
+      return this;
+    }
+    String declared = complete(version.isEmpty() ? oldestVersion : version, target, listed);
+    String running =
+        oldestVersion.isEmpty() || isSameMinor(oldestVersion, declared) ? declared : oldestVersion;
+    return new ControlPlaneFacts(kind, declared, running, initialized, machineTemplate);
+  }
+
+  private static String complete(String version, String target, List<String> listed) {
+    if (version.isEmpty() || isSameMinor(version, target)) {
+      return target;
+    }
+    return listed.stream()
+        .filter(known -> isSameMinor(known, version))
+        .reduce((older, newer) -> newer)
+        .orElseGet(() -> "v" + UpgradeVersions.coerce(version));
+  }
+
+  private static boolean isSameMinor(String one, String other) {
+    return UpgradeVersions.minor(one) == UpgradeVersions.minor(other);
   }
 
   boolean isUpgrading() {

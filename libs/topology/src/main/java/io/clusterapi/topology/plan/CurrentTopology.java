@@ -6,13 +6,16 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineHealthCheck;
+import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.core.WorkerKind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.Optional;
  *
  * @param controlPlaneMachines they show which versions have joined the control plane
  * @param sets the MachineSets; they show which versions run and which templates are in use
+ * @param poolObjects the infrastructure pools and the bootstrap configurations of the pools
  * @param templates the Cluster's own copies of templates
  * @param healthChecks the names of the MachineHealthChecks
  */
@@ -32,6 +36,8 @@ public record CurrentTopology(
     List<Machine> controlPlaneMachines,
     List<MachineDeployment> deployments,
     List<MachineSet> sets,
+    List<MachinePool> pools,
+    List<ObjectNode> poolObjects,
     List<ObjectNode> templates,
     List<String> healthChecks) {
 
@@ -45,6 +51,8 @@ public record CurrentTopology(
         all(objects, Machine.class),
         all(objects, MachineDeployment.class),
         all(objects, MachineSet.class),
+        all(objects, MachinePool.class),
+        objects.stream().filter(CurrentTopology::isOfPool).toList(),
         objects.stream().filter(CurrentTopology::isTemplate).toList(),
         all(objects, MachineHealthCheck.class).stream()
             .map(check -> check.getMetadata().getName())
@@ -62,13 +70,21 @@ public record CurrentTopology(
     queries.put(Kinds.of(MachineSet.class), owned);
     queries.put(Kinds.of(MachineHealthCheck.class), owned);
     queries.put(Kinds.of(Machine.class), controlPlaneSelector(cluster.getMetadata().getName()));
-    // All bootstrap templates, because the class may have lost the workers that used a kind.
+    // All bootstrap templates, because the class may have lost the workers that used a kind. The
+    // services of other clouds may not run.
+    Owner cloud = kind(spec.infrastructure.templateRef.kind).owner();
     Kinds.all().stream()
         .filter(kind -> kind.group().equals(Groups.BOOTSTRAP) && kind.kind().endsWith("Template"))
+        .filter(kind -> kind.owner() == Owner.CONTROLPLANE || kind.owner() == cloud)
         .forEach(kind -> queries.put(kind, owned));
     TemplateKey.all(spec).stream()
         .filter(key -> key.kind().endsWith("MachineTemplate"))
         .forEach(key -> queries.put(kind(key.kind()), owned));
+
+    queries.put(Kinds.of(MachinePool.class), owned);
+    // The kinds that the class's pools use. Other providers may not be installed.
+    TemplateKey.ofPools(spec)
+        .forEach(key -> queries.put(kind(key.instanceKind()), owned + "," + TopologyLabels.POOL));
     return queries;
   }
 
@@ -82,6 +98,12 @@ public record CurrentTopology(
         && !isTemplate(object);
   }
 
+  /** Whether an object is the infrastructure pool or the bootstrap configuration of a pool. */
+  public static boolean isOfPool(JsonNode object) {
+    return object.at("/metadata/labels").has(TopologyLabels.POOL)
+        && !object.path("apiVersion").asText().startsWith(Groups.CLUSTER + "/");
+  }
+
   private static boolean isTemplate(JsonNode object) {
     return object.path("kind").asText().endsWith("Template");
   }
@@ -89,13 +111,28 @@ public record CurrentTopology(
   /** The MachineDeployment of an entry of {@code spec.topology.workers}. */
   Optional<MachineDeployment> deployment(String topologyName) {
     return deployments.stream()
-        .filter(deployment -> topologyName.equals(topologyName(deployment)))
+        .filter(deployment -> topologyName.equals(topologyName(WorkerKind.DEPLOYMENT, deployment)))
         .findFirst();
   }
 
-  static String topologyName(MachineDeployment deployment) {
-    Map<String, String> labels = deployment.getMetadata().getLabels();
-    return labels == null ? "" : labels.getOrDefault(TopologyLabels.DEPLOYMENT, "");
+  /** The MachinePool of an entry of {@code spec.topology.workers}. */
+  Optional<MachinePool> pool(String topologyName) {
+    return pools.stream()
+        .filter(pool -> topologyName.equals(topologyName(WorkerKind.POOL, pool)))
+        .findFirst();
+  }
+
+  static String topologyName(WorkerKind kind, HasMetadata workers) {
+    Map<String, String> labels = workers.getMetadata().getLabels();
+    return labels == null ? "" : labels.getOrDefault(kind.label(), "");
+  }
+
+  /** Whether a MachinePool still has Machines of another version than its template. */
+  static boolean isUpgrading(MachinePool pool) {
+    return pool.getStatus() != null
+        && pool.getStatus().versions != null
+        && pool.getStatus().versions.stream()
+            .anyMatch(running -> !running.version.equals(pool.getSpec().template.spec.version));
   }
 
   /** Whether a MachineDeployment still has Machines of another version than its template. */
@@ -110,7 +147,7 @@ public record CurrentTopology(
                     && !version.equals(set.getSpec().template.spec.version));
   }
 
-  /** The names of the templates that a MachineDeployment or MachineSet refers to. */
+  /** The names of the templates that a MachineDeployment, MachineSet or MachinePool refers to. */
   static List<String> templateNames(MachineSpec machine) {
     return machine.bootstrap.configRef == null
         ? List.of(machine.infrastructureRef.name)

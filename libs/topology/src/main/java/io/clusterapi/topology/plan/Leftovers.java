@@ -1,10 +1,14 @@
 package io.clusterapi.topology.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.topology.plan.TopologyPlan.Unwanted;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,16 +22,23 @@ import java.util.stream.Stream;
  */
 record Leftovers(List<Unwanted> unwanted, boolean waits) {
 
+  /**
+   * @param entries the keys of the topology's workers
+   */
   static Leftovers find(
       CurrentTopology current,
-      List<MachineDeploymentTopology> entries,
+      Set<String> entries,
       List<PartPlan> plans,
       List<ObjectNode> healthChecks) {
-    Set<String> entryNames = entries.stream().map(entry -> entry.name).collect(Collectors.toSet());
+
     List<MachineDeployment> removed =
         current.deployments().stream()
-            .filter(deployment -> !entryNames.contains(CurrentTopology.topologyName(deployment)))
+            .filter(deployment -> isRemoved(WorkerKind.DEPLOYMENT, deployment, entries))
             .toList();
+    List<HasMetadata> removedWorkers = new ArrayList<>(removed);
+    current.pools().stream()
+        .filter(pool -> isRemoved(WorkerKind.POOL, pool, entries))
+        .forEach(removedWorkers::add);
     Set<String> wantedChecks =
         healthChecks.stream().map(Metadata::name).collect(Collectors.toSet());
     Set<String> wantedTemplates =
@@ -41,12 +52,12 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
             .collect(Collectors.toSet());
 
     List<Unwanted> unwanted = new ArrayList<>();
-    for (MachineDeployment deployment : removed) {
-      if (!deployment.isMarkedForDeletion()) {
+    for (HasMetadata workers : removedWorkers) {
+      if (!workers.isMarkedForDeletion()) {
         unwanted.add(
             new Unwanted(
-                "MachineDeployment",
-                deployment.getMetadata().getName(),
+                workers.getKind(),
+                workers.getMetadata().getName(),
                 "spec.topology no longer has it"));
       }
     }
@@ -62,7 +73,40 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
         unwanted.add(new Unwanted(template.path("kind").asText(), name, "nothing refers to it"));
       }
     }
+    unwanted.addAll(findPoolObjects(current, plans));
     return new Leftovers(
-        List.copyOf(unwanted), !removed.isEmpty() || !wantedTemplates.containsAll(heldTemplates));
+        List.copyOf(unwanted),
+        !removedWorkers.isEmpty() || !wantedTemplates.containsAll(heldTemplates));
+  }
+
+  private static boolean isRemoved(WorkerKind kind, HasMetadata workers, Set<String> entries) {
+    return !entries.contains(kind.key(CurrentTopology.topologyName(kind, workers)));
+  }
+
+  /** A MachinePool deletes its own objects. Those that it never got, or has given up, are left. */
+  private static List<Unwanted> findPoolObjects(CurrentTopology current, List<PartPlan> plans) {
+    Set<String> used = new HashSet<>();
+    plans.forEach(
+        plan ->
+            plan.copies()
+                .forEach(
+                    object ->
+                        used.add(object.path("kind").asText() + "/" + Metadata.name(object))));
+    for (MachinePool pool : current.pools()) {
+      MachineSpec machine = pool.getSpec().template.spec;
+      Stream.concat(
+              Stream.of(machine.infrastructureRef), Stream.ofNullable(machine.bootstrap.configRef))
+          .forEach(reference -> used.add(reference.kind + "/" + reference.name));
+    }
+    return current.poolObjects().stream()
+        .filter(object -> !object.path("metadata").has("deletionTimestamp"))
+        .map(
+            object ->
+                new Unwanted(
+                    object.path("kind").asText(),
+                    Metadata.name(object),
+                    "no MachinePool refers to it"))
+        .filter(object -> !used.contains(object.kind() + "/" + object.name()))
+        .toList();
   }
 }

@@ -8,7 +8,8 @@ import java.util.Optional;
  * The plan of one {@link TopologyPart}.
  *
  * @param object empty if the stored object stays as it is
- * @param copies the templates to apply for the object
+ * @param copies the templates, or a pool's infrastructure and configuration, to apply for the
+ *     object
  * @param sources the patched templates that the object and the copies are made from
  * @param templatesInUse the names of the templates that must not be deleted
  * @param waits whether the part needs another plan when its Machines are gone

@@ -7,13 +7,12 @@ import java.util.List;
 /**
  * A template of the class with the patches for one Cluster applied.
  *
- * @param deployment the topology's name of the MachineDeployment that uses it; empty for other
- *     parts
+ * @param workers the key of the topology's entry that uses it; empty for other parts
  * @param original in the API version in which the class refers to it
  * @param result in the stored API version
  */
 public record PatchedTemplate(
-    String deployment,
+    String workers,
     ObjectNode original,
     List<PatchStep> steps,
     ObjectNode result,

@@ -27,6 +27,24 @@ public record TemplateKey(String apiVersion, String kind, String name) {
             keys.add(of(worker.infrastructure.templateRef));
           });
     }
+    keys.addAll(ofPools(spec));
     return keys;
+  }
+
+  /** The templates of the pool classes. */
+  static Set<TemplateKey> ofPools(ClusterClassSpec spec) {
+    Set<TemplateKey> keys = new LinkedHashSet<>();
+    if (spec.workers != null && spec.workers.machinePools != null) {
+      for (ClusterClassSpec.MachinePoolClass pool : spec.workers.machinePools) {
+        keys.add(of(pool.bootstrap.templateRef));
+        keys.add(of(pool.infrastructure.templateRef));
+      }
+    }
+    return keys;
+  }
+
+  /** The kind of the objects that are made from the template. */
+  String instanceKind() {
+    return kind.replaceFirst("Template$", "");
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.model.core.WorkerKind;
+
 /** Labels and annotations of clusters made from a ClusterClass. */
 public final class TopologyLabels {
   private static final String GROUP = "topology.cluster.x-k8s.io/";
@@ -8,15 +10,18 @@ public final class TopologyLabels {
   public static final String OWNED = GROUP + "owned";
 
   /** Name of the MachineDeployment in the topology. */
-  public static final String DEPLOYMENT = GROUP + "deployment-name";
+  public static final String DEPLOYMENT = WorkerKind.DEPLOYMENT.label();
 
-  /** On a MachineDeployment of a topology: it keeps its version. */
+  /** Name of the MachinePool in the topology. */
+  public static final String POOL = WorkerKind.POOL.label();
+
+  /** On workers of a topology: the entry keeps its version. */
   public static final String DEFER_UPGRADE = GROUP + "defer-upgrade";
 
-  /** Like {@link #DEFER_UPGRADE}, and also for all later MachineDeployments. */
+  /** Like {@link #DEFER_UPGRADE}, and also for all later entries of its list. */
   public static final String HOLD_UPGRADES = GROUP + "hold-upgrade-sequence";
 
-  /** On a Cluster: how many MachineDeployments are upgraded at once. */
+  /** On a Cluster: how many MachineDeployments, and how many MachinePools, are upgraded at once. */
   public static final String CONCURRENCY = GROUP + "upgrade-concurrency";
 
   /** On a Cluster: how many times its topology has changed objects. */

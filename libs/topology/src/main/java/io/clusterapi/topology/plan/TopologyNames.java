@@ -6,6 +6,7 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.planning.ChildNames;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,6 @@ import java.util.Map;
 public final class TopologyNames {
   private static final String CLUSTER = "cluster.name";
   private static final String RANDOM = "random";
-  private static final String TOPOLOGY = "machineDeployment.topologyName";
 
   private TopologyNames() {}
 
@@ -52,21 +52,30 @@ public final class TopologyNames {
 
   private static ContractVersionedObjectReference reference(
       Cluster cluster, TemplateRef template, ClusterClassSpec.Naming naming) {
-    ContractVersionedObjectReference reference = new ContractVersionedObjectReference();
-    reference.apiGroup = template.apiVersion.substring(0, template.apiVersion.indexOf('/'));
-    reference.kind = template.kind.substring(0, template.kind.length() - "Template".length());
+    ContractVersionedObjectReference reference = instanceOf(template, "");
     reference.name =
         name(naming, "{{ .cluster.name }}-{{ .random }}", cluster, Map.of(), reference.kind);
     return reference;
   }
 
-  static String deployment(Cluster cluster, ClusterClassSpec.Naming naming, String topologyName) {
+  /** A reference to an object that is made from the template. */
+  static ContractVersionedObjectReference instanceOf(TemplateRef template, String name) {
+    ContractVersionedObjectReference reference = new ContractVersionedObjectReference();
+    reference.apiGroup = template.apiVersion.substring(0, template.apiVersion.indexOf('/'));
+    reference.kind = template.kind.substring(0, template.kind.length() - "Template".length());
+    reference.name = name;
+    return reference;
+  }
+
+  static String workers(
+      Cluster cluster, WorkerKind kind, ClusterClassSpec.Naming naming, String topologyName) {
+    String variable = kind.field() + ".topologyName";
     return name(
         naming,
-        "{{ .cluster.name }}-{{ .machineDeployment.topologyName }}-{{ .random }}",
+        "{{ .cluster.name }}-{{ ." + variable + " }}-{{ .random }}",
         cluster,
-        Map.of(TOPOLOGY, topologyName),
-        "MachineDeployment/" + topologyName);
+        Map.of(variable, topologyName),
+        kind.kind() + "/" + topologyName);
   }
 
   private static String name(

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 
-/** A part of a topology: the infrastructure, the control plane, or one MachineDeployment. */
+/**
+ * A part of a topology: the infrastructure, the control plane, one MachineDeployment or one
+ * MachinePool.
+ */
 interface TopologyPart {
 
   /** How far a part follows the topology now. */
@@ -22,7 +25,7 @@ interface TopologyPart {
   /** The part's object and templates, as the class and the topology describe them. */
   PartPlan computeDesired();
 
-  /** The names of the templates that the stored object refers to. */
+  /** The names of the templates, or of the objects of a pool, that the stored object refers to. */
   List<String> currentTemplates();
 
   /** The MachineHealthCheck that the part should have. */

@@ -6,6 +6,8 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
+import io.clusterapi.model.core.ClusterTopology.MachinePoolTopology;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.variable.Variables;
@@ -18,7 +20,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Plans the objects of a Cluster with {@code spec.topology}: its infrastructure, control plane,
- * MachineDeployments, MachineHealthChecks and their templates.
+ * MachineDeployments, MachinePools, MachineHealthChecks and their templates.
  */
 public final class TopologyPlanner {
   /** The errors become the message of a condition. */
@@ -64,8 +66,7 @@ public final class TopologyPlanner {
     Cluster cluster = withDefaults(stored, spec);
     UpgradeSteps upgrade =
         advance.apply(
-            UpgradePlanner.plan(
-                cluster, spec, WorkersFacts.of(workers(cluster), current), current));
+            UpgradePlanner.plan(cluster, spec, WorkersFacts.of(cluster, current), current));
     List<TopologyPart> parts =
         parts(
             cluster,
@@ -77,7 +78,7 @@ public final class TopologyPlanner {
     List<PartPlan> plans = parts.stream().map(TopologyPlanner::planPart).toList();
     List<ObjectNode> healthChecks =
         parts.stream().flatMap(part -> part.computeHealthCheck().stream()).toList();
-    Leftovers leftovers = Leftovers.find(current, workers(cluster), plans, healthChecks);
+    Leftovers leftovers = Leftovers.find(current, upgrade.workers().keySet(), plans, healthChecks);
 
     List<ObjectNode> apply = new ArrayList<>();
     plans.forEach(plan -> apply.addAll(plan.copies()));
@@ -123,7 +124,7 @@ public final class TopologyPlanner {
             upgrade.controlPlane(),
             templates,
             variables));
-    for (MachineDeploymentTopology entry : workers(cluster)) {
+    for (MachineDeploymentTopology entry : deployments(cluster)) {
       parts.add(
           new WorkersPart(
               cluster,
@@ -131,6 +132,17 @@ public final class TopologyPlanner {
               WorkersPart.findClass(spec, entry),
               current.deployment(entry.name),
               upgrade.workers().get(entry.name),
+              templates,
+              variables));
+    }
+    for (MachinePoolTopology entry : pools(cluster)) {
+      parts.add(
+          new PoolPart(
+              cluster,
+              entry,
+              PoolPart.findClass(spec, entry),
+              current.pool(entry.name),
+              upgrade.workers().get(WorkerKind.POOL.key(entry.name)),
               templates,
               variables));
     }
@@ -149,7 +161,12 @@ public final class TopologyPlanner {
     return Mapper.fromTree(tree, Cluster.class);
   }
 
-  private static List<MachineDeploymentTopology> workers(Cluster cluster) {
+  static List<MachinePoolTopology> pools(Cluster cluster) {
+    var workers = cluster.getSpec().topology.workers;
+    return workers == null || workers.machinePools == null ? List.of() : workers.machinePools;
+  }
+
+  static List<MachineDeploymentTopology> deployments(Cluster cluster) {
     var workers = cluster.getSpec().topology.workers;
     return workers == null || workers.machineDeployments == null
         ? List.of()

@@ -2,10 +2,12 @@ package io.clusterapi.topology.plan;
 
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneStep;
 import io.clusterapi.topology.plan.UpgradeSteps.Step;
 import io.clusterapi.topology.plan.UpgradeSteps.WorkersState;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import java.util.Optional;
  *
  * @param target {@code spec.topology.version}
  * @param classVersions {@code spec.kubernetesVersions} of the class
- * @param concurrency how many MachineDeployments may upgrade at once
+ * @param concurrency how many MachineDeployments, and how many MachinePools, may upgrade at once
  */
 record UpgradePlanner(
     String target,
@@ -31,8 +33,7 @@ record UpgradePlanner(
     String target = cluster.getSpec().topology.version;
     if (current.controlPlane().isEmpty()) {
       Map<String, Step> steps = new LinkedHashMap<>();
-      workers.forEach(
-          entry -> steps.put(entry.topologyName(), new Step(WorkersState.UP_TO_DATE, target)));
+      workers.forEach(entry -> steps.put(entry.key(), new Step(WorkersState.UP_TO_DATE, target)));
       return new UpgradeSteps(
           new ControlPlaneStep(ControlPlaneState.UP_TO_DATE, target),
           steps,
@@ -48,11 +49,12 @@ record UpgradePlanner(
       refuseDowngrade(target, current);
     }
     String concurrency = annotations.getOrDefault(TopologyLabels.CONCURRENCY, "");
+    List<String> listed = spec.kubernetesVersions == null ? List.of() : spec.kubernetesVersions;
     return new UpgradePlanner(
             target,
-            spec.kubernetesVersions == null ? List.of() : spec.kubernetesVersions,
+            listed,
             concurrency.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(concurrency) : 1,
-            current.controlPlane().get(),
+            current.controlPlane().get().inTermsOf(target, listed),
             workers)
         .steps();
   }
@@ -145,21 +147,24 @@ record UpgradePlanner(
         controlPlane.initialized()
             && (controlPlaneState == ControlPlaneState.UP_TO_DATE
                 || controlPlaneState == ControlPlaneState.WAITING_FOR_WORKERS_TO_START);
-    long freeSlots =
-        mayStart ? concurrency - workers.stream().filter(WorkersFacts::upgrading).count() : 0;
+    Map<WorkerKind, Integer> busy = new EnumMap<>(WorkerKind.class);
+    workers.stream()
+        .filter(WorkersFacts::upgrading)
+        .forEach(entry -> busy.merge(entry.kind(), 1, Integer::sum));
     Map<String, Step> steps = new LinkedHashMap<>();
     for (WorkersFacts entry : workers) {
+      boolean hasSlot = mayStart && busy.getOrDefault(entry.kind(), 0) < concurrency;
       WorkersState state =
-          workersState(entry, controlPlaneState, freeSlots > 0 && !next.equals(entry.version()));
+          workersState(entry, controlPlaneState, hasSlot && !next.equals(entry.version()));
       String version =
           switch (state) {
             case UP_TO_DATE, CREATION_DEFERRED -> target;
             case STARTING_STEP -> next;
             case PENDING, DEFERRED, UPGRADING -> entry.version();
           };
-      steps.put(entry.topologyName(), new Step(state, version));
+      steps.put(entry.key(), new Step(state, version));
       if (state == WorkersState.STARTING_STEP) {
-        freeSlots--;
+        busy.merge(entry.kind(), 1, Integer::sum);
       }
     }
     return steps;

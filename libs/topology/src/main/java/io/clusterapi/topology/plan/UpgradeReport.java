@@ -1,5 +1,6 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneStep;
 import io.clusterapi.topology.plan.UpgradeSteps.Step;
@@ -7,7 +8,6 @@ import io.clusterapi.topology.plan.UpgradeSteps.WorkersState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * The reason and message of the condition TopologyReconciled in an upgrade, in upstream's words.
@@ -28,11 +28,13 @@ record UpgradeReport(
       return "";
     }
     boolean onlyDeferred =
-        !names(WorkersState.DEFERRED).isEmpty()
+        !entries(WorkersState.DEFERRED).isEmpty()
             && !controlPlane.state().isMoving()
             && upgrading().isEmpty()
-            && names(WorkersState.PENDING).isEmpty();
-    return onlyDeferred ? "MachineDeploymentsUpgradeDeferred" : "ClusterUpgrading";
+            && entries(WorkersState.PENDING).isEmpty();
+    return onlyDeferred
+        ? entries(WorkersState.DEFERRED).get(0).kind().kind() + "sUpgradeDeferred"
+        : "ClusterUpgrading";
   }
 
   /** Empty if no upgrade is under way. */
@@ -54,43 +56,38 @@ record UpgradeReport(
               + " pending upgrade to version "
               + String.join(", ", plans.controlPlane()));
     }
-    addLine(lines, upgrading(), "upgrading to version " + version + laterVersions(plans.workers()));
-    addLine(
+    addLines(
+        lines, upgrading(), "upgrading to version " + version + laterVersions(plans.workers()));
+    addLines(
         lines,
-        names(WorkersState.PENDING),
+        entries(WorkersState.PENDING),
         "pending upgrade to version " + String.join(", ", plans.workers()));
-    addLine(
+    addLines(
         lines,
-        names(WorkersState.DEFERRED),
+        entries(WorkersState.DEFERRED),
         "upgrade to version "
             + version
             + " deferred using defer-upgrade or hold-upgrade-sequence annotations");
-    addLine(
+    addLines(
         lines,
-        names(WorkersState.CREATION_DEFERRED),
+        entries(WorkersState.CREATION_DEFERRED),
         "creation deferred while control plane upgrade is in progress");
     return String.join("\n  * ", lines);
   }
 
-  /** A deferred MachineDeployment may still be finishing an earlier step. */
-  private List<String> upgrading() {
-    return names(entry -> entry.upgrading() || stateOf(entry) == WorkersState.STARTING_STEP);
-  }
-
-  private List<String> names(WorkersState state) {
-    return names(entry -> stateOf(entry) == state);
-  }
-
-  private List<String> names(Predicate<WorkersFacts> filter) {
+  /** A deferred entry may still be finishing an earlier step. */
+  private List<WorkersFacts> upgrading() {
     return workers.stream()
-        .filter(filter)
-        .map(entry -> entry.exists() ? entry.name() : entry.topologyName())
-        .sorted()
+        .filter(entry -> entry.upgrading() || stateOf(entry) == WorkersState.STARTING_STEP)
         .toList();
   }
 
+  private List<WorkersFacts> entries(WorkersState state) {
+    return workers.stream().filter(entry -> stateOf(entry) == state).toList();
+  }
+
   private WorkersState stateOf(WorkersFacts entry) {
-    return steps.get(entry.topologyName()).state();
+    return steps.get(entry.key()).state();
   }
 
   private String laterVersions(List<String> plan) {
@@ -99,10 +96,24 @@ record UpgradeReport(
     return later.isEmpty() ? "" : " (" + String.join(", ", later) + " pending)";
   }
 
-  private static void addLine(List<String> lines, List<String> names, String predicate) {
+  private static void addLines(List<String> lines, List<WorkersFacts> entries, String predicate) {
+    for (WorkerKind kind : WorkerKind.values()) {
+      List<String> names =
+          entries.stream()
+              .filter(entry -> entry.kind() == kind)
+              .map(entry -> entry.exists() ? entry.name() : entry.topologyName())
+              .sorted()
+              .toList();
+      addLine(lines, kind.kind(), names, predicate);
+    }
+  }
+
+  private static void addLine(
+      List<String> lines, String kind, List<String> names, String predicate) {
     if (!names.isEmpty()) {
       lines.add(
-          (names.size() == 1 ? "MachineDeployment " : "MachineDeployments ")
+          kind
+              + (names.size() == 1 ? " " : "s ")
               + String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
               + (names.size() > MAX_NAMES
                   ? ", ... (" + (names.size() - MAX_NAMES) + " more) "

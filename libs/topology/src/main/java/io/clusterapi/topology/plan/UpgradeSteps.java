@@ -11,7 +11,7 @@ import java.util.Map;
  * Machines twice. A part in the middle of a rollout gets every change, so that a user can correct
  * the mistake that blocks the rollout.
  *
- * @param workers by name in the topology
+ * @param workers by {@link io.clusterapi.model.core.WorkerKind#key}
  * @param plans the versions that are still to come
  * @param reason of the condition TopologyReconciled; empty if no upgrade is under way
  * @param message of the same condition
@@ -50,7 +50,7 @@ public record UpgradeSteps(
     }
   }
 
-  /** The states of a MachineDeployment. */
+  /** The states of a MachineDeployment or MachinePool. */
   public enum WorkersState {
     /** It has the topology's version and is not upgrading, or it is created with this plan. */
     UP_TO_DATE,
@@ -69,9 +69,9 @@ public record UpgradeSteps(
   /** The control plane's state and the version that it gets now. */
   public record ControlPlaneStep(ControlPlaneState state, String version) {}
 
-  /** A MachineDeployment's state and the version that it gets now. */
+  /** The state of an entry of the workers, and the version that it gets now. */
   public record Step(WorkersState state, String version) {
-    /** Whether the MachineDeployment gets no change now. */
+    /** Whether the entry gets no change now. */
     public boolean waits() {
       return switch (state) {
         case CREATION_DEFERRED, PENDING, DEFERRED -> true;

@@ -15,7 +15,7 @@ final class UpgradeVersions {
   private UpgradeVersions() {}
 
   /**
-   * @param workers versions of the MachineDeployments
+   * @param workers versions of the MachineDeployments and MachinePools
    * @param classVersions versions that the class lists; empty allows one minor version at a time
    */
   static UpgradePlans plans(
@@ -79,7 +79,12 @@ final class UpgradeVersions {
   }
 
   static int minor(String version) {
-    return parse(version).getMinor();
+    return coerce(version).getMinor();
+  }
+
+  /** Also takes a version without a patch number, as managed control planes have. */
+  static Semver coerce(String text) {
+    return parse(text.matches("v?[0-9]+\\.[0-9]+") ? text + ".0" : text);
   }
 
   static Semver parse(String text) {

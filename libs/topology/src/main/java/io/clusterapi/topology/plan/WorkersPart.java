@@ -11,6 +11,7 @@ import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.topology.patch.TemplateUse;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +123,10 @@ record WorkersPart(
   private String name() {
     return existing
         .map(deployment -> deployment.getMetadata().getName())
-        .orElseGet(() -> TopologyNames.deployment(cluster, definition.naming, topology.name));
+        .orElseGet(
+            () ->
+                TopologyNames.workers(
+                    cluster, WorkerKind.DEPLOYMENT, definition.naming, topology.name));
   }
 
   private ObjectNode visibleVariables(ObjectNode object) {

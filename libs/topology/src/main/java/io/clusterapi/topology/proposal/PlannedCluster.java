@@ -18,6 +18,7 @@ import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A Cluster with what its class makes of it.
@@ -63,12 +64,13 @@ public record PlannedCluster(
   /** Names of the Machines that a change replaces or deletes. */
   public List<String> machines(StoredObjects stored, TopologyChange change) {
     String selector = Groups.CLUSTER_NAME_LABEL + "=" + cluster.getMetadata().getName() + ",";
-    if (change.kind().equals("MachineDeployment")) {
-      JsonNode labels = change.among(before).orElseThrow().at("/metadata/labels");
-      selector += TopologyLabels.DEPLOYMENT + "=" + labels.path(TopologyLabels.DEPLOYMENT).asText();
-    } else {
-      selector += Groups.CONTROL_PLANE_LABEL;
-    }
+    JsonNode labels = change.among(before).orElseThrow().at("/metadata/labels");
+    selector +=
+        Stream.of(TopologyLabels.DEPLOYMENT, TopologyLabels.POOL)
+            .filter(labels::has)
+            .map(label -> label + "=" + labels.path(label).asText())
+            .findFirst()
+            .orElse(Groups.CONTROL_PLANE_LABEL);
     return stored
         .list(Kinds.of(Machine.class), cluster.getMetadata().getNamespace(), selector)
         .stream()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
@@ -66,16 +67,17 @@ public final class Variables {
           old.at("/controlPlane/variables"),
           "spec.topology.controlPlane.variables");
     }
-    JsonNode workers = topology.at("/workers/machineDeployments");
-    for (int i = 0; i < workers.size(); i++) {
-      if (workers.get(i).path("variables") instanceof ObjectNode holder) {
-        JsonNode oldWorkers =
-            findNamed(old.at("/workers/machineDeployments"), workers.get(i).path("name").asText());
-        completeList(
-            holder,
-            "overrides",
-            oldWorkers.path("variables"),
-            "spec.topology.workers.machineDeployments[" + i + "].variables");
+    for (WorkerKind kind : WorkerKind.values()) {
+      JsonNode workers = kind.entries(topology);
+      for (int i = 0; i < workers.size(); i++) {
+        if (workers.get(i).path("variables") instanceof ObjectNode holder) {
+          JsonNode oldWorkers = findNamed(kind.entries(old), workers.get(i).path("name").asText());
+          completeList(
+              holder,
+              "overrides",
+              oldWorkers.path("variables"),
+              "spec.topology." + kind.path() + "[" + i + "].variables");
+        }
       }
     }
     return errors;

@@ -10,6 +10,7 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterSpec;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
@@ -27,7 +28,7 @@ class UpgradePlannerTest {
   private static final List<String> CLASS_VERSIONS =
       List.of("v1.30.1", "v1.31.1", "v1.32.1", "v1.33.1", "v1.34.1", "v1.35.1");
 
-  /** The control plane is of a kind that has no Machines and is not kubeadm's. */
+  /** The control plane is of a kind that is not kubeadm's. */
   @ParameterizedTest
   @CsvSource({
     // target, control plane: spec, status; workers: template, upgrading; the expected steps
@@ -57,11 +58,43 @@ class UpgradePlannerTest {
         plan(
             target,
             List.of(controlPlane(spec, running)),
-            new WorkersFacts("md", "c-md", workers, upgrading, false));
+            new WorkersFacts(WorkerKind.DEPLOYMENT, "md", "c-md", workers, upgrading, false));
 
     assertThat(steps.controlPlane()).isEqualTo(new UpgradeSteps.ControlPlaneStep(state, version));
     assertThat(steps.workers().get("md"))
         .isEqualTo(new UpgradeSteps.Step(workersState, workersVersion));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // target, control plane: spec, status; the expected steps of it and of workers at v1.33.1
+    "v1.33.1, 1.33, 1.33, UP_TO_DATE, v1.33.1, UP_TO_DATE",
+    "v1.33.4, v1.33.1, v1.33, UP_TO_DATE, v1.33.4, STARTING_STEP",
+    "v1.34.1, v1.33, 1.33, STARTING_STEP, v1.34.1, PENDING",
+    "v1.34.1, v1.34, 1.33, UPGRADING, v1.34.1, PENDING",
+    "v1.34.1, v1.34.1, v1.34.0, UP_TO_DATE, v1.34.1, STARTING_STEP",
+    "v1.35.1, v1.34, v1.33, UPGRADING, v1.34.1, PENDING",
+    "v1.35.1, v1.34, v1.34, STARTING_STEP, v1.35.1, PENDING",
+  })
+  void aManagedControlPlaneHasEveryPatchOfItsMinorVersion(
+      String target,
+      String spec,
+      String running,
+      ControlPlaneState state,
+      String version,
+      WorkersState workersState) {
+    ObjectNode managed = controlPlane(spec, running);
+    managed.withObject("/spec").remove("machineTemplate");
+    managed.withObject("/status").put("initialized", true).remove("initialization");
+
+    UpgradeSteps steps =
+        plan(
+            target,
+            List.of(managed),
+            new WorkersFacts(WorkerKind.DEPLOYMENT, "md", "c-md", "v1.33.1", false, false));
+
+    assertThat(steps.controlPlane()).isEqualTo(new UpgradeSteps.ControlPlaneStep(state, version));
+    assertThat(steps.workers().get("md").state()).isEqualTo(workersState);
   }
 
   @Test
@@ -131,8 +164,9 @@ class UpgradePlannerTest {
         Mapper.json()
             .createObjectNode()
             .put("apiVersion", "controlplane.cluster.x-k8s.io/v1beta2")
-            .put("kind", "ManagedControlPlane");
+            .put("kind", "OtherControlPlane");
     object.putObject("spec").put("version", spec);
+    object.withObject("/spec/machineTemplate/spec/infrastructureRef").put("name", "hosts");
     object
         .putObject("status")
         .put("version", running)

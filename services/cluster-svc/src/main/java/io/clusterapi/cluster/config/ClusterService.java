@@ -50,6 +50,7 @@ public class ClusterService implements ServiceDefinition {
     return Set.of(
         Topics.WORKERS_OBSERVED,
         Topics.MACHINEDEPLOYMENT_DESIRED,
+        Topics.MACHINEPOOL_DESIRED,
         Topics.CONTROLPLANE_DESIRED,
         Topics.CONTROLPLANE_OBSERVED,
         Topics.INFRACLUSTER_DESIRED,

@@ -261,7 +261,7 @@ class ApplyTopology implements OperationHandler {
       return 1;
     }
     return switch (object.path("kind").asText()) {
-      case "MachineDeployment", "MachineHealthCheck" -> 2;
+      case "MachineDeployment", "MachinePool", "MachineHealthCheck" -> 2;
       default -> 0;
     };
   }

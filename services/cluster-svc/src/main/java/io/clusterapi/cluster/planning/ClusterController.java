@@ -4,6 +4,7 @@ import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.Endpoint;
 import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.MachineDeploymentDesired;
+import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -37,7 +38,7 @@ public final class ClusterController implements Controller<Cluster> {
 
   @Override
   public boolean isAffectedBy(Cluster cluster, Object change) {
-    if (change instanceof MachineDeploymentDesired) {
+    if (change instanceof MachineDeploymentDesired || change instanceof MachinePoolDesired) {
       return cluster.getSpec().topology != null;
     }
     return !(change instanceof NodeObserved);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.InfraClusterDesired;
 import io.clusterapi.events.MachineDeploymentDesired;
+import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -43,6 +44,7 @@ public record TopologyState(
           InfraClusterDesired.class,
           ControlPlaneDesired.class,
           MachineDeploymentDesired.class,
+          MachinePoolDesired.class,
           ResourceChanged.class);
 
   public TopologyState {
@@ -170,7 +172,9 @@ public record TopologyState(
         Meta meta = (Meta) view.get(0);
         // Other objects, such as the Secrets of Machines, only inherit the label.
         boolean applied =
-            type != ResourceChanged.class || meta.getKind().equals("MachineHealthCheck");
+            type != ResourceChanged.class
+                || meta.getKind().equals("MachineHealthCheck")
+                || meta.getKind().endsWith("MachinePool");
         if (applied && meta.getLabels().containsKey(TopologyLabels.OWNED)) {
           generations.put(key(meta.getKind(), meta.getName(), meta.getUid()), meta.getGeneration());
         }

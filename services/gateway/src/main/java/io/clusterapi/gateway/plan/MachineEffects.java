@@ -24,8 +24,6 @@ import java.util.TreeMap;
 final class MachineEffects {
   private static final Set<String> MACHINE_OWNERS =
       Set.of("KubeadmControlPlane", "MachineDeployment", "MachineSet", "MachinePool");
-  private static final Set<String> REPLACING_OWNERS =
-      Set.of("KubeadmControlPlane", "MachineDeployment", "MachineSet");
 
   private final UserView view;
   private final String namespace;
@@ -116,7 +114,7 @@ final class MachineEffects {
   private void addDeletion(ObjectNode machine, ObjectNode cause) {
     JsonNode group = findGroup(machine);
     boolean replaced =
-        REPLACING_OWNERS.contains(kindOf(findController(cause)))
+        MACHINE_OWNERS.contains(kindOf(findController(cause)))
             && deleted.stream()
                 .noneMatch(
                     other -> kindOf(other).equals("Cluster") || keyOf(other).equals(keyOf(group)));

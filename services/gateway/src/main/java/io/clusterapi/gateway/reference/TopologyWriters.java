@@ -9,6 +9,7 @@ import io.clusterapi.gateway.http.UserReview;
 import io.clusterapi.gateway.http.WriteReview;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.conversion.Conversion;
+import io.clusterapi.model.core.WorkerKind;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,9 @@ public final class TopologyWriters implements UserReview {
       annotations.remove(
           List.of(UsedSecrets.RESTRICTED_BY, "kubectl.kubernetes.io/last-applied-configuration"));
       removeReplicas(object.at("/spec/topology/controlPlane"));
-      object.at("/spec/topology/workers/machineDeployments").forEach(Marking::removeReplicas);
+      for (WorkerKind kind : WorkerKind.values()) {
+        kind.entries(object.at("/spec/topology")).forEach(Marking::removeReplicas);
+      }
       return object
           .arrayNode()
           .add(object.path("spec"))

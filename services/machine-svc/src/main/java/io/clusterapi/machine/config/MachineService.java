@@ -15,6 +15,7 @@ import io.clusterapi.machine.planning.MachineDeploymentController;
 import io.clusterapi.machine.planning.MachineHealthCheckController;
 import io.clusterapi.machine.planning.MachinePoolController;
 import io.clusterapi.machine.planning.MachineSetController;
+import io.clusterapi.machine.planning.PoolForecast;
 import io.clusterapi.machine.planning.PoolRequests;
 import io.clusterapi.machine.planning.SetForecast;
 import io.clusterapi.machine.planning.WorkersSummary;
@@ -43,7 +44,7 @@ public class MachineService implements ServiceDefinition {
 
   @Override
   public List<MachineForecast<?>> forecasts() {
-    return List.of(new DeploymentForecast(), new SetForecast());
+    return List.of(new DeploymentForecast(), new SetForecast(), new PoolForecast());
   }
 
   @Override
