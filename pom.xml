@@ -65,6 +65,8 @@
     <awssdk.signin.version>2.40.2</awssdk.signin.version>
     <!-- Nor does autoscaling. This is the nearest version that does. -->
     <awssdk.autoscaling.version>2.41.28</awssdk.autoscaling.version>
+    <!-- Nor does eks. -->
+    <awssdk.eks.version>2.40.2</awssdk.eks.version>
     <bouncycastle.version>1.83</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <!-- Its native part, by the machine that builds; the profiles at the end choose. -->
@@ -151,6 +153,7 @@
       </dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>signin</artifactId><version>${awssdk.signin.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>autoscaling</artifactId><version>${awssdk.autoscaling.version}</version></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>eks</artifactId><version>${awssdk.eks.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId><version>${project.version}</version></dependency>

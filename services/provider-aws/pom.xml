@@ -6,6 +6,7 @@
   <name>provider-aws</name>
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ec2</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>autoscaling</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>elasticloadbalancingv2</artifactId></dependency>
@@ -14,6 +15,8 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ssm</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>eks</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>iam</artifactId></dependency>
     <!-- Not called from here: the default credentials chain needs them for the profiles of "aws sso login" and "aws login". -->
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sso</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ssooidc</artifactId></dependency>

@@ -30,10 +30,10 @@ rules:
   resources: [clusters, clusterclasses, machines, machinesets, machinedeployments, machinepools, machinehealthchecks, machinedrainrules]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [controlplane.cluster.x-k8s.io]
-  resources: [kubeadmcontrolplanes, kubeadmcontrolplanetemplates]
+  resources: [kubeadmcontrolplanes, kubeadmcontrolplanetemplates, awsmanagedcontrolplanes, awsmanagedcontrolplanetemplates]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [bootstrap.cluster.x-k8s.io]
-  resources: [kubeadmconfigs, kubeadmconfigtemplates]
+  resources: [kubeadmconfigs, kubeadmconfigtemplates, nodeadmconfigs, nodeadmconfigtemplates]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [addons.cluster.x-k8s.io]
   resources: [clusterresourcesets, clusterresourcesetbindings]
@@ -43,6 +43,7 @@ rules:
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: [
+    awsmanagedclusters, awsmanagedclustertemplates,
     awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools,
     azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates,
     devclusters, devclustertemplates, devmachines, devmachinetemplates,

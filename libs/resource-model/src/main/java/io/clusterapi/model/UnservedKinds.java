@@ -29,6 +29,10 @@ public final class UnservedKinds {
               "ROSA",
               "use an AWSCluster with a KubeadmControlPlane"),
           new Family(
+              GROUPS + "EKSConfig(Template)?s?",
+              "EKS with Amazon Linux 2",
+              "use a NodeadmConfig with Amazon Linux 2023"),
+          new Family(
               GROUPS + "RKE2(ControlPlane|Config)(Template)?s?",
               "RKE2",
               "use a KubeadmControlPlane and KubeadmConfigTemplates"),

@@ -29,7 +29,12 @@ public final class ReferenceRights implements UserReview {
   private static final int MAX_REFERENCES = 1_000;
   private static final Map<String, String> MANAGED_FIELDS =
       Map.of(
-          "Machine", "/spec/bootstrap/dataSecretName", "KubeadmConfig", "/status/dataSecretName");
+          "Machine",
+          "/spec/bootstrap/dataSecretName",
+          "KubeadmConfig",
+          "/status/dataSecretName",
+          "NodeadmConfig",
+          "/status/dataSecretName");
 
   private final Authorization authorization;
   private final NamedSources naming;

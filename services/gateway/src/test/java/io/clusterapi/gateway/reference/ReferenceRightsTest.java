@@ -69,6 +69,7 @@ class ReferenceRightsTest {
               // Objects of the workload cluster.
               ".*/extraEnvs/0/valueFrom/.*",
               ".*/status/nodeRefs?",
+              "AWSManagedControlPlane(Template)? .*/(env/0/valueFrom/.*|accessScope/namespaces|encryptionConfig/resources|oidcIdentityProviderConfig)",
               "MachineDrainRule .*/namespaceSelector",
               // Settings and objects of the cloud, which the cluster's identity must be allowed.
               "AWSMachine(Template)? .*/cloudInit/.*",

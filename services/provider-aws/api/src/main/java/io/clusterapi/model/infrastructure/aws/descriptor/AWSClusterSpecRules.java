@@ -19,11 +19,6 @@ final class AWSClusterSpecRules {
     if (spec == null) {
       return;
     }
-    if (!spec.has("identityRef")) {
-      spec.putObject("identityRef")
-          .put("kind", "AWSClusterControllerIdentity")
-          .put("name", "default");
-    }
     if (!spec.has("controlPlaneLoadBalancer")) {
       spec.putObject("controlPlaneLoadBalancer");
     }
@@ -31,6 +26,16 @@ final class AWSClusterSpecRules {
     if (spec.path("secondaryControlPlaneLoadBalancer").isObject()) {
       Trees.setDefault(spec, "secondaryControlPlaneLoadBalancer.loadBalancerType", "nlb");
       Trees.setDefault(spec, "secondaryControlPlaneLoadBalancer.scheme", "internal");
+    }
+    applyNetworkDefaults(spec);
+  }
+
+  /** The defaults that an AWSCluster shares with an AWSManagedControlPlane. */
+  static void applyNetworkDefaults(ObjectNode spec) {
+    if (!spec.has("identityRef")) {
+      spec.putObject("identityRef")
+          .put("kind", "AWSClusterControllerIdentity")
+          .put("name", "default");
     }
     bastion(spec);
     cni(spec);

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Describes the provider for Amazon Web Services. */
 public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, ProviderConversions {
@@ -43,23 +44,19 @@ public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, P
 
   @Override
   public Map<String, Rules> rules() {
-    return Map.of(
-        "AWSCluster",
-        new AWSClusterRules(),
-        "AWSClusterTemplate",
-        new AWSClusterTemplateRules(),
-        "AWSMachine",
-        new AWSMachineRules(),
-        "AWSMachineTemplate",
-        new AWSMachineTemplateRules(),
-        "AWSMachinePool",
-        new AWSMachinePoolRules(),
-        "AWSClusterControllerIdentity",
-        new AWSClusterControllerIdentityRules(),
-        "AWSClusterRoleIdentity",
-        new AWSClusterRoleIdentityRules(),
-        "AWSClusterStaticIdentity",
-        new AWSClusterStaticIdentityRules());
+    return Map.ofEntries(
+        Map.entry("AWSCluster", new AWSClusterRules()),
+        Map.entry("AWSClusterTemplate", new AWSClusterTemplateRules()),
+        Map.entry("AWSMachine", new AWSMachineRules()),
+        Map.entry("AWSMachineTemplate", new AWSMachineTemplateRules()),
+        Map.entry("AWSMachinePool", new AWSMachinePoolRules()),
+        Map.entry("AWSClusterControllerIdentity", new AWSClusterControllerIdentityRules()),
+        Map.entry("AWSClusterRoleIdentity", new AWSClusterRoleIdentityRules()),
+        Map.entry("AWSClusterStaticIdentity", new AWSClusterStaticIdentityRules()),
+        Map.entry("AWSManagedControlPlane", new AWSManagedControlPlaneRules()),
+        Map.entry("AWSManagedControlPlaneTemplate", new AWSManagedControlPlaneTemplateRules()),
+        Map.entry("NodeadmConfig", new NodeadmConfigRules("spec")),
+        Map.entry("NodeadmConfigTemplate", new NodeadmConfigRules("spec.template.spec")));
   }
 
   @Override
@@ -111,15 +108,35 @@ public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, P
     return Map.of(
         "AWSClusterStaticIdentity",
         (spec, namespace, identities) ->
-            List.of(UsedObject.secret(identities, spec.path("secretRef"))));
+            List.of(UsedObject.secret(identities, spec.path("secretRef"))),
+        "NodeadmConfig",
+        AwsDescriptor::findSecretsOfNode,
+        "NodeadmConfigTemplate",
+        AwsDescriptor::findSecretsOfNode);
+  }
+
+  private static List<UsedObject> findSecretsOfNode(
+      JsonNode spec, String namespace, String identities) {
+    return Stream.concat(
+            spec.path("files").findValues("contentFrom").stream(),
+            spec.path("users").findValues("passwdFrom").stream())
+        .map(from -> UsedObject.secret(namespace, from.at("/secret/name")))
+        .toList();
   }
 
   @Override
   public Map<String, UsedObject.Reader> usedObjects() {
     return Map.of(
-        "AWSCluster", identityIn("identityRef"),
-        "AWSClusterTemplate", identityIn("identityRef"),
-        "AWSClusterRoleIdentity", identityIn("sourceIdentityRef"));
+        "AWSCluster",
+        identityIn("identityRef"),
+        "AWSClusterTemplate",
+        identityIn("identityRef"),
+        "AWSManagedControlPlane",
+        identityIn("identityRef"),
+        "AWSManagedControlPlaneTemplate",
+        identityIn("identityRef"),
+        "AWSClusterRoleIdentity",
+        identityIn("sourceIdentityRef"));
   }
 
   private static UsedObject.Reader identityIn(String field) {

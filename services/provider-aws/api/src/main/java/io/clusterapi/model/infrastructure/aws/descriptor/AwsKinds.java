@@ -16,6 +16,12 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
+import io.clusterapi.model.infrastructure.aws.AWSManagedCluster;
+import io.clusterapi.model.infrastructure.aws.AWSManagedClusterTemplate;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneTemplate;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
 import java.util.List;
 
 /** The kinds that provider-aws owns. */
@@ -73,6 +79,54 @@ final class AwsKinds {
                   column("MinSize", "integer", ".spec.minSize"),
                   column("MaxSize", "integer", ".spec.maxSize"),
                   column("LaunchTemplate ID", "string", ".status.launchTemplateID"))
+              .build(),
+          entry(AWSManagedControlPlane.class, Groups.CONTROL_PLANE, OWNER)
+              .plural("awsmanagedcontrolplanes")
+              .shortNames("awsmcp")
+              .onlyV1Beta2()
+              .status()
+              .columns(
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  column("Ready", "string", ".status.ready"),
+                  column("VPC", "string", ".spec.network.vpc.id"),
+                  new Column("Endpoint", "string", ".spec.controlPlaneEndpoint.host", 1),
+                  column("Bastion IP", "string", ".status.bastion.publicIp"),
+                  column("Version", "string", ".status.version"))
+              .build(),
+          entry(AWSManagedControlPlaneTemplate.class, Groups.CONTROL_PLANE, OWNER)
+              .plural("awsmanagedcontrolplanetemplates")
+              .shortNames("awmcpt")
+              .onlyV1Beta2()
+              .build(),
+          entry(AWSManagedCluster.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsmanagedclusters")
+              .shortNames("awsmc")
+              .onlyV1Beta2()
+              .status()
+              .columns(
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  column("Ready", "string", ".status.ready"),
+                  new Column("Endpoint", "string", ".spec.controlPlaneEndpoint.host", 1))
+              .build(),
+          entry(AWSManagedClusterTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsmanagedclustertemplates")
+              .shortNames("awsmct")
+              .onlyV1Beta2()
+              .build(),
+          entry(NodeadmConfig.class, Groups.BOOTSTRAP, OWNER)
+              .plural("nodeadmconfigs")
+              .onlyV1Beta2()
+              .status()
+              .columns(
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  column("Ready", "string", ".status.ready"),
+                  column("DataSecretName", "string", ".status.dataSecretName"),
+                  AGE)
+              .build(),
+          entry(NodeadmConfigTemplate.class, Groups.BOOTSTRAP, OWNER)
+              .plural("nodeadmconfigtemplates")
+              .shortNames("nodeadmct")
+              .onlyV1Beta2()
               .build(),
           entry(AWSClusterControllerIdentity.class, Groups.INFRASTRUCTURE, OWNER)
               .plural("awsclustercontrolleridentities")

@@ -1,0 +1,116 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    cluster.x-k8s.io/v1beta1: v1beta2
+  name: awsmanagedclusters.infrastructure.cluster.x-k8s.io
+spec:
+  group: infrastructure.cluster.x-k8s.io
+  names:
+    kind: AWSManagedCluster
+    categories:
+      - cluster-api
+    listKind: AWSManagedClusterList
+    plural: awsmanagedclusters
+    shortNames:
+      - awsmc
+    singular: awsmanagedcluster
+  scope: Namespaced
+  versions:
+    - additionalPrinterColumns:
+        - jsonPath: .metadata.labels.cluster\.x-k8s\.io/cluster-name
+          name: Cluster
+          type: string
+        - jsonPath: .status.ready
+          name: Ready
+          type: string
+        - jsonPath: .spec.controlPlaneEndpoint.host
+          name: Endpoint
+          priority: 1
+          type: string
+      name: v1beta2
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                controlPlaneEndpoint:
+                  description: Address of the API server; copied from the control plane.
+                  properties:
+                    host:
+                      description: Host name or address of the API server; empty until known.
+                      maxLength: 512
+                      type: string
+                    port:
+                      description: Port of the API server; 0 until known.
+                      format: int32
+                      type: integer
+                  type: object
+              type: object
+            status:
+              properties:
+                conditions:
+                  description: "Conditions of the object, one for each type."
+                  items:
+                    properties:
+                      lastTransitionTime:
+                        description: Time of the last change of status.
+                        format: date-time
+                        type: string
+                      message:
+                        description: Description of the cause.
+                        maxLength: 10240
+                        minLength: 1
+                        type: string
+                      reason:
+                        description: Code of the cause.
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                      severity:
+                        description: "Error, Warning or Info when the status is False; otherwise absent."
+                        maxLength: 32
+                        type: string
+                      status:
+                        description: "True, False or Unknown."
+                        type: string
+                      type:
+                        description: Type of the condition.
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                    required:
+                      - lastTransitionTime
+                      - status
+                      - type
+                    type: object
+                  type: array
+                failureDomains:
+                  additionalProperties:
+                    properties:
+                      attributes:
+                        additionalProperties:
+                          type: string
+                        description: Further attributes.
+                        type: object
+                      controlPlane:
+                        description: Whether control plane Machines may run there.
+                        type: boolean
+                    type: object
+                  description: "Availability zones for Machines, by name."
+                  type: object
+                ready:
+                  description: True as soon as a Cluster refers to the object.
+                  type: boolean
+              type: object
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+          type: object
+      served: true
+      storage: true
+      subresources:
+        status: {}

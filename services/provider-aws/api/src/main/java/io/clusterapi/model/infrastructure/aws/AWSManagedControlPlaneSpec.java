@@ -1,0 +1,345 @@
+package io.clusterapi.model.infrastructure.aws;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.OneOf;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import java.util.List;
+import java.util.Map;
+
+/** Desired state of an EKS cluster and its network. */
+public class AWSManagedControlPlaneSpec {
+  @JsonPropertyDescription("Name of the cluster in EKS. Default NAMESPACE_NAME. Immutable.")
+  @Size(max = 100)
+  public String eksClusterName;
+
+  @JsonPropertyDescription(
+      "Identity with which AWS is called. Default AWSClusterControllerIdentity default.")
+  public AWSIdentityReference identityRef;
+
+  @JsonPropertyDescription("VPC, subnets and security groups.")
+  public NetworkSpec network;
+
+  @JsonPropertyDescription("A further range of the VPC for Pods. Not supported.")
+  public String secondaryCidrBlock;
+
+  @JsonPropertyDescription("AWS region. Immutable.")
+  public String region;
+
+  @JsonPropertyDescription("AWS partition, such as aws or aws-cn.")
+  public String partition;
+
+  @JsonPropertyDescription("Name of the EC2 key pair; empty for none.")
+  public String sshKeyName;
+
+  @JsonPropertyDescription(
+      "Kubernetes version; EKS ignores the patch number. Default: EKS chooses.")
+  @Pattern("^v?[0-9]{1,3}\\.[0-9]{1,3}(\\.[0-9]{1,3})?$")
+  public String version;
+
+  @JsonPropertyDescription(
+      "Existing IAM role of the cluster. Default eks-controlplane.cluster-api-provider-aws.sigs.k8s.io.")
+  @Size(min = 2, max = 64)
+  public String roleName;
+
+  @JsonPropertyDescription("Policies of a role that the provider creates. Not supported.")
+  public List<String> roleAdditionalPolicies;
+
+  @JsonPropertyDescription("Path of a role that the provider creates. Not supported.")
+  public String rolePath;
+
+  @JsonPropertyDescription(
+      "Permissions boundary of a role that the provider creates. Not supported.")
+  public String rolePermissionsBoundary;
+
+  @JsonPropertyDescription("Logs of the control plane that go to CloudWatch.")
+  public Logging logging;
+
+  @JsonPropertyDescription("Encryption with a KMS key. Immutable once set.")
+  public EncryptionConfig encryptionConfig;
+
+  @JsonPropertyDescription("Further tags for every AWS resource that the provider creates.")
+  public Map<String, String> additionalTags;
+
+  @JsonPropertyDescription("Further entries of the ConfigMap aws-auth.")
+  public IAMAuthenticatorConfig iamAuthenticatorConfig;
+
+  @JsonPropertyDescription("The networks from which the API server can be reached.")
+  public EndpointAccess endpointAccess;
+
+  @JsonPropertyDescription("Address of the API server; set from EKS.")
+  public AWSClusterSpec.ControlPlaneEndpoint controlPlaneEndpoint;
+
+  @JsonPropertyDescription(
+      "Name pattern of the machine image, with the variables {{.BaseOS}} and {{.K8sVersion}}.")
+  public String imageLookupFormat;
+
+  @JsonPropertyDescription("AWS account that owns the image.")
+  public String imageLookupOrg;
+
+  @JsonPropertyDescription("Operating system of the image to look up.")
+  public String imageLookupBaseOS;
+
+  @JsonPropertyDescription("Host for SSH access into the network.")
+  public AWSClusterSpec.Bastion bastion;
+
+  @JsonPropertyDescription("The program that gets tokens in the kubeconfig for users.")
+  @Default("iam-authenticator")
+  @OneOf({"iam-authenticator", "aws-cli"})
+  public String tokenMethod;
+
+  @JsonPropertyDescription("Whether IAM gets an OIDC provider for the cluster's service accounts.")
+  @Default("false")
+  public Boolean associateOIDCProvider;
+
+  @JsonPropertyDescription("EKS add-ons.")
+  @Size(max = 50)
+  public List<Addon> addons;
+
+  @JsonPropertyDescription("An OIDC issuer whose users may sign in to the cluster. Not supported.")
+  public OIDCIdentityProviderConfig oidcIdentityProviderConfig;
+
+  @JsonPropertyDescription("How IAM principals get access.")
+  public AccessConfig accessConfig;
+
+  @JsonPropertyDescription(
+      "IAM principals with access. They need the mode api or api_and_config_map.")
+  @Size(max = 200)
+  public List<AccessEntry> accessEntries;
+
+  @JsonPropertyDescription("Settings of the DaemonSet aws-node.")
+  public VpcCni vpcCni;
+
+  @JsonPropertyDescription("Whether a new cluster gets the VPC CNI, kube-proxy and CoreDNS.")
+  @Default("true")
+  public Boolean bootstrapSelfManagedAddons;
+
+  @JsonPropertyDescription("Whether the control plane uses only the private subnets.")
+  @Default("false")
+  public Boolean restrictPrivateSubnets;
+
+  @JsonPropertyDescription("Settings of the DaemonSet kube-proxy.")
+  public KubeProxy kubeProxy;
+
+  @JsonPropertyDescription("Whether the cluster enters extended support, or EKS upgrades it.")
+  @OneOf({"extended", "standard"})
+  public String upgradePolicy;
+
+  public static class Logging {
+    @JsonPropertyDescription("The log of the API server.")
+    @Default("false")
+    public Boolean apiServer;
+
+    @JsonPropertyDescription("The audit log.")
+    @Default("false")
+    public Boolean audit;
+
+    @JsonPropertyDescription("The log of the IAM authenticator.")
+    @Default("false")
+    public Boolean authenticator;
+
+    @JsonPropertyDescription("The log of the controller manager.")
+    @Default("false")
+    public Boolean controllerManager;
+
+    @JsonPropertyDescription("The log of the scheduler.")
+    @Default("false")
+    public Boolean scheduler;
+  }
+
+  public static class EncryptionConfig {
+    @JsonPropertyDescription("ARN or alias of the KMS key.")
+    public String provider;
+
+    @JsonPropertyDescription("The encrypted resources. EKS takes only secrets.")
+    public List<String> resources;
+  }
+
+  public static class IAMAuthenticatorConfig {
+    @JsonPropertyDescription("Kubernetes users of IAM roles.")
+    @Size(max = 200)
+    public List<RoleMapping> mapRoles;
+
+    @JsonPropertyDescription("Kubernetes users of IAM users.")
+    @Size(max = 200)
+    public List<UserMapping> mapUsers;
+  }
+
+  public static class RoleMapping {
+    @JsonPropertyDescription("ARN of the role.")
+    @Required
+    @Size(min = 31, max = 2048)
+    public String rolearn;
+
+    @JsonPropertyDescription("Name of the Kubernetes user.")
+    @Required
+    public String username;
+
+    @JsonPropertyDescription("Kubernetes groups of the user.")
+    @Required
+    public List<String> groups;
+  }
+
+  public static class UserMapping {
+    @JsonPropertyDescription("ARN of the IAM user.")
+    @Required
+    @Size(min = 31, max = 2048)
+    public String userarn;
+
+    @JsonPropertyDescription("Name of the Kubernetes user.")
+    @Required
+    public String username;
+
+    @JsonPropertyDescription("Kubernetes groups of the user.")
+    @Required
+    public List<String> groups;
+  }
+
+  public static class EndpointAccess {
+    @JsonPropertyDescription(
+        "Whether the API server can be reached from the internet. Default true.")
+    @JsonProperty("public")
+    public Boolean publicAccess;
+
+    @JsonPropertyDescription("The ranges that may use the public endpoint. Default all.")
+    public List<String> publicCIDRs;
+
+    @JsonPropertyDescription("Whether the API server has addresses in the VPC. Default false.")
+    @JsonProperty("private")
+    public Boolean privateAccess;
+  }
+
+  public static class Addon {
+    @JsonPropertyDescription("Name of the add-on, such as vpc-cni.")
+    @Required
+    @Size(min = 2, max = 100)
+    public String name;
+
+    @JsonPropertyDescription("Version of the add-on, such as v1.19.2-eksbuild.1.")
+    @Required
+    public String version;
+
+    @JsonPropertyDescription("Settings of the add-on, as JSON or YAML.")
+    public String configuration;
+
+    @JsonPropertyDescription("How EKS treats fields that somebody changed in the cluster.")
+    @Default("overwrite")
+    @OneOf({"overwrite", "none", "preserve"})
+    public String conflictResolution;
+
+    @JsonPropertyDescription("IAM role of the add-on's service account.")
+    public String serviceAccountRoleARN;
+
+    @JsonPropertyDescription("Whether its objects stay in the cluster when the add-on is deleted.")
+    public Boolean preserveOnDelete;
+  }
+
+  public static class OIDCIdentityProviderConfig {
+    @JsonPropertyDescription("Audience of the tokens.")
+    public String clientId;
+
+    @JsonPropertyDescription("The claim with the user's groups.")
+    public String groupsClaim;
+
+    @JsonPropertyDescription("Prefix of the groups.")
+    public String groupsPrefix;
+
+    @JsonPropertyDescription("Name of the configuration in EKS.")
+    public String identityProviderConfigName;
+
+    @JsonPropertyDescription("URL of the issuer.")
+    public String issuerUrl;
+
+    @JsonPropertyDescription("Claims that each token must have.")
+    public Map<String, String> requiredClaims;
+
+    @JsonPropertyDescription("The claim with the user's name.")
+    public String usernameClaim;
+
+    @JsonPropertyDescription("Prefix of the user names.")
+    public String usernamePrefix;
+
+    @JsonPropertyDescription("Tags by key.")
+    public Map<String, String> tags;
+  }
+
+  public static class AccessConfig {
+    @JsonPropertyDescription("The sources of access rights. It can only move towards api.")
+    @Default("config_map")
+    @OneOf({"config_map", "api_and_config_map", "api"})
+    public String authenticationMode;
+
+    @JsonPropertyDescription("Whether the identity that creates the cluster is its administrator.")
+    @Default("true")
+    public Boolean bootstrapClusterCreatorAdminPermissions;
+  }
+
+  public static class AccessEntry {
+    @JsonPropertyDescription("ARN of the IAM role or user.")
+    @Required
+    public String principalARN;
+
+    @JsonPropertyDescription("Type of the entry.")
+    @Default("standard")
+    @OneOf({
+      "standard",
+      "ec2_linux",
+      "ec2_windows",
+      "fargate_linux",
+      "ec2",
+      "hybrid_linux",
+      "hyperpod_linux"
+    })
+    public String type;
+
+    @JsonPropertyDescription("Kubernetes groups of the principal.")
+    public List<String> kubernetesGroups;
+
+    @JsonPropertyDescription("Name of the Kubernetes user.")
+    public String username;
+
+    @JsonPropertyDescription("EKS access policies of the principal.")
+    @Size(max = 20)
+    public List<AccessPolicy> accessPolicies;
+  }
+
+  public static class AccessPolicy {
+    @JsonPropertyDescription("ARN of the access policy.")
+    @Required
+    public String policyARN;
+
+    @JsonPropertyDescription("Where the policy applies.")
+    @Required
+    public AccessScope accessScope;
+  }
+
+  public static class AccessScope {
+    @JsonPropertyDescription("The whole cluster, or some namespaces.")
+    @Default("cluster")
+    @OneOf({"cluster", "namespace"})
+    public String type;
+
+    @JsonPropertyDescription("Namespaces of the workload cluster, for the type namespace.")
+    @Size(min = 1)
+    public List<String> namespaces;
+  }
+
+  public static class VpcCni {
+    @JsonPropertyDescription("Whether the provider deletes the VPC CNI.")
+    @Default("false")
+    public Boolean disable;
+
+    @JsonPropertyDescription("Environment variables of the container aws-node.")
+    public List<EnvVar> env;
+  }
+
+  public static class KubeProxy {
+    @JsonPropertyDescription("Whether the provider deletes kube-proxy.")
+    @Default("false")
+    public Boolean disable;
+  }
+}

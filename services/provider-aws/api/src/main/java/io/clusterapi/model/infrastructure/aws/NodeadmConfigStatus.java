@@ -1,0 +1,28 @@
+package io.clusterapi.model.infrastructure.aws;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.core.V1Beta1Condition;
+import java.util.List;
+
+/** Observed state of a NodeadmConfig. */
+public class NodeadmConfigStatus {
+  @JsonPropertyDescription("The bootstrap data exists.")
+  public Boolean ready;
+
+  @JsonPropertyDescription("The same fact in the newer contract.")
+  public Initialization initialization;
+
+  @JsonPropertyDescription("Secret with the bootstrap data.")
+  public String dataSecretName;
+
+  @JsonPropertyDescription("The generation that this status describes.")
+  public Long observedGeneration;
+
+  @JsonPropertyDescription("Conditions of the object, one for each type.")
+  public List<V1Beta1Condition> conditions;
+
+  public static class Initialization {
+    @JsonPropertyDescription("The bootstrap data exists.")
+    public Boolean dataSecretCreated;
+  }
+}
