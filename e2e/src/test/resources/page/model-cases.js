@@ -127,6 +127,32 @@ test("the tree follows owners and references, also of unknown kinds, and drops e
   });
 });
 
+test("a pool keeps its infrastructure, and each of its Machines shows one host", () => {
+  const infrastructureRef = { kind: "NewPool", name: "p" };
+  const machine = joined("m", undefined, { infrastructureRef, providerID: "x:///i-1" }, { ...owner("MachinePool", "pool"), labels: { "cluster.x-k8s.io/pool-name": "pool" } });
+  const pool = object("MachinePool", "pool", { template: { spec: { infrastructureRef } } });
+  const objects = model.indexObjects([cluster(), pool, object("NewPool", "p", { providerIDList: ["x:///i-1", "x:///i-2"] }), machine]);
+  same(outline(model.buildTree(objects.get("Cluster/shop"), objects)), { "Cluster/shop": [{ "MachinePool/pool": ["Machine/m", "NewPool/p"] }] });
+  same(model.partsOf(machine, objects).map((part) => part.id), ["i-1"]);
+});
+
+test("a managed control plane has no size, and its upgrade is one step", () => {
+  const plane = object("AWSManagedControlPlane", "eks", { version: "v1.35.3" }, [], {}, { version: "1.34" });
+  const controlPlaneRef = { kind: plane.kind, name: "eks" };
+  for (const root of [cluster(RUNNING, { controlPlaneRef }), cluster(RUNNING, { controlPlaneRef, topology: { version: "v1.35.3" } })]) {
+    const objects = model.indexObjects([root, plane]);
+    same(model.scalableGroups(root, objects), []);
+    same(model.rolloutProgress(model.buildTree(root, objects), objects).map((row) => [row.from, row.done, row.desired]), [["1.34", 0, 1]]);
+  }
+});
+
+test("Fargate profiles and address claims are followed only where they can exist", () => {
+  const kinds = (found) => model.attachedKindsOf(found).map(({ kind }) => kind);
+  same(kinds(object("AWSManagedControlPlane", "eks")), ["AWSFargateProfile"]);
+  same(kinds(object("VSphereMachine", "m", { network: { devices: [{ addressesFromPools: [{ name: "p" }] }] } })), ["IPAddressClaim"]);
+  same(kinds(object("VSphereMachine", "m", { network: { devices: [{ dhcp4: true }] } })), []);
+});
+
 test("an upgrade counts ready machines of the new version, and says which group waits", () => {
   const group = (name, version) => object("MachineDeployment", name, { replicas: 2, template: { spec: { version } } });
   const machine = (name, of, version) => joined(name, undefined, { version }, owner("MachineDeployment", of));

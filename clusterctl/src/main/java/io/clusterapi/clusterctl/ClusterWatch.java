@@ -45,7 +45,7 @@ public final class ClusterWatch implements AutoCloseable {
   public static ClusterWatch start(
       ApiClient api, String namespace, Duration gather, Predicate<ObjectNode> atOnce) {
     ClusterWatch watch = new ClusterWatch(api, namespace, gather, atOnce);
-    for (String kind : List.of("Cluster", "Machine", "MachineDeployment")) {
+    for (String kind : List.of("Cluster", "Machine", "MachineDeployment", "MachinePool")) {
       api.type(CORE, kind).ifPresent(watch::follow);
     }
     return watch;

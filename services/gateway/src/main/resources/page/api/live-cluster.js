@@ -1,6 +1,6 @@
-// Follows the objects of one cluster. References tell which kinds those are, so no provider is named here.
+// Follows the objects of one cluster. References tell which kinds those are.
 import { CORE, indexObjects } from "../model/objects.js";
-import { referencesOf } from "../model/tree.js";
+import { attachedKindsOf, referencesOf } from "../model/tree.js";
 import { redraw } from "../views/redraw.js";
 import { Collection } from "./collection.js";
 import { CLUSTER, discoverKinds, kindOf, sourceOf } from "./kinds.js";
@@ -49,6 +49,7 @@ export class LiveCluster {
       for (const object of this.#objects.values()) {
         // The Cluster's infrastructure and control plane may lack the cluster's label.
         referencesOf(object).forEach((reference) => this.#watch(kindOf(reference), object.kind === "Cluster" ? reference.name : ""));
+        attachedKindsOf(object).forEach((attached) => this.#watch(kindOf(attached)));
       }
     }
     return this.#objects;

@@ -1,5 +1,5 @@
 // Turns a user's wishes into writes, and puts the API's refusals at the fields of the form.
-import { CORE, follow, label, machineGroups, versionOf } from "./objects.js";
+import { CORE, follow, isManaged, label, machineGroups, versionOf } from "./objects.js";
 
 /** @typedef {import("./objects.js").Resource} Resource */
 /** @typedef {{action: "create" | "patch" | "delete", object?: any, apiVersion?: string, kind?: string, name?: string, uid?: string, patch?: any[]}} Change */
@@ -21,6 +21,7 @@ export function scalableGroups(cluster, objects) {
   const topology = cluster.spec.topology;
   const controlPlane = follow(objects, cluster.spec.controlPlaneRef);
   const own = machineGroups(cluster, objects)
+    .filter((object) => !isManaged(object))
     .filter((object) => !topology || (object !== controlPlane && label(object, `topology.${CORE}/owned`) === undefined))
     .map((object) => ({
       id: `${object.kind}/${object.metadata.name}`,
@@ -40,6 +41,7 @@ export function scalableGroups(cluster, objects) {
       operation: (value) => set(`/spec/topology/workers/${list}/${index}/replicas`, value),
       fields: [index, name].map((key) => `spec.topology.workers.${list}[${key}]`),
     })));
+  if (isManaged(cluster.spec.controlPlaneRef)) return [...workers, ...own];
   const operation = (replicas) =>
     topology.controlPlane ? set("/spec/topology/controlPlane/replicas", replicas) : set("/spec/topology/controlPlane", { replicas });
   const fields = ["spec.topology.controlPlane"];
@@ -63,7 +65,7 @@ export function upgrade(cluster, objects, version) {
   if (cluster.spec.topology) return cluster.spec.topology.version === version ? [] : [patchOf(cluster, [set("/spec/topology/version", version)])];
   return machineGroups(cluster, objects)
     .filter((group) => versionOf(group) !== version)
-    .map((group) => patchOf(group, [set(group.spec.version ? "/spec/version" : "/spec/template/spec/version", version)]));
+    .map((group) => patchOf(group, [set(group.spec.version || isManaged(group) ? "/spec/version" : "/spec/template/spec/version", version)]));
 }
 
 /** Sets the variables with these names, or takes them out. All others stay as they are. */
@@ -79,7 +81,7 @@ export const remove = ({ apiVersion, kind, metadata: { name, uid } }) => [{ acti
 
 /**
  * The manifest of a new Cluster of a class.
- * @param {{name: string, namespace: string, version: string, controlPlane: number, pods: string, variables: any[],
+ * @param {{name: string, namespace: string, version: string, controlPlane?: number, pods: string, variables: any[],
  *   workers: {list: string, class: string, name: string, replicas: number}[]}} wish
  */
 export function newCluster(clusterClass, { name, namespace, version, controlPlane, pods, workers, variables }) {
@@ -88,7 +90,7 @@ export function newCluster(clusterClass, { name, namespace, version, controlPlan
   const topology = {
     classRef: { name: className, ...(classNamespace !== namespace && { namespace: classNamespace }) },
     version,
-    controlPlane: { replicas: controlPlane },
+    ...(controlPlane !== undefined && { controlPlane: { replicas: controlPlane } }),
     ...(lists.length > 0 && { workers: Object.fromEntries(lists) }),
     ...(variables.length > 0 && { variables }),
   };

@@ -59,5 +59,8 @@ export function machineGroups(cluster, objects) {
   return [...(controlPlane ? [controlPlane] : []), ...ofKind(objects, "MachineDeployment"), ...ofKind(objects, "MachinePool")];
 }
 
+/** Whether the object is a control plane that the cloud runs, without Machines. */
+export const isManaged = (object) => Boolean(object?.kind.endsWith("ManagedControlPlane"));
+
 /** The Kubernetes version that a Machine or a group of Machines asks for. */
 export const versionOf = (object) => object.spec?.version ?? object.spec?.template?.spec?.version ?? "";

@@ -1,6 +1,6 @@
 // Reads the cloud's parts out of the fields that providers report. A kind without rules of its own
 // shows what the contract of Cluster API gives: the provider's ID, addresses and the endpoint.
-import { follow } from "./objects.js";
+import { CORE, follow, label } from "./objects.js";
 import { domainOf } from "./tree.js";
 
 /** @typedef {{type: string, id: string, note: string, domain: string}} Part */
@@ -42,6 +42,9 @@ function azureNetwork({ spec = {} }) {
 
 const RULES = new Map([
   ["AWSCluster", awsNetwork],
+  ["AWSManagedControlPlane", (object) => [...part("EKS cluster", object.spec?.eksClusterName, object.status?.version), ...awsNetwork(object)]],
+  ["AWSFargateProfile", ({ spec }) => part("Fargate profile", spec?.profileName, spec?.selectors?.map((selector) => selector.namespace))],
+  ["IPAddressClaim", ({ spec, status }) => part("IPAddress", status?.addressRef?.name, spec?.poolRef?.name)],
   ["AzureCluster", azureNetwork],
   ["VSphereCluster", ({ spec, status }) => part("vCenter", spec?.server, status?.vCenterVersion)],
   ["MaasCluster", ({ status }) => part("DNS name", status?.network?.dnsName)],
@@ -55,6 +58,8 @@ const byContract = ({ spec }) => [spec?.providerID, ...(spec?.providerIDList ?? 
 
 /** The parts of an object, or of the infrastructure object that it refers to. @returns {Part[]} */
 export function partsOf(object, objects) {
+  // The infrastructure pool lists all instances, and a Machine is one of them.
+  if (object.kind === "Machine" && label(object, `${CORE}/pool-name`) !== undefined) return byContract(object);
   const source = follow(objects, object.spec?.infrastructureRef ?? object.spec?.template?.spec?.infrastructureRef) ?? object;
   return (RULES.get(source.kind) ?? byContract)(source);
 }

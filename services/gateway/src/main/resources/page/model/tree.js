@@ -1,5 +1,5 @@
 // Arranges the objects of a cluster as a tree, and its Machines by failure domain.
-import { byName, compareText, follow, isControlPlane, keyOf, machineGroups, ofKind, versionOf } from "./objects.js";
+import { byName, compareText, CORE, follow, isControlPlane, isManaged, keyOf, label, machineGroups, ofKind, versionOf } from "./objects.js";
 import { stateOf, TONES } from "./state.js";
 
 /** @typedef {import("./objects.js").Resource} Resource */
@@ -16,6 +16,14 @@ const references = ({ spec }) => [
 /** The kinds and names that an object refers to, without templates. */
 export const referencesOf = (object) => references(object).filter((reference) => reference?.kind && !reference.kind.endsWith("Template"));
 
+/** The kinds whose objects carry the cluster's label, although no object of the cluster refers to them. */
+export function attachedKindsOf({ kind, spec }) {
+  if (kind === "AWSManagedControlPlane") return [{ apiGroup: `infrastructure.${CORE}`, kind: "AWSFargateProfile" }];
+  const claims = spec?.network?.devices?.some((device) => device.addressesFromPools?.length > 0);
+  return claims ? [{ apiGroup: `ipam.${CORE}`, kind: "IPAddressClaim" }] : [];
+}
+
+const isOfPool = (object) => object.kind === "Machine" && label(object, `${CORE}/pool-name`) !== undefined;
 const isSpentSet = (object) => object.kind === "MachineSet" && !object.spec?.replicas && !object.status?.replicas;
 
 /** Maps each object's key to its parent's: the object that refers to it, else its owner. */
@@ -28,6 +36,8 @@ function findParents(cluster, objects) {
     if (owner) parents.set(keyOf(object), keyOf(owner));
   }
   for (const object of objects.values()) {
+    // All Machines of a pool refer to its infrastructure pool, which stays below the MachinePool.
+    if (isOfPool(object)) continue;
     for (const reference of referencesOf(object)) parents.set(`${reference.kind}/${reference.name}`, keyOf(object));
   }
   return parents;
@@ -78,6 +88,16 @@ export function machinesByDomain(cluster, objects, locate = domainOf) {
 /** The Machines below a node. @param {Node} node @returns {Node[]} */
 const machinesUnder = (node) => (node.object.kind === "Machine" ? [node] : node.children.flatMap(machinesUnder));
 
+const minorOf = (version = "") => /\d+\.\d+/.exec(version)?.[0];
+
+/** The cloud upgrades a managed control plane in one step, and chooses its patch release. */
+function managedProgress(object, version) {
+  const running = object.status?.version;
+  const behind = Boolean(running && version) && minorOf(running) !== minorOf(version);
+  const queued = behind && minorOf(versionOf(object)) === minorOf(running);
+  return { object, from: behind ? running : undefined, version, desired: 1, done: behind ? 0 : 1, starting: behind && !queued ? 1 : 0, queued, rolling: behind };
+}
+
 /**
  * How far each group is, while any group gets new Machines in place of old ones. Otherwise empty.
  * @param {Node} tree
@@ -87,6 +107,7 @@ export function rolloutProgress(tree, objects) {
   const groups = machineGroups(cluster, objects);
   const rows = tree.children.filter((node) => groups.includes(node.object)).map((node) => {
     const version = cluster.spec?.topology?.version ?? versionOf(node.object);
+    if (isManaged(node.object)) return managedProgress(node.object, version);
     const machines = machinesUnder(node);
     const isOld = ({ object }) =>
       (versionOf(object) !== "" && versionOf(object) !== version) ||

@@ -26,6 +26,9 @@ const BASICS = [
   { id: "controlPlane", fields: ["spec.topology.controlPlane"] },
 ];
 
+/** A managed control plane has no Machines to count. */
+const hasMachines = (clusterClass) => Boolean(clusterClass.spec.controlPlane.machineInfrastructure);
+
 /** One group of workers for each worker class. */
 const workerGroups = (clusterClass) => [["machineDeployments", "md"], ["machinePools", "mp"]].flatMap(([list, short]) =>
   (clusterClass.spec.workers?.[list] ?? []).map((found, index) => ({ list, class: found.class, name: `${short}-${index}` })));
@@ -62,7 +65,7 @@ export class CreateScreen {
     const workers = workerGroups(clusterClass).map((group) => ({ ...group, replicas: readCount(this.#basics, group.name, errors) }));
     const wish = {
       ...Object.fromEntries(["name", "namespace", "version", "pods"].map((id) => [id, text(id)])),
-      controlPlane: readCount(this.#basics, "controlPlane", errors),
+      controlPlane: hasMachines(clusterClass) ? readCount(this.#basics, "controlPlane", errors) : undefined,
       workers: workers.filter((group) => group.replicas > 0),
       variables,
     };
@@ -114,7 +117,7 @@ export class CreateScreen {
       <div class="column">
         ${this.#clusterCard(basics, clusterClass, classes)}
         <section class="card"><h2>Machines</h2><div class="grid">
-          ${field(basics, { id: "controlPlane", label: "Control plane", type: "count", hint: "Three survive the loss of one." })}
+          ${hasMachines(clusterClass) ? field(basics, { id: "controlPlane", label: "Control plane", type: "count", hint: "Three survive the loss of one." }) : nothing}
           ${workerGroups(clusterClass).map((group) => field(basics, { id: group.name, label: `Workers ${group.name}`, type: "count", hint: `Of the class ${group.class}. 0 leaves them out.` }))}
         </div></section>
         ${fields.length === 0 ? nothing : html`<section class="card"><h2>Variables of the class</h2>

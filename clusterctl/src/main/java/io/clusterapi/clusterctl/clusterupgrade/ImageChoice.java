@@ -41,24 +41,27 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
         .equals(facts.topology())) {
       throw new Failure(
           "The ClusterClass gives %s a fixed image:\n  %s: %s"
-              .formatted(group.id(), image.field(), image.value()),
+              .formatted(group.id(), image.field(group), image.value()),
           "Add a patch that sets the field from a variable or from the version.");
     }
   }
 
   private Optional<PinnedImage> pinned(MachineGroup group) {
-    return PinnedImage.of(facts.templates().get(group.id()))
+    return Optional.ofNullable(facts.templates().get(group.id()))
+        .flatMap(PinnedImage::of)
         .filter(image -> !group.isOfTopology() || !image.followsVersionIn(facts.clusterClass()));
   }
 
   private String choose(MachineGroup group, PinnedImage image, String version) {
     return given(group, version)
         .or(() -> image.renamed(group.version(), version))
+        // An interrupted upgrade may have left a pool with the new image and the old version.
+        .or(() -> image.renamed(version, version).filter(same -> group.isPool()))
         .orElseThrow(
             () ->
                 new Failure(
                     "The template of %s names an image:\n  %s: %s"
-                        .formatted(group.id(), image.field(), image.value()),
+                        .formatted(group.id(), image.field(group), image.value()),
                     "Name the one for %s with --image %s=IMAGE.".formatted(version, version)));
   }
 

@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.clusterupgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.model.ProviderCatalog;
@@ -23,12 +24,22 @@ record PinnedImage(String path, String value) {
   /** Empty when the provider looks the image up by the version. */
   static Optional<PinnedImage> of(JsonNode template) {
     return ProviderCatalog.findPinnedImage(template)
-        .map(path -> new PinnedImage(path, template.at(SPEC + path).asText()));
+        .map(
+            path -> new PinnedImage(path, ProviderCatalog.machineSpec(template).at(path).asText()));
+  }
+
+  /** The patch that gives the spec of an infrastructure pool this image. */
+  ObjectNode asPatch() {
+    ObjectNode spec = JsonNodeFactory.instance.objectNode();
+    int last = path.lastIndexOf('/');
+    (last == 0 ? spec : spec.withObject(path.substring(0, last)))
+        .put(path.substring(last + 1), value);
+    return spec;
   }
 
   /** The field as users write it. */
-  String field() {
-    return (SPEC + path).substring(1).replace('/', '.');
+  String field(MachineGroup group) {
+    return ((group.isPool() ? "/spec" : SPEC) + path).substring(1).replace('/', '.');
   }
 
   /** The same name with another version; empty when the name does not hold the first. */

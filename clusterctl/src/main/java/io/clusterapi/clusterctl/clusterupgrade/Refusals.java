@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.model.core.WorkerKind;
 import java.util.List;
 
 /** Finds the reasons why an upgrade must not begin, or could not end. */
@@ -28,10 +29,22 @@ final class Refusals {
           id + " has no control plane in spec.controlPlaneRef.",
           "Only a KubeadmControlPlane can replace the control plane's Machines.");
     }
+    MachineGroup controlPlane = MachineGroup.of(facts.objects()).get(0);
+    if (controlPlane.version().isEmpty()) {
+      throw new Failure(
+          controlPlane.id() + " has no version yet.", "Wait until the cloud has created it.");
+    }
     requireForward(id, facts.declared(), to);
     for (MachineGroup group : facts.groups()) {
       requireActive(group.id(), group.object());
       requireForward(group.id(), group.version(), to);
+      if (group.isPool()
+          && !group.declares(to)
+          && facts.templates().get(group.id()).at("/spec/refreshPreferences/disable").asBoolean()) {
+        throw new Failure(
+            group.id() + " has spec.refreshPreferences.disable in its infrastructure pool.",
+            "It would replace no Machine. Remove the field.");
+      }
       if (!group.version().equals(to)
           && group.object().at("/spec/rollout/strategy/type").asText().equals("OnDelete")) {
         throw new Failure(
@@ -43,7 +56,9 @@ final class Refusals {
     if (facts.topology().isMissingNode()) {
       requireKnownFlags(facts.objects().controlPlane().get(), to);
     }
-    facts.topology().at("/workers/machineDeployments").forEach(Refusals::requireNotHeld);
+    for (WorkerKind kind : WorkerKind.values()) {
+      kind.entries(facts.topology()).forEach(Refusals::requireNotHeld);
+    }
     facts.otherMachines().forEach(machine -> requireWithinSkew(machine, to));
   }
 

@@ -3,7 +3,9 @@ package io.clusterapi.clusterctl.clusterupgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.clusterctl.progress.StatusConditions;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Tells how far a group is on its way to a version. */
 final class RolloutState {
@@ -11,8 +13,15 @@ final class RolloutState {
 
   /** What is missing; empty when the group has only ready Machines that run the version. */
   static Optional<String> pending(MachineGroup group, String version) {
+    if (group.isManagedControlPlane()) {
+      return group.isComplete() && !hasOtherVersion(group, version)
+          ? Optional.empty()
+          : StatusConditions.problem(group.object(), "Ready")
+              .or(() -> Optional.of("the cloud runs " + reported(group)));
+    }
     for (ObjectNode machine : group.ready()) {
-      if (declares(machine, version) && !runs(machine, version)) {
+
+      if (declares(machine, version) && !runs(group, machine, version)) {
         return Optional.of(
             "Machine %s runs kubelet %s: check its image"
                 .formatted(MachineGroup.nameOf(machine), kubelet(machine)));
@@ -30,18 +39,33 @@ final class RolloutState {
   }
 
   static boolean hasOtherVersion(MachineGroup group, String version) {
-    return !group.version().equals(version)
+    if (group.isManagedControlPlane()) {
+      return !group.declares(version)
+          || !MachineGroup.firstRelease(reported(group)).equals(group.version());
+    }
+    return !group.declares(version)
         || group.machines().stream()
-            .anyMatch(machine -> !declares(machine, version) || !runs(machine, version));
+            .anyMatch(machine -> !declares(machine, version) || !runs(group, machine, version));
+  }
+
+  private static String reported(MachineGroup controlPlane) {
+    return controlPlane.object().at("/status/version").asText("no version yet");
   }
 
   private static boolean declares(JsonNode machine, String version) {
-    return machine.at("/spec/version").asText().equals(version);
+    // The Machines of a pool without a version declare none.
+    return machine
+        .at("/spec/version")
+        .asText(kubelet(machine).isEmpty() ? "" : MachineGroup.firstRelease(kubelet(machine)))
+        .equals(version);
   }
 
   /** Vendors add suffixes to the kubelet's version. A Machine without a Node has none yet. */
-  private static boolean runs(JsonNode machine, String version) {
-    return kubelet(machine).isEmpty() || release(kubelet(machine)).equals(release(version));
+  private static boolean runs(MachineGroup group, JsonNode machine, String version) {
+    UnaryOperator<String> release =
+        group.ofManagedCluster() ? MachineGroup::firstRelease : RolloutState::release;
+    return kubelet(machine).isEmpty()
+        || release.apply(kubelet(machine)).equals(release.apply(version));
   }
 
   private static String release(String version) {

@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.progress.MachineGroup;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,8 @@ import java.util.stream.Collectors;
 /**
  * All that the plan of an upgrade depends on.
  *
- * @param templates the infrastructure machine templates, by the id of their group
+ * @param templates the infrastructure machine templates and infrastructure pools, by the id of
+ *     their group
  * @param clusterClass a missing node for a cluster without a topology
  */
 public record UpgradeFacts(
@@ -25,6 +27,9 @@ public record UpgradeFacts(
     String namespace = objects.cluster().at("/metadata/namespace").asText();
     Map<String, ObjectNode> templates = new HashMap<>();
     for (MachineGroup group : MachineGroup.of(objects)) {
+      if (group.isManagedControlPlane()) {
+        continue;
+      }
       JsonNode reference = group.templateReference();
       templates.put(
           group.id(),
@@ -83,7 +88,16 @@ public record UpgradeFacts(
 
   /** The version that the cluster has, or is on its way to. */
   String declared() {
-    return topology().path("version").asText(groups().get(0).version());
+    MachineGroup controlPlane = groups().get(0);
+    // Only the workers of a managed control plane know the patch release.
+    return topology()
+        .path("version")
+        .asText(
+            groups().stream()
+                .map(MachineGroup::version)
+                .filter(controlPlane::declares)
+                .max(Comparator.comparing(UpgradeRequest::parse))
+                .orElseThrow());
   }
 
   /** The versions that the class allows, oldest first; none when it allows all. */

@@ -70,7 +70,9 @@ public final class UpgradePlan {
         MachineGroup group = rollout.group();
         lines.add("    %s: %s".formatted(group.id(), work(group, stage.version())));
         rollout.image().ifPresent(image -> lines.add("      image " + image.value()));
-        if (group.isControlPlane()) {
+        if (group.isManagedControlPlane()) {
+          lines.add("    Add-ons: stay as the control plane declares them");
+        } else if (group.isControlPlane()) {
           lines.add("    Add-ons: " + AddOns.names(group.object()));
         }
       }
@@ -80,8 +82,11 @@ public final class UpgradePlan {
   }
 
   private static String work(MachineGroup group, String version) {
-    if (group.version().equals(version)) {
+    if (group.declares(version)) {
       return RolloutState.pending(group, version).isEmpty() ? "done" : "under way";
+    }
+    if (group.isManagedControlPlane()) {
+      return "the cloud upgrades it";
     }
     return "replace " + group.replicas() + (group.replicas() == 1 ? " Machine" : " Machines");
   }
@@ -140,7 +145,9 @@ public final class UpgradePlan {
       return listed.get();
     }
     String first = "v%d.%d.0".formatted(UpgradeRequest.parse(request.to()).getMajor(), minor);
-    notes.add("%s needs a machine image. --via chooses a later patch release.".formatted(first));
+    if (!facts.groups().get(0).isManagedControlPlane()) {
+      notes.add("%s needs a machine image. --via chooses a later patch release.".formatted(first));
+    }
     return first;
   }
 
@@ -167,9 +174,13 @@ public final class UpgradePlan {
     MachineGroup controlPlane = facts.groups().get(0);
     if (!controlPlane.isComplete()) {
       throw new Failure(
-          "%s has %d of %d Machines ready."
-              .formatted(controlPlane.id(), controlPlane.ready().size(), controlPlane.replicas()),
-          "An upgrade needs all. See why: clusterctl describe cluster "
+          controlPlane.isManagedControlPlane()
+              ? controlPlane.id() + " is not ready."
+              : "%s has %d of %d Machines ready."
+                  .formatted(
+                      controlPlane.id(), controlPlane.ready().size(), controlPlane.replicas()),
+          (controlPlane.isManagedControlPlane() ? "" : "An upgrade needs all. ")
+              + "See why: clusterctl describe cluster "
               + MachineGroup.nameOf(facts.objects().cluster()));
     }
   }

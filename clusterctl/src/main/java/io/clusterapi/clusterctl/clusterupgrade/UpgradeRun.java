@@ -28,7 +28,7 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
           cluster.change(objects -> declare(objects, rollout, version));
         }
         cluster.until(objects -> pending(objects, rollout.group().id(), version), this::detail);
-        if (rollout.group().isControlPlane()) {
+        if (rollout.group().isControlPlane() && !rollout.group().isManagedControlPlane()) {
           awaitAddOns(version);
         }
       }
@@ -40,7 +40,7 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
     return MachineGroup.find(objects, id)
         .flatMap(
             group ->
-                group.isOfTopology() && !group.version().equals(version)
+                group.isOfTopology() && !group.declares(version)
                     ? topologyPending(objects.cluster())
                         .or(() -> RolloutState.pending(group, version))
                     : RolloutState.pending(group, version));
@@ -65,24 +65,31 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
     return pending;
   }
 
-  /** Version and image change in one write, so no Machine gets one without the other. */
+  /**
+   * Version and image change in one write, so no Machine gets one without the other. A pool has
+   * them in two objects. Its image goes first, so a second try still finds the old version.
+   */
   private void declare(ClusterObjects objects, Rollout rollout, String version) {
     MachineGroup group = MachineGroup.find(objects, rollout.group().id()).orElse(null);
     if (group == null || UpgradeRequest.isNewer(group.version(), version)) {
       return;
     }
     ObjectNode spec = group.object().objectNode();
-    if (!group.version().equals(version)) {
+    if (!group.declares(version)) {
       (group.isControlPlane() ? spec : spec.withObject(group.machineSpecPath()))
           .put("version", version);
     }
     if (rollout.image().isPresent()) {
       ObjectNode template = UpgradeFacts.read(cluster.api(), objects).templates().get(group.id());
       if (!PinnedImage.of(template).equals(rollout.image())) {
-        ObjectNode copy = rollout.image().get().copyOf(template, version);
-        cluster.api().create(copy);
-        spec.withObject(group.machineSpecPath() + "/infrastructureRef")
-            .put("name", MachineGroup.nameOf(copy));
+        if (group.isPool()) {
+          cluster.patchSpec(template, rollout.image().get().asPatch());
+        } else {
+          ObjectNode copy = rollout.image().get().copyOf(template, version);
+          cluster.api().create(copy);
+          spec.withObject(group.machineSpecPath() + "/infrastructureRef")
+              .put("name", MachineGroup.nameOf(copy));
+        }
       }
     }
     if (!spec.isEmpty()) {

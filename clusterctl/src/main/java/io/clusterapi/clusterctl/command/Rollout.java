@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.ResourceType;
+import io.clusterapi.model.Groups;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
@@ -15,7 +16,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code rollout}: replacing the machines of a MachineDeployment or a control plane. */
+/**
+ * {@code rollout}: replacing the machines of a MachineDeployment, a MachinePool or a control plane.
+ */
 @Command(
     name = "rollout",
     description = "Replaces machines, or holds their replacement.",
@@ -47,15 +50,31 @@ final class Rollout implements Runnable {
     target.requireNotPaused();
     String after = target.object().at("/spec/rollout/after").asText("");
     Instant now = terminal.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    requireReplaceable(target);
     if (isAfter(after, now)) {
       throw new Failure(
           target.label() + " is already to be replaced at " + after + ".",
           "Wait for it, or remove spec.rollout.after first.");
     }
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("spec").putObject("rollout").put("after", now.toString());
+    if (target.type().kind().equals("MachinePool")) {
+      patch.withObject("/metadata/annotations").put(Groups.RESTARTED_AT_ANNOTATION, now.toString());
+    } else {
+      patch.putObject("spec").putObject("rollout").put("after", now.toString());
+    }
     target.patch(patch);
     terminal.out().println(target.label() + " is being replaced.");
+  }
+
+  private static void requireReplaceable(Target target) {
+    String infrastructure =
+        target.object().at("/spec/template/spec/infrastructureRef/kind").asText();
+    if (infrastructure.endsWith("ManagedMachinePool")) {
+      throw new Failure(
+          "%s has a %s, whose nodes only a new version or launch template replaces."
+              .formatted(target.label(), infrastructure),
+          "Delete its Machines one after the other with kubectl delete machine.");
+    }
   }
 
   @Command(name = "pause", description = "Stops the replacement of machines.")
@@ -100,12 +119,13 @@ final class Rollout implements Runnable {
         switch (parts[0].toLowerCase(Locale.ROOT)) {
           case "md", "machinedeployment", "machinedeployments" ->
               type(api, "cluster.x-k8s.io", "MachineDeployment");
+          case "mp", "machinepool", "machinepools" -> type(api, "cluster.x-k8s.io", "MachinePool");
           case "kcp", "kubeadmcontrolplane", "kubeadmcontrolplanes" ->
               type(api, "controlplane.cluster.x-k8s.io", "KubeadmControlPlane");
           default ->
               throw new Failure(
                   "The machines of a " + parts[0] + " cannot be rolled out.",
-                  "Name a machinedeployment (md) or a kubeadmcontrolplane (kcp).");
+                  "Name a machinedeployment (md), a machinepool (mp) or a kubeadmcontrolplane (kcp).");
         };
     String namespace = management.namespace(api);
     ObjectNode object =
@@ -144,13 +164,21 @@ final class Rollout implements Runnable {
   }
 
   /**
-   * The object whose machines are replaced. A MachineDeployment is paused by a field, a control
-   * plane by an annotation.
+   * The object whose machines are replaced. A MachineDeployment is paused by a field, other kinds
+   * by an annotation.
    */
   private record Target(
       ApiClient api, ResourceType type, String namespace, String name, ObjectNode object) {
     String label() {
       return type.kind() + " " + namespace + "/" + name;
+    }
+
+    String shortName() {
+      return switch (type.kind()) {
+        case "MachineDeployment" -> "md";
+        case "MachinePool" -> "mp";
+        default -> "kcp";
+      };
     }
 
     boolean byField() {
@@ -167,7 +195,7 @@ final class Rollout implements Runnable {
       if (paused()) {
         throw new Failure(
             label() + " is paused.",
-            "Run clusterctl rollout resume " + (byField() ? "md/" : "kcp/") + name + " first.");
+            "Run clusterctl rollout resume " + shortName() + "/" + name + " first.");
       }
     }
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     name = "cluster",
     description = {
       "Upgrades Kubernetes in a cluster, and so replaces its Machines.",
-      "Prints the plan first. Then it upgrades control plane, add-ons and workers, one minor version at a time. It changes the version of the topology, or of the control plane and each MachineDeployment, and copies machine templates that name an image. After an interruption the same command goes on."
+      "Prints the plan first. Then it upgrades control plane, add-ons and workers, one minor version at a time. It changes the version of the topology, or of the control plane and each MachineDeployment and MachinePool, and copies machine templates that name an image. After an interruption the same command goes on."
     },
     footer = {
       "",
@@ -62,7 +62,7 @@ final class UpgradeCluster implements Runnable {
       names = "--image",
       paramLabel = "[GROUP:]VERSION=IMAGE",
       description =
-          "Machine image of a version, for templates that name one. GROUP is the name of a control plane or MachineDeployment. Default: the present name with the new version in it.")
+          "Machine image of a version, for templates that name one. GROUP is the name of a control plane, MachineDeployment or MachinePool. Default: the present name with the new version in it.")
   private Map<String, String> images = new LinkedHashMap<>();
 
   @Option(names = "--dry-run", description = "Prints the plan and changes nothing.")

@@ -3,24 +3,40 @@ package io.clusterapi.clusterctl.progress;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.model.core.WorkerKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.semver4j.Semver;
 
-/** A control plane or a MachineDeployment, with its Machines. */
-public record MachineGroup(ObjectNode object, List<ObjectNode> machines) {
+/**
+ * A control plane, a MachineDeployment or a MachinePool, with its Machines.
+ *
+ * @param ofManagedCluster whether the cloud runs the control plane. It then also chooses the patch
+ *     releases of its images.
+ */
+public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean ofManagedCluster) {
   private static final String CONTROL_PLANE = "cluster.x-k8s.io/control-plane";
   private static final String DEPLOYMENT = "cluster.x-k8s.io/deployment-name";
 
-  /** The control plane first, then the MachineDeployments by name. */
+  private static final Pattern MINOR = Pattern.compile("v?([0-9]{1,9}\\.[0-9]{1,9})");
+
+  /** The control plane first, then the MachineDeployments and the MachinePools, each by name. */
   public static List<MachineGroup> of(ClusterObjects cluster) {
     List<MachineGroup> groups = new ArrayList<>();
     cluster
         .controlPlane()
         .ifPresent(
-            object -> groups.add(select(cluster, object, labels -> labels.has(CONTROL_PLANE))));
+            object ->
+                groups.add(
+                    select(
+                        cluster,
+                        object,
+                        machine -> machine.at("/metadata/labels").has(CONTROL_PLANE))));
     cluster.machineDeployments().stream()
         .sorted(Comparator.comparing(MachineGroup::nameOf))
         .map(
@@ -28,7 +44,24 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines) {
                 select(
                     cluster,
                     object,
-                    labels -> labels.path(DEPLOYMENT).asText().equals(nameOf(object))))
+                    machine ->
+                        machine
+                            .at("/metadata/labels")
+                            .path(DEPLOYMENT)
+                            .asText()
+                            .equals(nameOf(object))))
+        .forEach(groups::add);
+    cluster.machinePools().stream()
+        .sorted(Comparator.comparing(MachineGroup::nameOf))
+        .map(
+            pool ->
+                select(
+                    cluster,
+                    pool,
+                    machine ->
+                        machine
+                            .at("/spec/infrastructureRef")
+                            .equals(pool.at("/spec/template/spec/infrastructureRef"))))
         .forEach(groups::add);
     return groups;
   }
@@ -39,12 +72,14 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines) {
   }
 
   private static MachineGroup select(
-      ClusterObjects cluster, ObjectNode object, Predicate<JsonNode> labels) {
+      ClusterObjects cluster, ObjectNode object, Predicate<JsonNode> isMember) {
     return new MachineGroup(
         object,
-        cluster.machines().stream()
-            .filter(machine -> labels.test(machine.at("/metadata/labels")))
-            .toList());
+        cluster.machines().stream().filter(isMember).toList(),
+        cluster
+            .controlPlane()
+            .filter(found -> !found.path("spec").has("machineTemplate"))
+            .isPresent());
   }
 
   public static String nameOf(JsonNode object) {
@@ -61,7 +96,16 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines) {
   }
 
   public boolean isControlPlane() {
-    return !object.path("kind").asText().equals("MachineDeployment");
+    return WorkerKind.find(object.path("kind").asText()).isEmpty();
+  }
+
+  public boolean isPool() {
+    return object.path("kind").asText().equals("MachinePool");
+  }
+
+  /** Whether it is a control plane that the cloud runs, without Machines. */
+  public boolean isManagedControlPlane() {
+    return isControlPlane() && ofManagedCluster;
   }
 
   /** Whether the Cluster's topology writes the object, and would undo a direct change. */
@@ -70,12 +114,37 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines) {
   }
 
   public int replicas() {
-    return object.at("/spec/replicas").asInt(1);
+    return isManagedControlPlane() ? 0 : object.at("/spec/replicas").asInt(1);
   }
 
-  /** The declared Kubernetes version; empty when there is none. */
+  /**
+   * The declared Kubernetes version; empty when there is none. A managed control plane has the
+   * first release of its minor version. A pool that declares none has that of its oldest kubelet.
+   */
   public String version() {
-    return object.at(isControlPlane() ? "/spec/version" : "/spec/template/spec/version").asText();
+    String declared =
+        object.at(isControlPlane() ? "/spec/version" : "/spec/template/spec/version").asText();
+    if (isManagedControlPlane()) {
+      return firstRelease(declared.isEmpty() ? object.at("/status/version").asText() : declared);
+    }
+    return !declared.isEmpty() || !isPool()
+        ? declared
+        : machines.stream()
+            .map(machine -> firstRelease(machine.at("/status/nodeInfo/kubeletVersion").asText()))
+            .filter(version -> !version.isEmpty())
+            .min(Comparator.comparing(version -> new Semver(version.substring(1))))
+            .orElse("");
+  }
+
+  /** Whether it declares the version. */
+  public boolean declares(String version) {
+    return version().equals(isManagedControlPlane() ? firstRelease(version) : version);
+  }
+
+  /** {@code v1.34.0} for {@code 1.34} and for {@code v1.34.6-eks}; empty for other texts. */
+  public static String firstRelease(String version) {
+    Matcher minor = MINOR.matcher(version);
+    return minor.lookingAt() ? "v" + minor.group(1) + ".0" : "";
   }
 
   /** Where the spec holds what its Machines get. */
@@ -83,7 +152,7 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines) {
     return isControlPlane() ? "/machineTemplate/spec" : "/template/spec";
   }
 
-  /** The reference to its infrastructure machine template. */
+  /** The reference to its infrastructure machine template, or to its infrastructure pool. */
   public JsonNode templateReference() {
     return object.at("/spec" + machineSpecPath() + "/infrastructureRef");
   }
@@ -100,6 +169,9 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines) {
 
   /** Whether it has the declared number of Machines, all ready. */
   public boolean isComplete() {
+    if (isManagedControlPlane()) {
+      return object.at("/status/ready").asBoolean();
+    }
     return machines.size() == replicas() && ready().size() == replicas();
   }
 }

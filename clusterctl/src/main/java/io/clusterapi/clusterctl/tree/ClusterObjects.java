@@ -3,6 +3,9 @@ package io.clusterapi.clusterctl.tree;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
+import io.clusterapi.clusterctl.ResourceType;
+import io.clusterapi.model.Groups;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,7 +19,8 @@ import java.util.concurrent.Future;
  *
  * @param infrastructure the object of infrastructureRef, if it exists
  * @param controlPlane the object of controlPlaneRef, if it exists
- * @param referenced infrastructure machines and bootstrap configurations of the machines
+ * @param referenced infrastructure machines and bootstrap configurations of the machines and pools,
+ *     Fargate profiles and address claims
  * @param resourceSets names of the ClusterResourceSets bound to the cluster
  */
 public record ClusterObjects(
@@ -32,6 +36,9 @@ public record ClusterObjects(
 
   static final String CORE = "cluster.x-k8s.io/v1beta2";
   static final String CLUSTER_NAME = "cluster.x-k8s.io/cluster-name";
+
+  static final String FARGATE_PROFILE = "AWSFargateProfile";
+  static final String ADDRESS_CLAIM = "IPAddressClaim";
 
   /** The label selector for all objects of the cluster. */
   public static String selector(String cluster) {
@@ -62,7 +69,14 @@ public record ClusterObjects(
                       .orElse(List.of()));
       var sets = reads.start(() -> api.list(CORE, "MachineSet", namespace, selector).items());
       var resourceSets = reads.start(() -> resourceSets(api, namespace, name));
+      var attached = reads.start(() -> listAttached(api, namespace, selector, cluster));
       List<ObjectNode> theirs = Reads.result(machines);
+      List<JsonNode> specs = new ArrayList<>();
+      theirs.forEach(machine -> specs.add(machine.path("spec")));
+      Reads.result(pools).forEach(pool -> specs.add(pool.at("/spec/template/spec")));
+      List<ObjectNode> referenced =
+          new ArrayList<>(referenced(reads, api, namespace, selector, specs));
+      referenced.addAll(Reads.result(attached));
       return Optional.of(
           new ClusterObjects(
               cluster,
@@ -72,7 +86,7 @@ public record ClusterObjects(
               Reads.result(pools),
               Reads.result(sets),
               theirs,
-              referenced(reads, api, namespace, selector, theirs),
+              referenced,
               Reads.result(resourceSets)));
     }
   }
@@ -135,12 +149,39 @@ public record ClusterObjects(
             type -> api.get(type.apiVersion(), kind, namespace, reference.path("name").asText()));
   }
 
+  /** The objects that name the cluster, but that no object of the cluster refers to. */
+  private static List<ObjectNode> listAttached(
+      ApiClient api, String namespace, String selector, ObjectNode cluster) {
+    Optional<ResourceType> type = Optional.empty();
+    if (cluster.at("/spec/controlPlaneRef/kind").asText().equals("AWSManagedControlPlane")) {
+      type = api.typeInGroup(Groups.INFRASTRUCTURE, FARGATE_PROFILE);
+    } else if (cluster.at("/spec/infrastructureRef/kind").asText().equals("VSphereCluster")) {
+      type = api.typeInGroup(Groups.IPAM, ADDRESS_CLAIM);
+    }
+    try {
+      return type.map(
+              found -> api.list(found.apiVersion(), found.kind(), namespace, selector).items())
+          .orElse(List.of());
+    } catch (ApiFailure refused) {
+      // A role that is older than these kinds still shows the rest of the cluster.
+      if (refused.code() == 403) {
+        return List.of();
+      }
+      throw refused;
+    }
+  }
+
+  /** The Fargate profiles or the address claims. */
+  List<ObjectNode> attached(String kind) {
+    return ofKind(referenced, kind);
+  }
+
   /** One list per kind instead of one read per machine. */
   private static List<ObjectNode> referenced(
-      Reads reads, ApiClient api, String namespace, String selector, List<ObjectNode> machines) {
+      Reads reads, ApiClient api, String namespace, String selector, List<JsonNode> specs) {
     Map<String, JsonNode> kinds = new LinkedHashMap<>();
-    for (ObjectNode machine : machines) {
-      for (String path : List.of("/spec/infrastructureRef", "/spec/bootstrap/configRef")) {
+    for (JsonNode machine : specs) {
+      for (String path : List.of("/infrastructureRef", "/bootstrap/configRef")) {
         JsonNode reference = machine.at(path);
         if (reference.hasNonNull("kind")) {
           kinds.putIfAbsent(

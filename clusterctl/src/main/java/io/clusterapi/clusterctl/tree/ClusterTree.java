@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.tree;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.tree.TreeNode.Counters;
+import io.clusterapi.model.Groups;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Arranges a cluster's objects like upstream's {@code describe cluster}: Cluster, infrastructure,
@@ -60,6 +62,7 @@ public final class ClusterTree {
               "ClusterResourceSets", references("ClusterResourceSet", objects.resourceSets())));
     }
     workers().ifPresent(children::add);
+    addressClaims().ifPresent(children::add);
     return node(objects.cluster(), false, sorted(children));
   }
 
@@ -79,7 +82,12 @@ public final class ClusterTree {
       children.add(deployment(deployment));
     }
     for (ObjectNode pool : objects.machinePools()) {
-      children.add(node(pool, false, machines(controlledBy(objects.machines(), pool), true)));
+      List<TreeNode> below = echoes(pool.at("/spec/template/spec"), Optional.empty());
+      below.addAll(machines(controlledBy(objects.machines(), pool), true));
+      children.add(node(pool, false, below));
+    }
+    for (ObjectNode profile : objects.attached(ClusterObjects.FARGATE_PROFILE)) {
+      children.add(node(profile, false, List.of()));
     }
     List<TreeNode> sorted = sorted(children);
     List<ObjectNode> orphans =
@@ -88,6 +96,25 @@ public final class ClusterTree {
       sorted.add(TreeNode.virtual("Other", machines(orphans, false)));
     }
     return sorted.isEmpty() ? Optional.empty() : Optional.of(TreeNode.virtual("Workers", sorted));
+  }
+
+  /** The claims that have their address share a line. */
+  private Optional<TreeNode> addressClaims() {
+    Map<Boolean, List<ObjectNode>> byState =
+        objects.attached(ClusterObjects.ADDRESS_CLAIM).stream()
+            .collect(
+                Collectors.partitioningBy(
+                    claim -> claim.at("/status/addressRef").has("name") && !deleting(claim)));
+    List<TreeNode> nodes = new ArrayList<>();
+    byState.get(false).forEach(claim -> nodes.add(node(claim, false, List.of())));
+    if (options.grouping() && byState.get(true).size() > 1) {
+      nodes.add(group(byState.get(true), Counters.NONE));
+    } else {
+      byState.get(true).forEach(claim -> nodes.add(node(claim, false, List.of())));
+    }
+    return nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(TreeNode.virtual("Addresses", sorted(nodes)));
   }
 
   private TreeNode deployment(ObjectNode deployment) {
@@ -119,7 +146,10 @@ public final class ClusterTree {
     }
     List<TreeNode> nodes = new ArrayList<>();
     for (List<ObjectNode> alike : byState.values()) {
-      nodes.add(alike.size() > 1 ? group(alike) : node(alike.get(0), false, echoes(alike.get(0))));
+      nodes.add(
+          alike.size() > 1
+              ? group(alike, counters(alike))
+              : node(alike.get(0), false, echoes(alike.get(0))));
     }
     return sorted(nodes);
   }
@@ -145,7 +175,12 @@ public final class ClusterTree {
         .map(Condition::getMessage);
   }
 
-  private static TreeNode group(List<ObjectNode> machines) {
+  private static Counters counters(List<ObjectNode> machines) {
+    return new Counters(
+        "", count(machines, "Available"), count(machines, "Ready"), count(machines, "UpToDate"));
+  }
+
+  private static TreeNode group(List<ObjectNode> machines, Counters counters) {
     List<String> names = machines.stream().map(Rows::name).sorted().toList();
     int shown = Math.min(2, names.size());
     String see =
@@ -157,17 +192,12 @@ public final class ClusterTree {
             .min(
                 Comparator.comparing(
                     found -> Objects.requireNonNullElse(found.getLastTransitionTime(), "")));
-    Counters counters =
-        new Counters(
-            "",
-            count(machines, "Available"),
-            count(machines, "Ready"),
-            count(machines, "UpToDate"));
+
     return new TreeNode(
         "",
         "",
         "",
-        machines.size() + " Machines...",
+        machines.size() + " " + machines.get(0).path("kind").asText() + "s...",
         deleting(machines.get(0)),
         counters,
         ready,
@@ -193,11 +223,17 @@ public final class ClusterTree {
    * message.
    */
   private List<TreeNode> echoes(ObjectNode machine) {
+    // The infrastructure pool is shown once, below its MachinePool.
+    return machine.at("/metadata/labels").has(Groups.POOL_NAME_LABEL)
+        ? List.of()
+        : echoes(machine.path("spec"), Rows.condition(machine, "Ready"));
+  }
+
+  private List<TreeNode> echoes(JsonNode spec, Optional<Condition> machineReady) {
     List<TreeNode> nodes = new ArrayList<>();
-    Optional<Condition> machineReady = Rows.condition(machine, "Ready");
-    for (String path : List.of("/spec/infrastructureRef", "/spec/bootstrap/configRef")) {
+    for (String path : List.of("/infrastructureRef", "/bootstrap/configRef")) {
       objects
-          .referenced(machine.at(path))
+          .referenced(spec.at(path))
           .filter(
               object -> options.echo() || tellsMore(Rows.condition(object, "Ready"), machineReady))
           .ifPresent(object -> nodes.add(node(object, false, List.of())));

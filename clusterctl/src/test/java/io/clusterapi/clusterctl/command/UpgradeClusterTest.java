@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -147,9 +149,83 @@ class UpgradeClusterTest extends CommandTest {
     assertThat(topology.at("/variables/0/value/image").asText()).isEqualTo("kube-v1.34.6");
   }
 
+  @Test
+  void aManagedControlPlaneGoesFirstAndThenAPoolWithoutAVersion() {
+    String options = "--to v1.34.2 --image v1.34.2=ami-2 --timeout 0";
+    givenEks();
+    upgrade(options, options);
+    assertThat(writes()).singleElement().asString().contains("awsmanagedcontrolplanes/eks");
+
+    set("eks", "/spec", "version: v1.34.2");
+    set("eks", "/status", "version: '1.34'");
+    upgrade(options);
+    assertThat(server.object(CORE + "machinepools/mp").at(MACHINE + "/version").asText())
+        .isEqualTo("v1.34.2");
+    assertThat(
+            server
+                .object(
+                    "/apis/infrastructure.cluster.x-k8s.io/v1beta2/namespaces/team/awsmachinepools/group")
+                .at("/spec/awsLaunchTemplate/ami/id")
+                .asText())
+        .isEqualTo("ami-2");
+
+    set("mp-1", "/spec", "version: v1.34.2");
+    set("mp-1", "/status/nodeInfo", "kubeletVersion: v1.34.7-eks-1");
+    upgrade(options);
+    assertThat(writes()).hasSize(3);
+    assertGolden("upgrade-cluster-managed.txt");
+  }
+
+  @Test
+  void aManagedClusterIsDescribedWithItsPoolsAndProfiles() {
+    givenEks();
+
+    run("describe", "cluster", "demo");
+
+    assertThat(out.toString())
+        .contains(
+            "AWSManagedControlPlane team/eks, 1.33",
+            "AWSFargateProfile team/serverless",
+            "no capacity")
+        .containsOnlyOnce("AWSMachinePool team/group");
+  }
+
+  @Test
+  void aPoolIsRestartedAndPausedByAnnotationsButANodeGroupIsNotRestarted() {
+    givenEks();
+
+    assertThat(run("rollout", "restart", "mp/mp")).isZero();
+    assertThat(run("rollout", "pause", "mp/mp")).isZero();
+    assertThat(server.object(CORE + "machinepools/mp").at("/metadata/annotations").fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrder("capi.clusterapi.io/restarted-at", "cluster.x-k8s.io/paused");
+
+    set("mp", MACHINE + "/infrastructureRef", "kind: AWSManagedMachinePool");
+    assertThat(run("rollout", "restart", "mp/mp")).isEqualTo(1);
+    assertThat(err.toString()).contains("Delete its Machines one after the other");
+  }
+
+  private void givenEks() {
+    serve("cluster.x-k8s.io/v1beta2", "MachinePool");
+    serve("controlplane.cluster.x-k8s.io/v1beta2", "AWSManagedControlPlane");
+    serve("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachinePool");
+    serve("infrastructure.cluster.x-k8s.io/v1beta2", "AWSFargateProfile");
+    put("upgrade-eks.yaml");
+  }
+
+  private void serve(String apiVersion, String kind) {
+    List<String> kinds = new ArrayList<>(server.served.get(apiVersion));
+    kinds.add(kind + ":" + kind.toLowerCase(Locale.ROOT) + "s:true");
+    server.served.put(apiVersion, kinds);
+  }
+
   private void given(String what) {
     all.append("# ").append(what).append('\n');
-    for (ObjectNode object : TestObjects.read("upgrade.yaml")) {
+    put("upgrade.yaml");
+  }
+
+  private void put(String file) {
+    for (ObjectNode object : TestObjects.read(file)) {
       objects.put(object.at("/metadata/name").asText(), object);
       server.put(object);
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.TestObjects;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,28 @@ class ClusterTreeTest {
 
     assertThat(shown.label()).startsWith("MachinePool team/").contains(", v1.");
     assertThat(shown.children()).isNotEmpty();
+  }
+
+  @Test
+  void claimsWithAnAddressShareALineAndAWaitingClaimHasItsOwn() {
+    List<ObjectNode> objects = new ArrayList<>(List.of(building().cluster()));
+    for (String name : List.of("a", "b", "waiting")) {
+      ObjectNode claim = objects.get(0).objectNode().put("kind", "IPAddressClaim");
+      claim.putObject("metadata").put("name", name);
+      if (!name.equals("waiting")) {
+        claim.withObject("/status/addressRef").put("name", name);
+      }
+      objects.add(claim);
+    }
+
+    TreeNode addresses =
+        ClusterTree.of(ClusterObjects.among(objects).orElseThrow(), TreeOptions.DEFAULT)
+            .children()
+            .get(0);
+
+    assertThat(addresses.children())
+        .extracting(TreeNode::label)
+        .containsExactly("2 IPAddressClaims...", "IPAddressClaim waiting");
   }
 
   @Test

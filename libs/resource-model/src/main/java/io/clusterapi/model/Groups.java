@@ -34,6 +34,9 @@ public final class Groups {
   public static final String REPLICAS_MANAGED_BY_ANNOTATION =
       "cluster.x-k8s.io/replicas-managed-by";
 
+  /** Annotation of a MachinePool. Each new value replaces all instances. */
+  public static final String RESTARTED_AT_ANNOTATION = "capi.clusterapi.io/restarted-at";
+
   /** Annotation of infrastructure clusters that another program manages. */
   public static final String MANAGED_BY_ANNOTATION = "cluster.x-k8s.io/managed-by";
 

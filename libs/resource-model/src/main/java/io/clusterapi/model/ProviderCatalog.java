@@ -58,10 +58,16 @@ public final class ProviderCatalog {
         .flatMap(provider -> provider.imageFields().stream())
         .filter(
             path -> {
-              String image = template.at("/spec/template/spec" + path).asText();
+              String image = machineSpec(template).at(path).asText();
               return !image.isEmpty() && !image.contains(".K8sVersion");
             })
         .findFirst();
+  }
+
+  /** The settings of new machines, in a template or in an infrastructure pool. */
+  public static JsonNode machineSpec(JsonNode object) {
+    return object.at(
+        object.path("kind").asText().endsWith("Template") ? "/spec/template/spec" : "/spec");
   }
 
   /** The descriptors that also implement another interface. */

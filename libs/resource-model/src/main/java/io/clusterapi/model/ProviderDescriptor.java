@@ -64,7 +64,7 @@ public interface ProviderDescriptor {
     return Map.of();
   }
 
-  /** The fields of a machine's spec that name a fixed image, as JSON pointers. */
+  /** The fields of a machine's or pool's spec that name a fixed image, as JSON pointers. */
   default List<String> imageFields() {
     return List.of();
   }

@@ -10,12 +10,14 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachinePoolSpec;
 import io.clusterapi.model.core.MachinePoolStatus;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import java.util.List;
 import java.util.Optional;
@@ -107,11 +109,24 @@ public final class MachinePoolController implements Controller<MachinePool> {
       String declared = scope.template().version;
       scope.remember(scope.memory().withVersion(declared == null ? "" : declared));
     }
-    Optional<PoolMemory.Launch> launch = currentLaunch(scope);
+    Optional<PoolMemory.Launch> launch =
+        currentLaunch(scope).map(found -> addRestart(found, scope));
 
     if (scope.memory().launch() != null || (mayStart && scope.report().isPresent())) {
       launch.ifPresent(ready -> scope.remember(scope.memory().withLaunch(ready)));
     }
+  }
+
+  /** A restart is a new revision, so each provider reports its instances as outdated. */
+  private static PoolMemory.Launch addRestart(PoolMemory.Launch launch, PoolScope scope) {
+    return Objects.annotation(scope.object(), Groups.RESTARTED_AT_ANNOTATION)
+        .map(
+            at ->
+                new PoolMemory.Launch(
+                    launch.version(),
+                    launch.dataSecretName(),
+                    ChildNames.token(launch.bootstrapRevision(), at)))
+        .orElse(launch);
   }
 
   private static Optional<PoolMemory.Launch> currentLaunch(PoolScope scope) {

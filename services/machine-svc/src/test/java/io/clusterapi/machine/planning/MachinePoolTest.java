@@ -9,9 +9,11 @@ import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.TemplateMetadata;
+import io.clusterapi.planning.MachineChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -100,6 +102,36 @@ class MachinePoolTest {
       assertThat(pool.pool().getStatus().upToDateReplicas).isEqualTo(replicas);
       assertThat(pool.instances).hasSize(replicas);
     }
+  }
+
+  @Test
+  void aRestartReplacesEachInstanceOnce() {
+    PoolWorld pool = running(2);
+
+    pool.edit(
+        next ->
+            Objects.setAnnotation(next, Groups.RESTARTED_AT_ANNOTATION, "2030-01-01T00:00:00Z"));
+    pool.settle();
+    pool.render("data-1", "first");
+    pool.settle();
+
+    assertThat(pool.started).isEqualTo(4);
+    assertThat(drains(pool)).isEqualTo(2);
+  }
+
+  @Test
+  void theForecastDeletesTheSurplusAndReplacesTheRest() {
+    PoolWorld pool = running(3);
+    MachinePool proposed = Mapper.copy(pool.pool(), MachinePool.class);
+    proposed.getSpec().replicas = 2;
+    proposed.getSpec().template.spec.version = "v1.35.0";
+
+    assertThat(new PoolForecast().forecast(proposed, pool.world.cluster))
+        .extracting(MachineChange::action)
+        .containsExactly(
+            MachineChange.Action.Delete,
+            MachineChange.Action.Replace,
+            MachineChange.Action.Replace);
   }
 
   @Test

@@ -93,7 +93,11 @@ public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, P
 
   @Override
   public List<String> imageFields() {
-    return List.of("/ami/id", "/imageLookupFormat");
+    return List.of(
+        "/ami/id",
+        "/imageLookupFormat",
+        "/awsLaunchTemplate/ami/id",
+        "/awsLaunchTemplate/imageLookupFormat");
   }
 
   @Override

@@ -80,7 +80,11 @@ public final class AzureDescriptor implements ProviderDescriptor, ProviderRules 
         "/image/id",
         "/image/computeGallery/version",
         "/image/sharedGallery/version",
-        "/image/marketplace/version");
+        "/image/marketplace/version",
+        "/template/image/id",
+        "/template/image/computeGallery/version",
+        "/template/image/sharedGallery/version",
+        "/template/image/marketplace/version");
   }
 
   @Override
