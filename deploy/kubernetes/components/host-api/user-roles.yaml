@@ -46,7 +46,7 @@ rules:
     awsmanagedclusters, awsmanagedclustertemplates,
     awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools,
     azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates,
-    devclusters, devclustertemplates, devmachines, devmachinetemplates,
+    devclusters, devclustertemplates, devmachines, devmachinetemplates, devmachinepools, devmachinepooltemplates,
     maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,
     vsphereclusters, vsphereclustertemplates, vspheremachines, vspheremachinetemplates, vspherevms]
   verbs: [create, update, patch, delete, deletecollection]

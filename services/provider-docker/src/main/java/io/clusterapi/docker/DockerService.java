@@ -3,6 +3,7 @@ package io.clusterapi.docker;
 import io.clusterapi.docker.lifecycle.DevClusterController;
 import io.clusterapi.docker.lifecycle.DevMachineCloning;
 import io.clusterapi.docker.lifecycle.DevMachineController;
+import io.clusterapi.docker.lifecycle.DevPoolController;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevMachine;
@@ -10,11 +11,13 @@ import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
 import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
+import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.InfraPublishing.HostDetails;
 import io.clusterapi.provider.lifecycle.MachineCloning;
 import io.clusterapi.provider.service.ProviderService;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -50,6 +53,11 @@ public class DockerService extends ProviderService<DevCluster, DevMachine, DevMa
   @Override
   protected InfraMachineController<DevMachine, DevMachineTemplate, DevCluster> machineController() {
     return new DevMachineController(allowedMounts);
+  }
+
+  @Override
+  protected List<InfraPoolController<?, ?>> poolControllers() {
+    return List.of(new DevPoolController(allowedMounts));
   }
 
   @Override

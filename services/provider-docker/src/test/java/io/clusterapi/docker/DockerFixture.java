@@ -8,11 +8,13 @@ import io.clusterapi.docker.planning.PartKinds;
 import io.clusterapi.model.core.FailureDomain;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
+import io.clusterapi.model.infrastructure.docker.DevMachinePool;
+import io.clusterapi.model.infrastructure.docker.DevMachinePoolSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplateSpec;
 import io.clusterapi.provider.contract.BrokenProvider;
-import io.clusterapi.provider.contract.ProviderFixture;
+import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.PartDriver;
@@ -33,7 +35,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The simulated engine for the contract suite. */
-final class DockerFixture implements ProviderFixture {
+final class DockerFixture implements PoolFixture {
   static final String ALLOWED_MOUNT = "/srv/shared";
 
   private final Map<String, String> nodes = new ConcurrentHashMap<>();
@@ -129,6 +131,51 @@ final class DockerFixture implements ProviderFixture {
   }
 
   @Override
+  public DevMachinePool declarePool(String name) {
+    return pool(name);
+  }
+
+  static DevMachinePool pool(String name) {
+    DevMachinePool pool = new DevMachinePool();
+    pool.setMetadata(new ObjectMetaBuilder().withName(name).build());
+    pool.setSpec(new DevMachinePoolSpec());
+    pool.getSpec().backend = new DevMachinePoolSpec.Backend();
+    pool.getSpec().backend.docker = new DevMachinePoolSpec.Docker();
+    return pool;
+  }
+
+  @Override
+  public List<String> changingCalls() {
+    return List.of(
+        "docker:CreateVolume",
+        "docker:CreateContainer",
+        "docker:WriteFiles",
+        "docker:StartContainer",
+        "docker:RemoveContainer",
+        "docker:RemoveVolume");
+  }
+
+  @Override
+  public List<String> creatingCalls() {
+    return List.of("docker:CreateVolume", "docker:CreateContainer");
+  }
+
+  @Override
+  public List<String> readingCalls() {
+    return List.of("docker:ListVolumes", "docker:ListContainers", "docker:ReadContainer");
+  }
+
+  @Override
+  public String resizingCall() {
+    return "docker:CreateContainer";
+  }
+
+  @Override
+  public String releasingCall() {
+    return "docker:RemoveContainer";
+  }
+
+  @Override
   public boolean changes(String call) {
     return !call.startsWith("docker:List") && !call.startsWith("docker:Read");
   }
@@ -142,7 +189,8 @@ final class DockerFixture implements ProviderFixture {
   @Override
   public Optional<String> mark(LedgerEntry entry) {
     return Optional.ofNullable(entry.tags().get("io.clusterapi.owner-uid"))
-        .map(owner -> entry.type() + " " + owner);
+        .map(
+            owner -> entry.type() + " " + owner + " " + entry.tags().get("io.clusterapi.instance"));
   }
 
   /** An engine is one process, so none of its answers is stale. */

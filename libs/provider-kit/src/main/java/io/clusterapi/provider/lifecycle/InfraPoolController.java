@@ -88,8 +88,18 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
    */
   protected abstract Limits limits(P object, int replicas);
 
-  /** The group with all its instances; empty while they are unknown. */
-  protected abstract Optional<Group> group(Parts parts);
+  /**
+   * The group with all its instances; empty while they are unknown.
+   *
+   * @param request empty if the MachinePool is gone
+   */
+  protected abstract Optional<Group> group(
+      P object, Optional<PoolInstancesDesired> request, Parts parts);
+
+  /** The parts worth storing. A pool whose instances are parts forgets those that have ended. */
+  protected Parts prune(Parts parts) {
+    return parts;
+  }
 
   /** Writes the known state into the object. */
   protected abstract void report(P object, Parts parts, Optional<Obstacle> obstacle, Instant now);
@@ -174,7 +184,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                     .map(message -> new Obstacle("ScalingFailed", message, true)))
         .or(
             () ->
-                group(plan.parts()).isPresent()
+                group(object, Optional.of(request), plan.parts()).isPresent()
                     ? Optional.empty()
                     : Optional.of(
                         new Obstacle("Provisioning", "The group is being created", false)));
@@ -212,8 +222,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
         Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));
   }
 
-  private static void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
-    scope.remember(plan.parts());
+  private void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
+    scope.remember(prune(plan.parts()));
     plan.effects().forEach(scope::effect);
     plan.wakeAt().ifPresent(scope::wakeAt);
   }
@@ -247,7 +257,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                 .view(MachinePoolDesired.class, OWNER, owner.get().getName())
                 .map(MachinePoolDesired::getReplicas)
                 .orElse(0));
-    Optional<Group> group = group(scope.memory());
+    Optional<Group> group = group(object, request(object, scope.snapshot()), scope.memory());
     List<PoolInstance> instances = group.map(Group::instances).orElse(List.of());
     scope.effect(
         new Effect.Publish(

@@ -47,8 +47,8 @@ final class DeclaredFields {
       specs.add(spec(kind.type()));
     }
     for (Kind kind : kinds) {
-      // cluster-svc reads these as a whole, and makes the clusters that a provider then judges
-      if (!kind.kind().endsWith("ClusterTemplate")) {
+      // cluster-svc reads these as a whole, and makes the objects that a provider then judges
+      if (!kind.kind().endsWith("ClusterTemplate") && !kind.kind().endsWith("PoolTemplate")) {
         collect(kind.kind() + " spec", spec(kind.type()));
       }
     }

@@ -9,6 +9,7 @@ import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.events.Reference;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.part.Parts;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -85,6 +86,13 @@ public final class PoolRun {
   public Optional<PoolInstancesObserved> report() {
     return run.snapshot()
         .view(PoolInstancesObserved.class, pool.getKind(), pool.getMetadata().getName());
+  }
+
+  /** The stored parts of the pool. */
+  public Parts parts() {
+    return run.snapshot()
+        .memory(run.object(pool.getClass(), pool.getMetadata().getName()), Parts.class)
+        .orElse(Parts.NONE);
   }
 
   public List<PoolInstance> instances() {

@@ -6,6 +6,7 @@ import io.clusterapi.aws.planning.PoolParams;
 import io.clusterapi.aws.planning.PoolParts;
 import io.clusterapi.events.Address;
 import io.clusterapi.events.PoolInstance;
+import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
@@ -102,7 +103,8 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
   }
 
   @Override
-  protected Optional<Group> group(Parts parts) {
+  protected Optional<Group> group(
+      AWSMachinePool pool, Optional<PoolInstancesDesired> request, Parts parts) {
     // While a new version is being written, instances of both revisions may start.
     Set<String> current = new HashSet<>();
     parts

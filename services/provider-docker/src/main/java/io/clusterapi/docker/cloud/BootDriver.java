@@ -55,7 +55,10 @@ final class BootDriver implements PartDriver {
   /** A boot has the identifier of its container. */
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
-    return Uni.createFrom().item(() -> Optional.of(attempt.input(PartKinds.CONTAINER)));
+    return Uni.createFrom()
+        .item(
+            () ->
+                Optional.of(attempt.input(PartKinds.sibling(attempt.key(), PartKinds.CONTAINER))));
   }
 
   @Override
@@ -78,7 +81,7 @@ final class BootDriver implements PartDriver {
 
   private Uni<Void> start(PartTry attempt, String id) {
     Params.Boot boot = attempt.parameters(Params.Boot.class);
-    String instance = attempt.owner().uid();
+    String instance = Labels.hostId(attempt);
     return bootstrap
         .read(attempt.owner().namespace(), boot.secret())
         .invoke(BootDriver::refuseIgnition)

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the containers of machines and of load balancers share. An owner has one container. */
+/** What the containers of machines and of load balancers share. */
 abstract class ContainerDriver implements PartDriver {
   protected final Engine engine;
 
@@ -35,7 +35,12 @@ abstract class ContainerDriver implements PartDriver {
   public final Uni<Optional<String>> find(PartTry attempt) {
     return engine
         .listContainers(Labels.ownedBy(attempt))
-        .map(all -> all.stream().map(container -> container.path("Id").asText()).findFirst());
+        .map(
+            all ->
+                all.stream()
+                    .filter(container -> Labels.isOwned(container, attempt))
+                    .map(container -> container.path("Id").asText())
+                    .findFirst());
   }
 
   /**

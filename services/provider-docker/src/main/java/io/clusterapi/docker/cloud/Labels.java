@@ -1,17 +1,21 @@
 package io.clusterapi.docker.cloud;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.docker.planning.PartKinds;
 import io.clusterapi.provider.driver.PartTry;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The labels of every container, network and volume that the provider creates. */
 final class Labels {
-  /** The UID of the DevCluster or DevMachine. Only this label decides who owns a resource. */
+  /** The UID of the DevCluster, DevMachine or DevMachinePool that owns a resource. */
   static final String OWNER = "io.clusterapi.owner-uid";
 
   /** The address of a container. Engines show it only while the container runs. */
   static final String ADDRESS = "io.clusterapi.address";
+
+  /** The number of a pool's instance. */
+  private static final String INSTANCE = "io.clusterapi.instance";
 
   static final String ROLE = "io.clusterapi.role";
 
@@ -23,7 +27,19 @@ final class Labels {
     labels.put("io.clusterapi.namespace", attempt.owner().namespace());
     labels.put("io.clusterapi.cluster", attempt.owner().cluster());
     labels.put("io.clusterapi.owner", attempt.owner().name());
+    if (!instance(attempt).isEmpty()) {
+      labels.put(INSTANCE, instance(attempt));
+    }
     return labels;
+  }
+
+  /** Tells the instances of a pool apart, as the UID does for machines. */
+  static String hostId(PartTry attempt) {
+    return attempt.owner().uid() + (instance(attempt).isEmpty() ? "" : "-" + instance(attempt));
+  }
+
+  private static String instance(PartTry attempt) {
+    return PartKinds.instance(attempt.key());
   }
 
   /** The filter for the resources of the part's owner. */
@@ -32,7 +48,8 @@ final class Labels {
   }
 
   static boolean isOwned(JsonNode resource, PartTry attempt) {
-    return read(resource, OWNER).equals(attempt.owner().uid());
+    return read(resource, OWNER).equals(attempt.owner().uid())
+        && read(resource, INSTANCE).equals(instance(attempt));
   }
 
   /** A label of a resource; empty if it has none of that name. */

@@ -55,7 +55,7 @@ final class MachineContainerDriver extends ContainerDriver {
             network ->
                 engine
                     .listContainers(Labels.ADDRESS)
-                    .map(others -> attach(attempt.owner().uid(), network, others)))
+                    .map(others -> attach(Labels.hostId(attempt), network, others)))
         .flatMap(
             where -> {
               Map<String, Object> request =
@@ -64,7 +64,9 @@ final class MachineContainerDriver extends ContainerDriver {
                       image,
                       wanted.controlPlane() ? "control-plane" : "worker",
                       where,
-                      hostConfig(wanted, attempt.input(PartKinds.VOLUME)));
+                      hostConfig(
+                          wanted,
+                          attempt.input(PartKinds.sibling(attempt.key(), PartKinds.VOLUME))));
               request.put("Hostname", wanted.hostname());
               // systemd writes its progress to the container's log only through a terminal.
               request.put("Tty", true);

@@ -34,7 +34,12 @@ final class VolumeDriver implements PartDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     return engine
         .listVolumes(Labels.ownedBy(attempt))
-        .map(all -> all.stream().map(volume -> volume.path("Name").asText()).findFirst());
+        .map(
+            all ->
+                all.stream()
+                    .filter(volume -> Labels.isOwned(volume, attempt))
+                    .map(volume -> volume.path("Name").asText())
+                    .findFirst());
   }
 
   @Override

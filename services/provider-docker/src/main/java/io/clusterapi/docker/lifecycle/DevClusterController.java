@@ -12,6 +12,7 @@ import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
 import io.clusterapi.model.infrastructure.docker.DevClusterStatus;
 import io.clusterapi.model.infrastructure.docker.DevMachine;
+import io.clusterapi.model.infrastructure.docker.DevMachinePool;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.Marks;
@@ -168,5 +169,10 @@ public final class DevClusterController extends InfraClusterController<DevCluste
       object.setStatus(new DevClusterStatus());
     }
     return object.getStatus();
+  }
+
+  @Override
+  protected List<Class<? extends HasMetadata>> poolTypes() {
+    return List.of(DevMachinePool.class);
   }
 }

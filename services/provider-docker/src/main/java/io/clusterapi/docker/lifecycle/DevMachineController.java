@@ -60,13 +60,17 @@ public final class DevMachineController
   }
 
   // Only whole paths count: below an allowed folder, a machine could put a link to any path.
+  static Optional<String> findForbidden(List<Params.Mount> mounts, Set<String> allowed) {
+    return mounts.stream()
+        .map(Params.Mount::hostPath)
+        .filter(path -> !allowed.contains(path))
+        .findFirst();
+  }
+
   @Override
   protected Optional<String> refusal(
       DevMachine object, DevCluster cluster, ClusterSnapshot snapshot) {
-    return MachineParts.mounts(object).stream()
-        .map(Params.Mount::hostPath)
-        .filter(path -> !allowedMounts.contains(path))
-        .findFirst()
+    return findForbidden(MachineParts.mounts(object), allowedMounts)
         .map(
             path ->
                 ("spec.backend.docker.extraMounts: the host's path %s is not allowed: remove it in a"

@@ -14,10 +14,19 @@ public final class DockerNames {
 
   /** The name of a cluster's network, or of a machine's container and volume. */
   public static String of(HasMetadata owner) {
+    return name(owner, SUFFIX, "docker");
+  }
+
+  /** The name of an instance's container, volume and Node. */
+  static String ofInstance(HasMetadata pool, int number) {
+    return name(pool, SUFFIX + 2, "instance-" + number);
+  }
+
+  private static String name(HasMetadata owner, int suffix, String salt) {
     String name = owner.getMetadata().getName().replace('.', '-');
     return name.substring(0, Math.min(name.length(), LONGEST_HEAD))
         + "-"
-        + ChildNames.suffix(SUFFIX, owner.getMetadata().getUid(), "docker");
+        + ChildNames.suffix(suffix, owner.getMetadata().getUid(), salt);
   }
 
   /** The machine's own name if that is a plain host name, else the name of its container. */
@@ -28,6 +37,10 @@ public final class DockerNames {
 
   /** With four slashes, as upstream writes it. */
   public static String providerId(HasMetadata machine) {
-    return "docker:////" + of(machine);
+    return providerId(of(machine));
+  }
+
+  static String providerId(String container) {
+    return "docker:////" + container;
   }
 }

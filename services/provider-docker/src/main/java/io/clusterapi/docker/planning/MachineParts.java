@@ -94,12 +94,16 @@ public final class MachineParts {
         context.request().version(),
         context.request().controlPlane(),
         network,
-        mounts(machine));
+        mounts(machine),
+        null);
   }
 
   /** The paths of the host that a machine asks for. */
   public static List<Params.Mount> mounts(DevMachine machine) {
-    List<DevMachineSpec.Mount> mounts = machine.getSpec().backend.docker.extraMounts;
+    return mounts(machine.getSpec().backend.docker.extraMounts);
+  }
+
+  static List<Params.Mount> mounts(List<DevMachineSpec.Mount> mounts) {
     return mounts == null
         ? List.of()
         : mounts.stream()

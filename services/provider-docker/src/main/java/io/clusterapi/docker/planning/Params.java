@@ -1,5 +1,6 @@
 package io.clusterapi.docker.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /** Parameters of each kind of part, as they are stored. */
@@ -32,6 +33,7 @@ public final class Params {
    * @param image empty for the node image of the version
    * @param version of Kubernetes, with v; empty if the Machine names none
    * @param network identifier of the cluster's network
+   * @param revision of a pool's instance; null for a machine
    */
   public record Container(
       String name,
@@ -40,7 +42,8 @@ public final class Params {
       String version,
       boolean controlPlane,
       String network,
-      List<Mount> mounts) {}
+      List<Mount> mounts,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String revision) {}
 
   /** A path of the engine's host in a container. */
   public record Mount(String hostPath, String containerPath, boolean readOnly) {}

@@ -1,6 +1,9 @@
 package io.clusterapi.docker.planning;
 
-/** The kinds of parts. An owner has at most one of each, so the kind is also the part's key. */
+/**
+ * The kinds of parts. A cluster or a machine has at most one of each, so the kind is also the
+ * part's key. In a pool, the key ends in the number of the instance.
+ */
 public final class PartKinds {
   public static final String NETWORK = "network";
   public static final String LOAD_BALANCER = "load-balancer";
@@ -23,4 +26,19 @@ public final class PartKinds {
   public static final String SERVERS = "servers";
 
   private PartKinds() {}
+
+  /** The key of a part of a pool's instance. */
+  static String key(String kind, int instance) {
+    return kind + "." + instance;
+  }
+
+  /** The number of the instance that has the part; empty outside a pool. */
+  public static String instance(String key) {
+    return key.contains(".") ? key.substring(key.indexOf('.') + 1) : "";
+  }
+
+  /** The key of another part of the same machine or instance. */
+  public static String sibling(String key, String kind) {
+    return instance(key).isEmpty() ? kind : kind + "." + instance(key);
+  }
 }

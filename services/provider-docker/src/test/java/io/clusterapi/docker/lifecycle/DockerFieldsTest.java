@@ -2,6 +2,7 @@ package io.clusterapi.docker.lifecycle;
 
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevMachine;
+import io.clusterapi.model.infrastructure.docker.DevMachinePool;
 import io.clusterapi.provider.contract.FieldsContract;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -21,11 +22,16 @@ class DockerFieldsTest extends FieldsContract {
         {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"KIND",
          "metadata":{"name":"demo","namespace":"default"},"spec":{"backend":{"docker":{}}}}
         """;
-    return Stream.of("DevCluster", "DevMachine").map(kind -> object.replace("KIND", kind)).toList();
+    return Stream.of("DevCluster", "DevMachine", "DevMachinePool")
+        .map(kind -> object.replace("KIND", kind))
+        .toList();
   }
 
   @Override
   protected Optional<String> refusal(HasMetadata object) {
+    if (object instanceof DevMachinePool) {
+      return Optional.empty();
+    }
     return object instanceof DevMachine machine
         ? Unsupported.in(machine.getSpec())
         : Unsupported.in(((DevCluster) object).getSpec());

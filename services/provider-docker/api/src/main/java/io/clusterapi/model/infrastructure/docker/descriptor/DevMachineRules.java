@@ -37,7 +37,7 @@ record DevMachineRules(boolean template) implements Rules {
     }
   }
 
-  private static void checkMounts(ObjectNode object, String path, Problems problems) {
+  static void checkMounts(ObjectNode object, String path, Problems problems) {
     JsonNode mounts = Trees.at(object, path);
     for (int i = 0; i < mounts.size(); i++) {
       for (String field : List.of("hostPath", "containerPath")) {

@@ -39,7 +39,9 @@ public final class DockerDescriptor implements ProviderDescriptor, ProviderRules
         "DevCluster", new DevClusterRules(false),
         "DevClusterTemplate", new DevClusterRules(true),
         "DevMachine", new DevMachineRules(false),
-        "DevMachineTemplate", new DevMachineRules(true));
+        "DevMachineTemplate", new DevMachineRules(true),
+        "DevMachinePool", new DevMachinePoolRules(false),
+        "DevMachinePoolTemplate", new DevMachinePoolRules(true));
   }
 
   /** Whoever knows the engine's address controls it, so the address counts as a credential. */

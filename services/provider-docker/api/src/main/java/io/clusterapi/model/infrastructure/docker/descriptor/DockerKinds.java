@@ -11,6 +11,8 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevClusterTemplate;
 import io.clusterapi.model.infrastructure.docker.DevMachine;
+import io.clusterapi.model.infrastructure.docker.DevMachinePool;
+import io.clusterapi.model.infrastructure.docker.DevMachinePoolTemplate;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
 import java.util.List;
 
@@ -54,6 +56,22 @@ final class DockerKinds {
               .onlyV1Beta2()
               .specRequired()
               .status()
+              .columns(AGE)
+              .build(),
+          entry(DevMachinePool.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("devmachinepools")
+              .onlyV1Beta2()
+              .status()
+              .columns(
+                  column("Cluster", "string", ".metadata.labels.cluster\\.x-k8s\\.io/cluster-name"),
+                  column("Ready", "string", ".status.ready"),
+                  column("Replicas", "integer", ".status.replicas"),
+                  AGE)
+              .build(),
+          entry(DevMachinePoolTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("devmachinepooltemplates")
+              .onlyV1Beta2()
+              .specRequired()
               .columns(AGE)
               .build());
 
