@@ -14,14 +14,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Makes the fields that all events share from an object. Pure. */
 public final class Metas {
-  /** kubectl writes it. It is large and may repeat the data of a Secret. */
-  private static final Set<String> LEFT_OUT =
-      Set.of("kubectl.kubernetes.io/last-applied-configuration");
-
   private Metas() {}
 
   public static Meta of(StoredResource resource) {
@@ -54,7 +49,7 @@ public final class Metas {
                 ? instant(metadata.path("deletionTimestamp"))
                 : null)
         .setLabels(strings(metadata.path("labels")))
-        .setAnnotations(strings(metadata.path("annotations")))
+        .setAnnotations(annotations(metadata.path("annotations")))
         .setFinalizers(finalizers)
         .setOwners(owners)
         .build();
@@ -115,16 +110,15 @@ public final class Metas {
     };
   }
 
+  static Map<String, String> annotations(JsonNode object) {
+    Map<String, String> annotations = strings(object);
+    annotations.entrySet().removeIf(each -> ManifestCopies.isCopy(each.getKey(), each.getValue()));
+    return annotations;
+  }
+
   private static Map<String, String> strings(JsonNode object) {
     Map<String, String> values = new HashMap<>();
-    object
-        .fields()
-        .forEachRemaining(
-            field -> {
-              if (!LEFT_OUT.contains(field.getKey())) {
-                values.put(field.getKey(), field.getValue().asText());
-              }
-            });
+    object.properties().forEach(field -> values.put(field.getKey(), field.getValue().asText()));
     return values;
   }
 
