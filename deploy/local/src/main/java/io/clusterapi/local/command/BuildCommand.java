@@ -53,26 +53,26 @@ final class BuildCommand implements Callable<Integer> {
       throw new Failure("not every service is built", "");
     }
     ApiClient api = ApiClient.of(stack.kubeconfig());
-    for (String infrastructure : Component.infrastructures()) {
-      work(api, infrastructure);
-    }
-  }
-
-  private static void work(ApiClient api, String infrastructure) {
-    Recipe recipe =
-        new Recipe(
-            infrastructure, "default", "training-" + infrastructure, Recipe.KUBERNETES, 1, 1);
-    Bundle bundle = recipe.bundle(List.of());
-    bundle.apply(api, line -> {});
+    // A cluster waits for much of its time, so all are made and deleted side by side.
+    List<Recipe> recipes = Component.infrastructures().stream().map(BuildCommand::recipe).toList();
+    List<Bundle> bundles = recipes.stream().map(recipe -> recipe.bundle(List.of())).toList();
+    bundles.forEach(bundle -> bundle.apply(api, line -> {}));
     try {
-      boolean ready = ClusterWait.untilReady(api, recipe, CREATION, objects -> {});
-      if (!ready) {
-        throw new Failure("the cluster was not ready in time", "");
+      for (Recipe recipe : recipes) {
+        if (!ClusterWait.untilReady(api, recipe, CREATION, objects -> {})) {
+          throw new Failure("the cluster was not ready in time", "");
+        }
       }
-      bundle.delete(api, DELETION, line -> {});
+      new Bundle(bundles.stream().flatMap(bundle -> bundle.objects().stream()).toList())
+          .delete(api, DELETION, line -> {});
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("it was interrupted", "");
     }
+  }
+
+  private static Recipe recipe(String infrastructure) {
+    return new Recipe(
+        infrastructure, "default", "training-" + infrastructure, Recipe.KUBERNETES, 1, 1);
   }
 }
