@@ -1,6 +1,7 @@
 package io.clusterapi.aws;
 
 import io.clusterapi.aws.planning.ExistingNetwork;
+import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentitySpec;
@@ -92,6 +93,8 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
           Map.of(
               "cidr",
               "10.0.0.0/16",
+              Ipv6.RANGE,
+              request.parameters().contains("ipv6") ? "2001:db8:1:100::/56" : "",
               "subnets",
               ExistingNetwork.describe("subnet-0a11", "eu-central-1a", true, "10.0.0.0/24")
                   + ","

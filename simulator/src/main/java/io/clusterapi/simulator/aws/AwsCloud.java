@@ -51,6 +51,7 @@ public final class AwsCloud implements SimulatedCloud {
     new Vpcs(quotas).addTo(ec2);
     new Subnets(quotas).addTo(ec2);
     new InternetGateways(quotas).addTo(ec2);
+    new EgressGateways().addTo(ec2);
     new Addresses(quotas).addTo(ec2);
     natGateways.addTo(ec2);
     new RouteTables(quotas).addTo(ec2);

@@ -236,6 +236,9 @@ final class InstanceLaunch {
                     "arn:aws:iam::" + call.account() + ":instance-profile/" + name,
                     "id",
                     "AIPA" + Ids.hex(16).toUpperCase(Locale.ROOT))));
+    if (primary.shown().at("/ipv6AddressesSet/0/isPrimaryIpv6").asBoolean()) {
+      shown.set("ipv6Address", primary.shown().at("/ipv6AddressesSet/0/ipv6Address"));
+    }
     if (primary.shown().has("association")) {
       shown.set("ipAddress", primary.shown().path("association").path("publicIp"));
       shown.set("dnsName", primary.shown().path("association").path("publicDnsName"));
@@ -364,6 +367,7 @@ final class InstanceLaunch {
                 shown -> {
                   shown.set("attachment", attachment);
                   shown.set("tagSet", tags);
+                  shown.set("ipv6AddressesSet", Ipv6Blocks.ofNewInterface(subnet, given));
                   if (publicly) {
                     shown.set(
                         "association",

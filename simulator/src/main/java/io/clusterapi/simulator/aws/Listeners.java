@@ -118,6 +118,12 @@ final class Listeners {
       throw LoadBalancers.validation(
           "The target group '" + group + "' is not in the VPC of the load balancer");
     }
+    if (target.text("IpAddressType").equals("ipv6")
+        && balancer.text("IpAddressType").equals("ipv4")) {
+      throw new AwsError(
+          "InvalidConfigurationRequest",
+          "The IPv6 target group '" + group + "' needs a dualstack load balancer");
+    }
     JsonNode users = target.shown().path("LoadBalancerArns");
     if (!users.isEmpty() && !TargetGroups.usedBy(target, balancer.id())) {
       throw new AwsError(

@@ -86,6 +86,10 @@ final class LoadBalancers {
     if (scheme.equals("internet-facing") && InternetGateways.attachedTo(call, vpc).isEmpty()) {
       throw new AwsError("InvalidSubnet", "VPC " + vpc + " has no internet gateway");
     }
+    if (parameters.get("IpAddressType", "ipv4").equals("dualstack")
+        && subnets.stream().anyMatch(subnet -> Ipv6Blocks.of(subnet).isEmpty())) {
+      throw validation("You must specify subnets with an associated IPv6 CIDR block.");
+    }
     List<Resource> groups = groups(call, subnets.get(0), parameters.list("SecurityGroups"), type);
     Map<String, String> tags = Tags.read(parameters.groups("Tags"), "ValidationError");
     String hash = Ids.hex(16);

@@ -12,6 +12,11 @@ enum ResourceType {
       "igw-",
       "InvalidInternetGatewayID.NotFound",
       "The internetGateway ID '%s' does not exist"),
+  EGRESS_GATEWAY(
+      "egress-only-internet-gateway",
+      "eigw-",
+      "InvalidGatewayID.NotFound",
+      "The eigw ID '%s' does not exist"),
   ELASTIC_IP(
       "elastic-ip",
       "eipalloc-",

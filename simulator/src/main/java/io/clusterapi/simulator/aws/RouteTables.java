@@ -169,8 +169,7 @@ final class RouteTables {
         .put(
             table.with(
                 shown -> {
-                  Documents.removeWhere(
-                      shown.path("routeSet"), "destinationCidrBlock", destination);
+                  Documents.removeWhere(shown.path("routeSet"), field(destination), destination);
                   Documents.list(shown, "routeSet").add(route);
                 }));
     return object("return", true);
@@ -198,28 +197,45 @@ final class RouteTables {
             table.with(
                 shown ->
                     Documents.removeWhere(
-                        shown.path("routeSet"), "destinationCidrBlock", destination)));
+                        shown.path("routeSet"), field(destination), destination)));
     return object("return", true);
   }
 
   private static String destination(Call call) {
+    Optional<String> ipv6 = call.parameters().find("DestinationIpv6CidrBlock");
+    if (ipv6.isPresent()) {
+      Ipv6Blocks.require(ipv6.get(), "destinationIpv6CidrBlock");
+      return ipv6.get();
+    }
     String destination = call.parameters().require("DestinationCidrBlock");
     Cidr.require(destination, "destinationCidrBlock");
     return destination;
   }
 
+  private static String field(String destination) {
+    return destination.contains(":") ? "destinationIpv6CidrBlock" : "destinationCidrBlock";
+  }
+
   private static Optional<JsonNode> find(Resource table, String destination) {
     return Documents.items(table.shown().path("routeSet"))
-        .filter(route -> route.path("destinationCidrBlock").asText().equals(destination))
+        .filter(route -> route.path(field(destination)).asText().equals(destination))
         .findFirst();
   }
 
   private static ObjectNode route(Call call, Resource table) {
     Parameters parameters = call.parameters();
     String vpc = table.text("vpcId");
+    String destination = destination(call);
     ObjectNode route =
-        object(
-            "destinationCidrBlock", destination(call), "state", "active", "origin", "CreateRoute");
+        object(field(destination), destination, "state", "active", "origin", "CreateRoute");
+    if (parameters.has("EgressOnlyInternetGatewayId")) {
+      Resource gateway = call.named(ResourceType.EGRESS_GATEWAY, "EgressOnlyInternetGatewayId");
+      if (!destination.contains(":")
+          || !Documents.anyWhere(gateway.shown().path("attachmentSet"), "vpcId", vpc)) {
+        throw AwsError.invalid(gateway.id() + " takes only IPv6 routes of its own network");
+      }
+      return route.put("egressOnlyInternetGatewayId", gateway.id());
+    }
     if (parameters.has("GatewayId")) {
       Resource gateway = call.named(ResourceType.INTERNET_GATEWAY, "GatewayId");
       if (!Documents.anyWhere(gateway.shown().path("attachmentSet"), "vpcId", vpc)) {
@@ -233,6 +249,9 @@ final class RouteTables {
       return route.put("gatewayId", gateway.id());
     }
     if (parameters.has("NatGatewayId")) {
+      if (destination.contains(":") && !destination.equals("64:ff9b::/96")) {
+        throw AwsError.invalid("The only IPv6 destination of a NAT gateway is 64:ff9b::/96");
+      }
       String id = parameters.require("NatGatewayId");
       Resource gateway =
           call.find(ResourceType.NAT_GATEWAY, id)
@@ -266,7 +285,8 @@ final class RouteTables {
     for (Resource table : call.mentioning(ResourceType.ROUTE_TABLE, gateway, one -> true)) {
       JsonNode routes = table.shown().path("routeSet");
       if (Documents.anyWhere(routes, "gatewayId", gateway)
-          || Documents.anyWhere(routes, "natGatewayId", gateway)) {
+          || Documents.anyWhere(routes, "natGatewayId", gateway)
+          || Documents.anyWhere(routes, "egressOnlyInternetGatewayId", gateway)) {
         call.transaction()
             .put(
                 table.with(
@@ -276,7 +296,11 @@ final class RouteTables {
                             .forEach(
                                 route -> {
                                   if (route.path("gatewayId").asText().equals(gateway)
-                                      || route.path("natGatewayId").asText().equals(gateway)) {
+                                      || route.path("natGatewayId").asText().equals(gateway)
+                                      || route
+                                          .path("egressOnlyInternetGatewayId")
+                                          .asText()
+                                          .equals(gateway)) {
                                     ((ObjectNode) route).put("state", "blackhole");
                                   }
                                 })));

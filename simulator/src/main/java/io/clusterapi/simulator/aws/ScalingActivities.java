@@ -163,7 +163,9 @@ final class ScalingActivities {
                             .filter(member -> member.text("subnetId").equals(subnet))
                             .count()))
             .orElseThrow();
-    parameters.putAll(Map.of("MinCount", "1", "MaxCount", "1", "SubnetId", emptiest));
+    String first =
+        parameters.containsKey("NetworkInterface.1.DeviceIndex") ? "NetworkInterface.1." : "";
+    parameters.putAll(Map.of("MinCount", "1", "MaxCount", "1", first + "SubnetId", emptiest));
     Resource instance =
         launch.launch(call.toEc2("RunInstances", new Parameters(parameters))).instances().get(0);
     call.transaction()

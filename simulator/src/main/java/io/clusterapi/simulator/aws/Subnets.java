@@ -1,10 +1,10 @@
 package io.clusterapi.simulator.aws;
 
-import static io.clusterapi.simulator.cloud.Documents.array;
 import static io.clusterapi.simulator.cloud.Documents.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.Resource;
+import java.util.List;
 import java.util.Map;
 
 /** Subnets of a network, each in one zone. */
@@ -98,8 +98,10 @@ final class Subnets {
             vpc.id(),
             "cidrBlock",
             block,
-            "ipv6CidrBlockAssociationSet",
-            array(),
+            Ipv6Blocks.SET,
+            Ipv6Blocks.ofNewSubnet(call, vpc),
+            "enableDns64",
+            false,
             "availabilityZone",
             zone,
             "availabilityZoneId",
@@ -144,6 +146,17 @@ final class Subnets {
                   if (parameters.has("MapPublicIpOnLaunch.Value")) {
                     shown.put(
                         "mapPublicIpOnLaunch", parameters.flag("MapPublicIpOnLaunch.Value", false));
+                  }
+                  for (String name : List.of("AssignIpv6AddressOnCreation", "EnableDns64")) {
+                    if (parameters.has(name + ".Value")) {
+                      boolean value = parameters.flag(name + ".Value", false);
+                      if (value && Ipv6Blocks.of(subnet).isEmpty()) {
+                        throw AwsError.invalid(
+                            "Cannot set %s unless the subnet has an IPv6 CIDR block"
+                                .formatted(name));
+                      }
+                      shown.put(Character.toLowerCase(name.charAt(0)) + name.substring(1), value);
+                    }
                   }
                   ObjectNode names = (ObjectNode) shown.path("privateDnsNameOptionsOnLaunch");
                   parameters

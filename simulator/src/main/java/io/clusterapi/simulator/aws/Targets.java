@@ -77,6 +77,10 @@ final class Targets {
               + id
               + "'");
     }
+    if (group.text("IpAddressType").equals("ipv6") && !instance.get().shown().has("ipv6Address")) {
+      throw new AwsError(
+          "InvalidTarget", "The following targets have no primary IPv6 address: '" + id + "'");
+    }
     if (!instance.get().text("vpcId").equals(group.text("VpcId"))) {
       throw new AwsError(
           "InvalidTarget",

@@ -79,6 +79,9 @@ final class Vpcs {
             false,
             "tagSet",
             Tags.set(tags));
+    if (call.parameters().flag("AmazonProvidedIpv6CidrBlock", false)) {
+      shown.set(Ipv6Blocks.SET, Ipv6Blocks.ofNewVpc());
+    }
     Resource vpc =
         call.transaction()
             .put(
@@ -88,7 +91,16 @@ final class Vpcs {
                             hidden.put("enableDnsSupport", true).put("enableDnsHostnames", false)));
     RouteTables.createMain(call, id, block);
     SecurityGroups.createDefault(call, id);
-    return object("vpc", vpc.shown());
+    // The answer does not name the IPv6 block yet.
+    ObjectNode answer = vpc.shown().deepCopy();
+    answer
+        .path(Ipv6Blocks.SET)
+        .forEach(
+            one ->
+                ((ObjectNode) one)
+                    .put("ipv6CidrBlock", "")
+                    .set("ipv6CidrBlockState", object("state", "associating")));
+    return object("vpc", answer);
   }
 
   private static ObjectNode association(String block, String state) {
@@ -113,6 +125,7 @@ final class Vpcs {
     boolean used =
         inVpc(call, ResourceType.SUBNET, id).findAny().isPresent()
             || inVpc(call, ResourceType.NETWORK_INTERFACE, id).findAny().isPresent()
+            || !EgressGateways.attachedTo(call, id).isEmpty()
             || inVpc(call, ResourceType.ROUTE_TABLE, id).anyMatch(Vpcs::countsByItself)
             || inVpc(call, ResourceType.SECURITY_GROUP, id).anyMatch(Vpcs::countsByItself)
             || !call.mentioning(

@@ -21,6 +21,7 @@ public final class AwsDrivers {
         new VpcDriver(calls),
         new SubnetDriver(calls),
         new InternetGatewayDriver(calls),
+        new EgressGatewayDriver(calls),
         new ElasticIpDriver(calls),
         new NatGatewayDriver(calls),
         new RouteTableDriver(calls),

@@ -130,11 +130,11 @@ final class AwsFailures {
 
   /**
    * Some errors have no code of their own for "not known yet", so the message decides: that of EC2
-   * about an instance profile, that of load balancing about a VPC.
+   * about an instance profile or a new subnet's IPv6 range, that of load balancing about a VPC.
    */
   private static final Pattern UNKNOWN_YET =
       Pattern.compile(
-          "Invalid IAM Instance Profile|launch template .*does not exist|\\b(vpc|subnet|sg|igw|nat|i)-[0-9a-f]+\\b.* (is not found|does not exist)");
+          "Invalid IAM Instance Profile|assign-ipv6-address-on-creation|launch template .*does not exist|\\b(vpc|subnet|sg|igw|nat|i)-[0-9a-f]+\\b.* (is not found|does not exist)");
 
   /**
    * EC2 also answers AuthFailure when the address of a NAT gateway is in use, even for a while

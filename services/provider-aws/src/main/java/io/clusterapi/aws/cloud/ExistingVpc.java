@@ -2,13 +2,16 @@ package io.clusterapi.aws.cloud;
 
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.ExistingNetwork;
+import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.Params;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,23 +62,47 @@ final class ExistingVpc {
 
   /** Describes the VPC: its range, and zone, range and visibility of each subnet. */
   Uni<PartOutcome> describe(PartTry attempt, String id) {
-    List<String> wanted = attempt.parameters(Params.ExistingVpc.class).subnets();
+    Params.ExistingVpc wanted = attempt.parameters(Params.ExistingVpc.class);
+    boolean ipv6 = wanted.ipv6() != null;
     return vpc(attempt, id)
         .flatMap(
             vpc ->
-                subnets(attempt, id, wanted)
+                subnets(attempt, id, wanted.subnets())
                     .flatMap(
                         subnets ->
                             tables(attempt, id)
                                 .map(
-                                    tables ->
-                                        PartOutcome.ready(
-                                            id,
-                                            Map.of(
-                                                "cidr",
-                                                vpc.map(Vpc::cidrBlock).orElse(""),
-                                                "subnets",
-                                                text(subnets, tables))))));
+                                    tables -> {
+                                      Map<String, String> attributes = new HashMap<>();
+                                      attributes.put("cidr", vpc.map(Vpc::cidrBlock).orElse(""));
+                                      if (ipv6) {
+                                        attributes.put(
+                                            Ipv6.RANGE,
+                                            vpc.flatMap(VpcDriver::ipv6Range)
+                                                .orElseThrow(() -> lacksRange(id)));
+                                      }
+                                      attributes.put("subnets", text(subnets, tables, ipv6));
+                                      return PartOutcome.ready(id, attributes);
+                                    })));
+  }
+
+  private static String bothRanges(Subnet subnet) {
+    return subnet.ipv6CidrBlockAssociationSet().stream()
+        .filter(
+            range ->
+                range.ipv6CidrBlockState().stateAsString().equals("associated")
+                    && subnet.cidrBlock() != null)
+        .map(range -> subnet.cidrBlock() + " " + range.ipv6CidrBlock())
+        .findFirst()
+        .orElseThrow(() -> lacksRange(subnet.subnetId()));
+  }
+
+  private static CloudException lacksRange(String id) {
+    return AwsFailures.exception(
+        Category.NOT_YET,
+        ("spec.network.vpc.ipv6: wanted an IPv4 and an IPv6 range in the VPC and in each subnet,"
+                + " found only one in %s: add the other, or leave the field out")
+            .formatted(id));
   }
 
   private Uni<List<Subnet>> subnets(PartTry attempt, String vpc, List<String> wanted) {
@@ -117,7 +144,7 @@ final class ExistingVpc {
         .map(answer -> answer.routeTables());
   }
 
-  private static String text(List<Subnet> subnets, List<RouteTable> tables) {
+  private static String text(List<Subnet> subnets, List<RouteTable> tables, boolean ipv6) {
     return String.join(
         ",",
         subnets.stream()
@@ -127,7 +154,7 @@ final class ExistingVpc {
                         subnet.subnetId(),
                         subnet.availabilityZone(),
                         isPublic(subnet, tables),
-                        subnet.cidrBlock()))
+                        ipv6 ? bothRanges(subnet) : subnet.cidrBlock()))
             .toList());
   }
 

@@ -295,11 +295,27 @@ final class InstanceDriver extends Ec2Driver {
     attributes.put("state", instance.state().nameAsString());
     put(attributes, "zone", instance.placement() == null ? null : zone(instance));
     put(attributes, "privateIp", instance.privateIpAddress());
+    put(attributes, "ipv6", ipv6(instance));
     put(attributes, "privateDns", instance.privateDnsName());
     put(attributes, "publicIp", instance.publicIpAddress());
     put(attributes, "publicDns", instance.publicDnsName());
     put(attributes, "lifecycle", instance.instanceLifecycleAsString());
     return attributes;
+  }
+
+  /** Its first IPv6 address; null for none. EC2 names only a primary one in the instance itself. */
+  static String ipv6(Instance instance) {
+    return instance.ipv6Address() != null
+        ? instance.ipv6Address()
+        : instance.networkInterfaces().stream()
+            .filter(
+                one ->
+                    one.attachment() != null
+                        && Integer.valueOf(0).equals(one.attachment().deviceIndex()))
+            .flatMap(one -> one.ipv6Addresses().stream())
+            .map(address -> address.ipv6Address())
+            .findFirst()
+            .orElse(null);
   }
 
   private static String zone(Instance instance) {

@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.ec2.model.SpotInstanceType;
 
 /** Builds the RunInstances request. */
 final class InstanceRequest {
-  private static final Params.Launch NOTHING = new Params.Launch(null, null, null, null);
+  private static final Params.Launch NOTHING = new Params.Launch(null, null, null, null, null);
 
   private InstanceRequest() {}
 
@@ -39,7 +39,7 @@ final class InstanceRequest {
                 AwsCalls.tags(ResourceType.VOLUME, instance.tags()),
                 AwsCalls.tags(ResourceType.NETWORK_INTERFACE, instance.tags()));
     Params.Launch launch = instance.launch() == null ? NOTHING : instance.launch();
-    if (instance.publicIp() == null) {
+    if (instance.publicIp() == null && launch.primaryIpv6() == null) {
       request.subnetId(instance.subnet()).securityGroupIds(instance.securityGroups());
     } else {
       request.networkInterfaces(
@@ -48,6 +48,8 @@ final class InstanceRequest {
               .subnetId(instance.subnet())
               .groups(instance.securityGroups())
               .associatePublicIpAddress(instance.publicIp())
+              .primaryIpv6(launch.primaryIpv6())
+              .ipv6AddressCount(launch.primaryIpv6() == null ? null : 1)
               .deleteOnTermination(true)
               .build());
     }

@@ -30,7 +30,6 @@ final class LaunchTemplateData {
             .imageId(image)
             .instanceType(settings.type())
             .userData(userData)
-            .securityGroupIds(settings.securityGroups())
             .metadataOptions(
                 options ->
                     options
@@ -49,6 +48,18 @@ final class LaunchTemplateData {
                                 .tags(AwsCalls.tags(template.instanceTags()))
                                 .build())
                     .toList());
+    if (settings.primaryIpv6() == null) {
+      data.securityGroupIds(settings.securityGroups());
+    } else {
+      data.networkInterfaces(
+          first ->
+              first
+                  .deviceIndex(0)
+                  .groups(settings.securityGroups())
+                  .ipv6AddressCount(1)
+                  .primaryIpv6(true)
+                  .deleteOnTermination(true));
+    }
     if (!settings.keyName().isEmpty()) {
       data.keyName(settings.keyName());
     }

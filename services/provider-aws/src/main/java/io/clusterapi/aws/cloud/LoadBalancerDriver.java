@@ -111,6 +111,7 @@ final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                         r.name(balancer.name())
                             .type(LoadBalancerTypeEnum.NETWORK)
                             .scheme(balancer.scheme())
+                            .ipAddressType(balancer.dualStack() == null ? null : "dualstack")
                             .subnets(subnets)
                             .securityGroups(groups)
                             .tags(tags(balancer.tags()))))

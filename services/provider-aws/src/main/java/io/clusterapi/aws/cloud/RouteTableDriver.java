@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
 import software.amazon.awssdk.services.ec2.model.Route;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 
-/** A route table with its default route, associated with its subnet. */
+/** A route table with its routes to the outside, associated with its subnet. */
 final class RouteTableDriver extends Ec2Driver {
   private static final String DEFAULT = "0.0.0.0/0";
 
@@ -73,12 +75,19 @@ final class RouteTableDriver extends Ec2Driver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.RouteTable table = attempt.parameters(Params.RouteTable.class);
-    String via = attempt.input(table.via());
+
     String subnet = attempt.input(table.subnet());
     return known(attempt, id)
         .flatMap(
             found ->
-                route(attempt, id, via, found)
+                Multi.createFrom()
+                    .iterable(routes(table).entrySet())
+                    .onItem()
+                    .transformToUniAndConcatenate(
+                        route ->
+                            route(attempt, found, route.getKey(), attempt.input(route.getValue())))
+                    .onItem()
+                    .ignoreAsUni()
                     .flatMap(done -> associate(attempt, id, subnet, found)))
         .map(done -> PartOutcome.ready(id, Map.of("subnet", subnet)));
   }
@@ -112,13 +121,21 @@ final class RouteTableDriver extends Ec2Driver {
                                 Category.NOT_FOUND, "Route table " + id + " is not listed")));
   }
 
-  private Uni<Void> route(PartTry attempt, String id, String via, RouteTable found) {
-    Optional<Route> present = defaultRoute(found);
-    if (present.map(RouteTableDriver::via).filter(via::equals).isPresent()) {
+  /** The keys of the targets' parts, by destination. */
+  private static Map<String, String> routes(Params.RouteTable table) {
+    Map<String, String> routes = new TreeMap<>(table.ipv6() == null ? Map.of() : table.ipv6());
+    routes.put(DEFAULT, table.via());
+    return routes;
+  }
+
+  private Uni<Void> route(PartTry attempt, RouteTable found, String destination, String via) {
+    String present = targets(found).get(destination);
+    if (via.equals(present)) {
       return Uni.createFrom().voidItem();
     }
-    boolean nat = via.startsWith("nat-");
-    if (present.isPresent()) {
+    String id = found.routeTableId();
+    boolean ipv6 = destination.contains(":");
+    if (present != null) {
       return calls
           .ec2(
               attempt.account(),
@@ -128,9 +145,11 @@ final class RouteTableDriver extends Ec2Driver {
                   ec2.replaceRoute(
                       r ->
                           r.routeTableId(id)
-                              .destinationCidrBlock(DEFAULT)
-                              .natGatewayId(nat ? via : null)
-                              .gatewayId(nat ? null : via)))
+                              .destinationCidrBlock(ipv6 ? null : destination)
+                              .destinationIpv6CidrBlock(ipv6 ? destination : null)
+                              .natGatewayId(ifKind("nat-", via))
+                              .gatewayId(ifKind("igw-", via))
+                              .egressOnlyInternetGatewayId(ifKind("eigw-", via))))
           .replaceWithVoid();
     }
     return LimitedCalls.unlessDone(
@@ -142,9 +161,15 @@ final class RouteTableDriver extends Ec2Driver {
                 ec2.createRoute(
                     r ->
                         r.routeTableId(id)
-                            .destinationCidrBlock(DEFAULT)
-                            .natGatewayId(nat ? via : null)
-                            .gatewayId(nat ? null : via))));
+                            .destinationCidrBlock(ipv6 ? null : destination)
+                            .destinationIpv6CidrBlock(ipv6 ? destination : null)
+                            .natGatewayId(ifKind("nat-", via))
+                            .gatewayId(ifKind("igw-", via))
+                            .egressOnlyInternetGatewayId(ifKind("eigw-", via)))));
+  }
+
+  private static String ifKind(String prefix, String id) {
+    return id.startsWith(prefix) ? id : null;
   }
 
   private Uni<Void> associate(PartTry attempt, String id, String subnet, RouteTable found) {
@@ -207,10 +232,9 @@ final class RouteTableDriver extends Ec2Driver {
             answer -> {
               Map<String, Sighting> found = new HashMap<>();
               for (RouteTable table : answer.routeTables()) {
-                String via = defaultRoute(table).map(RouteTableDriver::via).orElse("");
                 found.put(
                     table.routeTableId(),
-                    Sighting.of(table.routeTableId(), Presence.READY, Map.of("via", via)));
+                    Sighting.of(table.routeTableId(), Presence.READY, targets(table)));
               }
               return found;
             });
@@ -218,23 +242,35 @@ final class RouteTableDriver extends Ec2Driver {
 
   @Override
   protected Sighting judge(PartWatchRequest part, Sighting seen) {
-    String via = seen.attributes().get("via");
-    boolean right = part.inputs().containsValue(via);
-    return right
-        ? Sighting.of(seen.id(), seen.presence(), Map.of())
-        : Sighting.drift(
-            seen.id(), Map.of(), "The default route of " + seen.id() + " has another target");
+    return AwsCalls.applied(part, Params.RouteTable.class).stream()
+        .flatMap(table -> routes(table).entrySet().stream())
+        .filter(
+            route ->
+                !Objects.equals(
+                    seen.attributes().get(route.getKey()), part.inputs().get(route.getValue())))
+        .findFirst()
+        .map(
+            route ->
+                Sighting.drift(
+                    seen.id(),
+                    Map.of(),
+                    "The route of %s to %s has another target"
+                        .formatted(seen.id(), route.getKey())))
+        .orElseGet(() -> Sighting.of(seen.id(), seen.presence(), Map.of()));
   }
 
-  private static Optional<Route> defaultRoute(RouteTable table) {
-    return table.routes().stream()
-        .filter(route -> Objects.equals(route.destinationCidrBlock(), DEFAULT))
-        .findFirst();
+  /** The gateway of each destination; empty for a route to something else. */
+  private static Map<String, String> targets(RouteTable table) {
+    Map<String, String> targets = new HashMap<>();
+    for (Route route : table.routes()) {
+      targets.put(
+          firstOf(route.destinationCidrBlock(), route.destinationIpv6CidrBlock()),
+          firstOf(route.natGatewayId(), route.egressOnlyInternetGatewayId(), route.gatewayId()));
+    }
+    return targets;
   }
 
-  private static String via(Route route) {
-    return route.natGatewayId() != null
-        ? route.natGatewayId()
-        : Objects.requireNonNullElse(route.gatewayId(), "");
+  private static String firstOf(String... values) {
+    return Stream.of(values).filter(Objects::nonNull).findFirst().orElse("");
   }
 }

@@ -158,7 +158,8 @@ final class ScalingGroupStates {
         terminating || state.equals("shutting-down") || state.equals("terminated"),
         tag(instance, AwsTags.REVISION),
         tag(instance, AwsTags.VERSION),
-        addresses);
+        addresses,
+        InstanceDriver.ipv6(instance));
   }
 
   private static String tag(Instance instance, String key) {

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud;
 
+import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.provider.driver.PartTry;
@@ -7,10 +8,15 @@ import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.Sighting;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import software.amazon.awssdk.services.ec2.model.ModifySubnetAttributeRequest;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 
@@ -63,6 +69,7 @@ final class SubnetDriver extends Ec2Driver {
                     r ->
                         r.vpcId(attempt.input(PartKinds.KEY_VPC))
                             .cidrBlock(subnet.cidr())
+                            .ipv6CidrBlock(subnet.ipv6Cidr())
                             .availabilityZone(subnet.zone())
                             .tagSpecifications(AwsCalls.tags(ResourceType.SUBNET, subnet.tags()))))
         .map(answer -> answer.subnet().subnetId());
@@ -71,46 +78,58 @@ final class SubnetDriver extends Ec2Driver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.Subnet subnet = attempt.parameters(Params.Subnet.class);
-    Uni<Void> addresses =
-        subnet.isPublic() && subnet.existing() == null
-            ? calls
-                .ec2(
+    Map<String, String> attributes =
+        new HashMap<>(
+            Map.of(
+                "cidr",
+                subnet.cidr(),
+                "zone",
+                subnet.zone(),
+                "public",
+                Boolean.toString(subnet.isPublic())));
+    if (subnet.ipv6Cidr() != null) {
+      attributes.put(Ipv6.RANGE, subnet.ipv6Cidr());
+    }
+    return Multi.createFrom()
+        .iterable(settings(subnet))
+        .onItem()
+        .transformToUniAndConcatenate(
+            setting ->
+                calls.ec2(
                     attempt.account(),
                     AwsCalls.WRITE,
                     "ModifySubnetAttribute of " + id,
-                    ec2 ->
-                        ec2.modifySubnetAttribute(
-                            r -> r.subnetId(id).mapPublicIpOnLaunch(v -> v.value(true))))
-                .replaceWithVoid()
-            : Uni.createFrom().voidItem();
-    Uni<Void> names =
-        subnet.hostNames() == null || subnet.existing() != null
-            ? addresses
-            : addresses
-                .flatMap(
-                    done ->
-                        calls.ec2(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "ModifySubnetAttribute of " + id,
-                            ec2 ->
-                                ec2.modifySubnetAttribute(
-                                    r ->
-                                        r.subnetId(id)
-                                            .privateDnsHostnameTypeOnLaunch(subnet.hostNames()))))
-                .replaceWithVoid();
-    Map<String, String> attributes =
-        Map.of(
-            "cidr", subnet.cidr(),
-            "zone", subnet.zone(),
-            "public", Boolean.toString(subnet.isPublic()));
-    return names
+                    ec2 -> ec2.modifySubnetAttribute(r -> setting.accept(r.subnetId(id)))))
+        .onItem()
+        .ignoreAsUni()
         .flatMap(
             done ->
                 attempt.request().verb() == Verb.UPDATE
                     ? calls.tag(attempt.account(), id, List.of(), subnet.tags())
                     : Uni.createFrom().voidItem())
         .map(done -> PartOutcome.ready(id, attributes));
+  }
+
+  /** AWS takes one attribute in a call. */
+  private static List<Consumer<ModifySubnetAttributeRequest.Builder>> settings(
+      Params.Subnet subnet) {
+    List<Consumer<ModifySubnetAttributeRequest.Builder>> settings = new ArrayList<>();
+    if (subnet.existing() != null) {
+      return settings;
+    }
+    if (subnet.isPublic()) {
+      settings.add(r -> r.mapPublicIpOnLaunch(v -> v.value(true)));
+    }
+    if (subnet.hostNames() != null) {
+      settings.add(r -> r.privateDnsHostnameTypeOnLaunch(subnet.hostNames()));
+    }
+    if (subnet.ipv6Cidr() != null) {
+      settings.add(r -> r.assignIpv6AddressOnCreation(v -> v.value(true)));
+    }
+    if (subnet.dns64() != null) {
+      settings.add(r -> r.enableDns64(v -> v.value(true)));
+    }
+    return settings;
   }
 
   @Override

@@ -64,6 +64,7 @@ final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
                             .port(group.port())
                             .protocol(ProtocolEnum.TCP)
                             .targetType(TargetTypeEnum.INSTANCE)
+                            .ipAddressType(group.ipv6() == null ? null : "ipv6")
                             .vpcId(attempt.input(PartKinds.KEY_VPC))
                             .healthCheckEnabled(true)
                             .healthCheckProtocol(group.healthProtocol())

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud;
 
+import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -58,6 +59,7 @@ final class VpcDriver extends Ec2Driver {
                 ec2.createVpc(
                     r ->
                         r.cidrBlock(vpc.cidr())
+                            .amazonProvidedIpv6CidrBlock(vpc.ipv6())
                             .tagSpecifications(AwsCalls.tags(ResourceType.VPC, vpc.tags()))))
         .map(answer -> answer.vpc().vpcId());
   }
@@ -79,7 +81,40 @@ final class VpcDriver extends Ec2Driver {
                     ? closeDefaultGroup(account, id)
                     : nothing())
         .flatMap(done -> again ? calls.tag(account, id, List.of(), vpc.tags()) : nothing())
-        .map(done -> PartOutcome.ready(id, Map.of("cidr", vpc.cidr())));
+        .flatMap(
+            done ->
+                vpc.ipv6() == null
+                    ? Uni.createFrom().item(Map.of("cidr", vpc.cidr()))
+                    : awaitIpv6(account, id)
+                        .map(range -> Map.of("cidr", vpc.cidr(), Ipv6.RANGE, range)))
+        .map(attributes -> PartOutcome.ready(id, attributes));
+  }
+
+  /** AWS chooses the range a moment after it has made the VPC. */
+  private Uni<String> awaitIpv6(Account account, String id) {
+    return calls
+        .ec2(
+            account,
+            AwsCalls.READ,
+            "DescribeVpcs " + id,
+            ec2 -> ec2.describeVpcs(r -> r.filters(AwsCalls.filter("vpc-id", id))))
+        .map(
+            answer ->
+                answer.vpcs().stream()
+                    .findFirst()
+                    .flatMap(VpcDriver::ipv6Range)
+                    .orElseThrow(
+                        () ->
+                            AwsFailures.exception(
+                                Category.NOT_YET,
+                                "AWS has not given the VPC %s an IPv6 range yet".formatted(id))));
+  }
+
+  static Optional<String> ipv6Range(Vpc vpc) {
+    return vpc.ipv6CidrBlockAssociationSet().stream()
+        .filter(range -> range.ipv6CidrBlockState().stateAsString().equals("associated"))
+        .map(range -> range.ipv6CidrBlock())
+        .findFirst();
   }
 
   private static Uni<Void> nothing() {

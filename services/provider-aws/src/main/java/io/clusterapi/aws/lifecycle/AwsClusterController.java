@@ -70,7 +70,9 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
 
   @Override
   protected DesiredParts desired(AWSCluster object, ClusterDesired cluster, Parts parts) {
-    return new ClusterParts(object, cluster.getMeta().getName(), port(cluster), parts).desired();
+    return new ClusterParts(object, cluster.getMeta().getName(), port(cluster), parts)
+        .withPods(cluster.getPodCidrs())
+        .desired();
   }
 
   @Override

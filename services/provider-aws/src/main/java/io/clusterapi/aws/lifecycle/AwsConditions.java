@@ -11,6 +11,7 @@ final class AwsConditions {
   static final String VPC = "VpcReady";
   static final String SUBNETS = "SubnetsReady";
   static final String INTERNET_GATEWAY = "InternetGatewayReady";
+  static final String EGRESS_GATEWAY = "EgressOnlyInternetGatewayReady";
   static final String NAT_GATEWAYS = "NatGatewaysReady";
   static final String ROUTE_TABLES = "RouteTablesReady";
   static final String SECURITY_GROUPS = "ClusterSecurityGroupsReady";
@@ -24,6 +25,7 @@ final class AwsConditions {
           VPC,
           SUBNETS,
           INTERNET_GATEWAY,
+          EGRESS_GATEWAY,
           NAT_GATEWAYS,
           ROUTE_TABLES,
           SECURITY_GROUPS,

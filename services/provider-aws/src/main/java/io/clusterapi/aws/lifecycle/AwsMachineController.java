@@ -53,7 +53,9 @@ public final class AwsMachineController
   @Override
   protected Optional<String> refusal(
       AWSMachine object, AWSCluster cluster, ClusterSnapshot snapshot) {
-    return PrincipalUsage.refusal(cluster, snapshot).map(Refusal::message);
+    return PrincipalUsage.refusal(cluster, snapshot)
+        .map(Refusal::message)
+        .or(() -> UnsupportedIpv6.in(object.getSpec(), cluster.getSpec()));
   }
 
   @Override
@@ -122,6 +124,7 @@ public final class AwsMachineController
     List<MachineAddress> addresses = new ArrayList<>();
     address(addresses, "InternalDNS", instance.attribute("privateDns"));
     address(addresses, "InternalIP", instance.attribute("privateIp"));
+    address(addresses, "InternalIP", instance.attribute("ipv6"));
     address(addresses, "ExternalDNS", instance.attribute("publicDns"));
     address(addresses, "ExternalIP", instance.attribute("publicIp"));
     return addresses;

@@ -25,8 +25,10 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Keeps the Auto Scaling group of a MachinePool. */
 public final class AwsPoolController extends InfraPoolController<AWSMachinePool, AWSCluster> {
@@ -141,7 +143,9 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
         .setVersion(member.version())
         .setFailureDomain(member.zone())
         .setAddresses(
-            member.addresses().entrySet().stream()
+            Stream.concat(
+                    member.addresses().entrySet().stream(),
+                    Stream.ofNullable(member.ipv6()).map(ipv6 -> Map.entry("InternalIP", ipv6)))
                 .map(
                     address ->
                         Address.newBuilder()

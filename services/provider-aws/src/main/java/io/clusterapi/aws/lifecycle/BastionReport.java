@@ -33,6 +33,7 @@ final class BastionReport {
     bastion.availabilityZone = given(part, "zone");
     bastion.privateIp = given(part, "privateIp");
     bastion.publicIp = given(part, "publicIp");
+    bastion.ipv6Address = given(part, "ipv6");
     bastion.addresses = AwsMachineController.addresses(part);
     bastion.securityGroupIds =
         part.inputs().entrySet().stream()

@@ -1,6 +1,7 @@
 package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.aws.planning.ExistingNetwork;
+import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
@@ -60,6 +61,9 @@ final class ClusterReporting {
   }
 
   private boolean applies(ClusterStep step) {
+    if (step == ClusterStep.EGRESS_GATEWAY && !Ipv6.isEnabled(object.getSpec())) {
+      return false;
+    }
     if (step == ClusterStep.BUCKET) {
       return object.getSpec().s3Bucket != null;
     }

@@ -19,6 +19,12 @@ enum ClusterStep {
       "InternetGatewayFailed",
       "the internet gateway",
       PartKinds.INTERNET_GATEWAY),
+  EGRESS_GATEWAY(
+      AwsConditions.EGRESS_GATEWAY,
+      "Provisioning",
+      "EgressOnlyInternetGatewayFailed",
+      "the egress-only internet gateway",
+      PartKinds.EGRESS_GATEWAY),
   NAT_GATEWAYS(
       AwsConditions.NAT_GATEWAYS,
       "NatGatewaysCreationStarted",
@@ -87,6 +93,9 @@ enum ClusterStep {
 
   /** Whether the step concerns things that the owner of an existing network provides. */
   boolean ofNetworkOwner() {
-    return this == INTERNET_GATEWAY || this == NAT_GATEWAYS || this == ROUTE_TABLES;
+    return this == INTERNET_GATEWAY
+        || this == EGRESS_GATEWAY
+        || this == NAT_GATEWAYS
+        || this == ROUTE_TABLES;
   }
 }

@@ -1,6 +1,7 @@
 package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.aws.planning.ClusterParts;
+import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.LoadBalancerType;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
@@ -59,6 +60,12 @@ final class NetworkReport {
     vpc.cidrBlock =
         made.get().adopted() ? made.get().attribute("cidr") : ClusterParts.vpcCidr(object);
     parts.ready(PartKinds.KEY_GATEWAY).ifPresent(gateway -> vpc.internetGatewayId = gateway.id());
+    if (vpc.ipv6 != null) {
+      vpc.ipv6.cidrBlock = made.get().attribute(Ipv6.RANGE);
+      parts
+          .ready(PartKinds.KEY_EGRESS_GATEWAY)
+          .ifPresent(gateway -> vpc.ipv6.egressOnlyInternetGatewayId = gateway.id());
+    }
     writeSubnets(spec.network);
   }
 
@@ -86,6 +93,10 @@ final class NetworkReport {
             : cluster + "-subnet-" + (isPublic ? "public-" : "private-") + zone;
     subnet.resourceID = part.id();
     subnet.cidrBlock = part.attribute("cidr");
+    if (!part.attribute(Ipv6.RANGE).isEmpty()) {
+      subnet.ipv6CidrBlock = part.attribute(Ipv6.RANGE);
+      subnet.isIpv6 = true;
+    }
     subnet.availabilityZone = zone;
     subnet.isPublic = isPublic;
     subnet.routeTableId = parts.id(PartKinds.routeTable(isPublic, zone)).orElse(null);
@@ -149,6 +160,8 @@ final class NetworkReport {
     balancer.dnsName = part.attribute("dnsName");
     balancer.scheme = LoadBalancerType.internal(object) ? "internal" : "internet-facing";
     balancer.loadBalancerType = classic ? LoadBalancerType.CLASSIC : LoadBalancerType.NETWORK;
+    balancer.loadBalancerIPAddressType =
+        !classic && Ipv6.isEnabled(object.getSpec()) ? "dualstack" : null;
     balancer.subnetIds = inputs(part, "subnet-");
     balancer.securityGroupIds = inputs(part, PartKinds.group(""));
     balancer.availabilityZones = balancerZones();

@@ -42,7 +42,8 @@ final class Unsupported {
         .or(() -> loadBalancer(cluster, parts))
         .or(() -> exchanged(cluster, parts))
         .or(() -> rules(cluster, parts))
-        .or(() -> network(cluster, parts));
+        .or(() -> network(cluster, parts))
+        .or(() -> UnsupportedIpv6.in(cluster, parts));
   }
 
   private static Optional<Refusal> loadBalancer(AWSCluster cluster, Parts parts) {
@@ -96,11 +97,7 @@ final class Unsupported {
                 + " leave it out");
       }
     }
-    if ("ipv6".equals(lb.targetGroupIPType)) {
-      return refuse(
-          AwsConditions.LOAD_BALANCER,
-          "spec.controlPlaneLoadBalancer.targetGroupIPType: only ipv4 is supported, found ipv6");
-    }
+
     if (lb.additionalListeners != null && !lb.additionalListeners.isEmpty()) {
       return refuse(
           AwsConditions.LOAD_BALANCER,
@@ -145,11 +142,10 @@ final class Unsupported {
             "spec.network.subnets: wanted the subnets of the existing VPC %s to use, found none"
                 .formatted(vpc.id));
       }
-      if (vpc.ipv6 != null || vpc.ipamPool != null || vpc.secondaryCidrBlocks != null) {
+      if (vpc.ipamPool != null || vpc.secondaryCidrBlocks != null) {
         return refuse(
             AwsConditions.VPC,
-            "spec.network.vpc: ipv6, ipamPool and secondaryCidrBlocks are not supported: leave"
-                + " them out");
+            "spec.network.vpc: ipamPool and secondaryCidrBlocks are not supported: leave them out");
       }
       Optional<Refusal> extra =
           ExistingNetwork.isUsed(cluster, parts)
@@ -317,7 +313,7 @@ final class Unsupported {
     }
   }
 
-  private static Optional<Refusal> refuse(String condition, String message) {
+  static Optional<Refusal> refuse(String condition, String message) {
     return Optional.of(new Refusal(condition, REASON, message));
   }
 }

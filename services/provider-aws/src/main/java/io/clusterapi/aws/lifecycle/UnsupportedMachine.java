@@ -20,7 +20,7 @@ final class UnsupportedMachine {
     asked.put(
         "cpuOptions.nestedVirtualization enabled",
         spec.cpuOptions != null && "enabled".equals(spec.cpuOptions.nestedVirtualization));
-    asked.put("assignPrimaryIPv6", "enabled".equals(spec.assignPrimaryIPv6));
+
     asked.put(
         "securityGroupOverrides",
         spec.securityGroupOverrides != null && !spec.securityGroupOverrides.isEmpty());

@@ -61,7 +61,8 @@ final class BalancerParts {
                 number(check.thresholdCount, 2),
                 number(check.unhealthyThresholdCount, 6),
                 Boolean.TRUE.equals(declared.preserveClientIP),
-                tags.of(KEY_TARGET_GROUP, "apiserver", cluster + "-apiserver-target")))
+                tags.of(KEY_TARGET_GROUP, "apiserver", cluster + "-apiserver-target"),
+                Ipv6.targetsUseIt(object) ? true : null))
         .dependsOn(KEY_VPC)
         .watched();
   }
@@ -114,7 +115,8 @@ final class BalancerParts {
             Boolean.TRUE.equals(declared.crossZoneLoadBalancing),
             subnets,
             groups(group),
-            tags.of(KEY_LOAD_BALANCER, "apiserver", name())));
+            tags.of(KEY_LOAD_BALANCER, "apiserver", name()),
+            Ipv6.isEnabled(object.getSpec()) ? true : null));
   }
 
   private PartSpec classic(List<String> subnets, String group) {

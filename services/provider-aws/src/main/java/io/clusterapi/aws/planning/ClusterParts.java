@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The parts of one cluster's network: a VPC over up to three zones with a load balancer and, if
@@ -33,6 +34,7 @@ public final class ClusterParts {
   private final List<String> roles;
   private final BalancerParts balancer;
   private final List<PartSpec> specs = new ArrayList<>();
+  private boolean dns64;
 
   /**
    * @param cluster name of the Cluster
@@ -48,6 +50,12 @@ public final class ClusterParts {
         new AwsTags(cluster, object.getMetadata().getUid(), object.getSpec().additionalTags);
     this.roles = SecurityRules.roles(object);
     this.balancer = new BalancerParts(object, cluster, apiPort, tags);
+  }
+
+  /** Names the ranges of the Pods. Pods without IPv4 need DNS64 and NAT64 to reach IPv4 hosts. */
+  public ClusterParts withPods(List<String> ranges) {
+    dns64 = Ipv6.isEnabled(object.getSpec()) && Ipv6.isOnlyFamily(ranges);
+    return this;
   }
 
   public DesiredParts desired() {
@@ -67,7 +75,9 @@ public final class ClusterParts {
     specs.add(PartSpec.of(KEY_ZONES, PartKinds.ZONES, new Params.Zones(limit)).lookedUp());
     String cidr = vpcCidr(object);
     boolean closed = vpc != null && Boolean.TRUE.equals(vpc.emptyRoutesDefaultVPCSecurityGroup);
-    Params.Vpc wanted = new Params.Vpc(cidr, vpcTags(vpc), closed ? true : null);
+    boolean ipv6 = Ipv6.isEnabled(object.getSpec());
+    Params.Vpc wanted =
+        new Params.Vpc(cidr, vpcTags(vpc), closed ? true : null, ipv6 ? true : null);
     PartSpec network = PartSpec.of(KEY_VPC, PartKinds.VPC, wanted).watched();
     // AWS does not delete a VPC in use. So if an existing one is not found, the credentials belong
     // to another account, and the provider must not make a second network there.
@@ -83,13 +93,16 @@ public final class ClusterParts {
     for (String role : roles) {
       securityGroup(role);
     }
+    if (ipv6) {
+      specs.add(egressGateway());
+    }
     Optional<PartState> zones = known.ready(KEY_ZONES);
-    if (zones.isEmpty()) {
+    if (zones.isEmpty() || (ipv6 && ipv6Range().isEmpty())) {
       return DesiredParts.soFar(specs);
     }
     List<String> names = List.of(zones.get().attribute("zones").split(","));
     network(Cidr.parse(cidr), names);
-    SecurityRules rules = new SecurityRules(object, apiPort, cidr, natIps(known));
+    SecurityRules rules = new SecurityRules(object, apiPort, ranges(cidr), natIps(known));
     roles.forEach(role -> rules(role, rules, rules.needsNatIps(role) ? names : List.of()));
     specs.addAll(
         balancer.inSubnets(
@@ -113,7 +126,7 @@ public final class ClusterParts {
     List<PartSpec> subnets = ExistingNetwork.subnets(vpc.get());
     specs.addAll(subnets);
     SecurityRules rules =
-        new SecurityRules(object, apiPort, vpc.get().attribute("cidr"), List.of());
+        new SecurityRules(object, apiPort, ranges(vpc.get().attribute("cidr")), List.of());
     roles.forEach(role -> rules(role, rules, List.of()));
     specs.addAll(
         balancer.inSubnets(ExistingNetwork.balancerSubnets(vpc.get(), !isPublic()), false));
@@ -123,6 +136,29 @@ public final class ClusterParts {
             .filter(key -> key.startsWith(PartKinds.subnet(true, "")))
             .findFirst()
             .orElse(""));
+  }
+
+  /** Lets machines in private subnets open IPv6 connections, and lets nobody in. */
+  private PartSpec egressGateway() {
+    String key = PartKinds.KEY_EGRESS_GATEWAY;
+    return PartSpec.of(
+            key,
+            PartKinds.EGRESS_GATEWAY,
+            new Params.InternetGateway(tags.of(key, "common", cluster + "-eigw")))
+        .dependsOn(KEY_VPC)
+        .watched();
+  }
+
+  /** Empty without IPv6, and until AWS has chosen the range. */
+  private Optional<String> ipv6Range() {
+    return known
+        .part(KEY_VPC)
+        .map(vpc -> vpc.attribute(Ipv6.RANGE))
+        .filter(range -> !range.isEmpty());
+  }
+
+  private List<String> ranges(String ipv4) {
+    return Stream.concat(Stream.of(ipv4), ipv6Range().stream()).toList();
   }
 
   private DesiredParts withBastion(String subnet) {
@@ -168,8 +204,8 @@ public final class ClusterParts {
     List<Cidr> publics = blocks.get(0).split(zones.size());
     for (int i = 0; i < zones.size(); i++) {
       String zone = zones.get(i);
-      subnet(zone, publics.get(i), true);
-      subnet(zone, blocks.get(i + 1), false);
+      subnet(zone, publics.get(i), 2 * i, true);
+      subnet(zone, blocks.get(i + 1), 2 * i + 1, false);
       String address = PartKinds.address(zone);
       specs.add(
           PartSpec.of(
@@ -191,7 +227,7 @@ public final class ClusterParts {
     }
   }
 
-  private void subnet(String zone, Cidr cidr, boolean isPublic) {
+  private void subnet(String zone, Cidr cidr, int number, boolean isPublic) {
     String key = PartKinds.subnet(isPublic, zone);
     String role = isPublic ? "public" : "private";
     Map<String, String> forKubernetes = new HashMap<>(tags.kubernetesCluster());
@@ -202,7 +238,15 @@ public final class ClusterParts {
         PartSpec.of(
                 key,
                 PartKinds.SUBNET,
-                new Params.Subnet(cidr.toString(), zone, isPublic, all, null, hostNames()))
+                new Params.Subnet(
+                    cidr.toString(),
+                    zone,
+                    isPublic,
+                    all,
+                    null,
+                    hostNames(),
+                    ipv6Range().map(range -> Ipv6.subnet(range, number)).orElse(null),
+                    dns64 && !isPublic ? true : null))
             .dependsOn(KEY_VPC)
             .watched());
   }
@@ -218,12 +262,21 @@ public final class ClusterParts {
     String key = PartKinds.routeTable(isPublic, zone);
     String subnet = PartKinds.subnet(isPublic, zone);
     String name = cluster + "-rt-" + (isPublic ? "public-" : "private-") + zone;
+    Map<String, String> ipv6 = new TreeMap<>();
+    if (ipv6Range().isPresent()) {
+      ipv6.put(Ipv6.ANYWHERE, isPublic ? via : PartKinds.KEY_EGRESS_GATEWAY);
+    }
+    if (dns64 && !isPublic) {
+      ipv6.put(Ipv6.NAT64, via);
+    }
     specs.add(
         PartSpec.of(
                 key,
                 PartKinds.ROUTE_TABLE,
-                new Params.RouteTable(subnet, via, tags.of(key, "common", name)))
+                new Params.RouteTable(
+                    subnet, via, tags.of(key, "common", name), ipv6.isEmpty() ? null : ipv6))
             .dependsOn(KEY_VPC, subnet, via)
+            .dependsOn(ipv6.values().toArray(String[]::new))
             .watched());
   }
 

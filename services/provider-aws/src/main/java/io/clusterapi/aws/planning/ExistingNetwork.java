@@ -55,7 +55,10 @@ public final class ExistingNetwork {
     return PartSpec.of(
             KEY_VPC,
             PartKinds.VPC,
-            new Params.ExistingVpc(vpcId(object).orElse(""), subnetIds(object)))
+            new Params.ExistingVpc(
+                vpcId(object).orElse(""),
+                subnetIds(object),
+                Ipv6.isEnabled(object.getSpec()) ? true : null))
         .lookedUp();
   }
 
@@ -69,12 +72,16 @@ public final class ExistingNetwork {
         .dependsOn(KEY_VPC, PartKinds.group(SecurityRules.LB));
   }
 
-  /** Encodes a subnet as an entry of the attribute {@code subnets} of the VPC's part. */
+  /**
+   * Encodes a subnet as an entry of the attribute {@code subnets} of the VPC's part.
+   *
+   * @param cidr its IPv4 range, and after a space its IPv6 range if the cluster uses that
+   */
   public static String describe(String id, String zone, boolean isPublic, String cidr) {
     return String.join(" ", id, zone, isPublic ? "public" : "private", cidr);
   }
 
-  private record Subnet(String id, String zone, boolean isPublic, String cidr) {
+  private record Subnet(String id, String zone, boolean isPublic, String cidr, String ipv6Cidr) {
     String key() {
       return PartKinds.subnet(isPublic, zone);
     }
@@ -84,8 +91,15 @@ public final class ExistingNetwork {
   private static List<Subnet> found(PartState vpc) {
     return Stream.of(vpc.attribute("subnets").split(","))
         .map(entry -> entry.split(" "))
-        .filter(words -> words.length == 4)
-        .map(words -> new Subnet(words[0], words[1], words[2].equals("public"), words[3]))
+        .filter(words -> words.length >= 4)
+        .map(
+            words ->
+                new Subnet(
+                    words[0],
+                    words[1],
+                    words[2].equals("public"),
+                    words[3],
+                    words.length > 4 ? words[4] : null))
         .toList();
   }
 
@@ -102,7 +116,14 @@ public final class ExistingNetwork {
                   number == 1 ? subnet.key() : subnet.key() + "-" + number,
                   PartKinds.SUBNET,
                   new Params.Subnet(
-                      subnet.cidr(), subnet.zone(), subnet.isPublic(), Map.of(), subnet.id(), null))
+                      subnet.cidr(),
+                      subnet.zone(),
+                      subnet.isPublic(),
+                      Map.of(),
+                      subnet.id(),
+                      null,
+                      subnet.ipv6Cidr(),
+                      null))
               .dependsOn(KEY_VPC)
               .lookedUp());
     }

@@ -4,6 +4,7 @@ import io.clusterapi.aws.planning.Params.Launch;
 import io.clusterapi.aws.planning.Params.Placement;
 import io.clusterapi.aws.planning.Params.PrivateName;
 import io.clusterapi.aws.planning.Params.Reservation;
+import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import io.clusterapi.model.infrastructure.aws.PrivateDNSName;
 
@@ -14,14 +15,15 @@ final class LaunchOptions {
   private LaunchOptions() {}
 
   /** Null when no option is set, so that parameters stored by older versions stay equal. */
-  static Launch of(AWSMachineSpec spec) {
+  static Launch of(AWSMachineSpec spec, AWSClusterSpec cluster) {
     Launch launch =
         new Launch(
             placement(spec),
             reservation(spec),
             privateName(spec.privateDnsName),
-            spec.cpuOptions == null ? null : given(spec.cpuOptions.confidentialCompute));
-    return launch.equals(new Launch(null, null, null, null)) ? null : launch;
+            spec.cpuOptions == null ? null : given(spec.cpuOptions.confidentialCompute),
+            Ipv6.isEnabled(cluster) && !"disabled".equals(spec.assignPrimaryIPv6) ? true : null);
+    return launch.equals(new Launch(null, null, null, null, null)) ? null : launch;
   }
 
   private static Placement placement(AWSMachineSpec spec) {

@@ -17,7 +17,7 @@ public final class LoadBalancerType {
   }
 
   /** The declared load balancer; one without values when none is declared. */
-  static AWSLoadBalancerSpec declared(AWSCluster cluster) {
+  public static AWSLoadBalancerSpec declared(AWSCluster cluster) {
     AWSLoadBalancerSpec balancer = cluster.getSpec().controlPlaneLoadBalancer;
     return balancer == null ? new AWSLoadBalancerSpec() : balancer;
   }

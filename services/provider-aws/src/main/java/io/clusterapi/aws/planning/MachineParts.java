@@ -200,7 +200,7 @@ public final class MachineParts {
             tags.of(KEY_INSTANCE, role(), machine.getMetadata().getName(), own),
             spot(),
             null,
-            LaunchOptions.of(spec),
+            LaunchOptions.of(spec, cluster.getSpec()),
             search(),
             spec.ignition);
     return PartSpec.of(KEY_INSTANCE, PartKinds.INSTANCE, parameters);

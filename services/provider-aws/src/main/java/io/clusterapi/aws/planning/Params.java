@@ -12,19 +12,24 @@ public final class Params {
 
   /**
    * @param closedDefaultGroup whether the VPC's default security group is emptied; null for no
+   * @param ipv6 whether it gets an IPv6 range of AWS; null for no
    */
-  public record Vpc(String cidr, Map<String, String> tags, Boolean closedDefaultGroup) {}
+  public record Vpc(
+      String cidr, Map<String, String> tags, Boolean closedDefaultGroup, Boolean ipv6) {}
 
   /**
    * @param id of an existing VPC
    * @param subnets identifiers of the subnets to use
+   * @param ipv6 whether the cluster uses their IPv6 ranges; null for no
    */
-  public record ExistingVpc(String id, List<String> subnets) {}
+  public record ExistingVpc(String id, List<String> subnets, Boolean ipv6) {}
 
   /**
    * @param existing identifier of an existing subnet; null to make one
    * @param hostNames the naming of its instances, ip-name or resource-name; null for AWS' own
    *     default
+   * @param ipv6Cidr null for none
+   * @param dns64 whether DNS gives IPv4 hosts an IPv6 address; null for no
    */
   public record Subnet(
       String cidr,
@@ -32,7 +37,9 @@ public final class Params {
       boolean isPublic,
       Map<String, String> tags,
       String existing,
-      String hostNames) {}
+      String hostNames,
+      String ipv6Cidr,
+      Boolean dns64) {}
 
   public record InternetGateway(Map<String, String> tags) {}
 
@@ -47,8 +54,10 @@ public final class Params {
   /**
    * @param subnet key of the subnet's part
    * @param via key of the default route's target
+   * @param ipv6 keys of the targets of IPv6 routes, by destination; null for none
    */
-  public record RouteTable(String subnet, String via, Map<String, String> tags) {}
+  public record RouteTable(
+      String subnet, String via, Map<String, String> tags, Map<String, String> ipv6) {}
 
   /**
    * @param existing identifier of an existing group; null to make one
@@ -78,6 +87,7 @@ public final class Params {
   /**
    * @param subnets keys of the subnets' parts
    * @param groups keys of the security groups' parts, or identifiers of groups
+   * @param dualStack whether it has IPv6 addresses too; null for no
    */
   public record LoadBalancer(
       String name,
@@ -85,7 +95,8 @@ public final class Params {
       boolean crossZone,
       List<String> subnets,
       List<String> groups,
-      Map<String, String> tags) {}
+      Map<String, String> tags,
+      Boolean dualStack) {}
 
   /**
    * @param port of the load balancer and of the API servers
@@ -111,6 +122,7 @@ public final class Params {
   /**
    * @param healthProtocol TCP, HTTP or HTTPS
    * @param healthPath empty with TCP
+   * @param ipv6 whether the targets are reached by IPv6; null for no
    */
   public record TargetGroup(
       String name,
@@ -122,7 +134,8 @@ public final class Params {
       int healthy,
       int unhealthy,
       boolean preserveClientIp,
-      Map<String, String> tags) {}
+      Map<String, String> tags,
+      Boolean ipv6) {}
 
   public record Listener(int port, Map<String, String> tags) {}
 
@@ -233,12 +246,14 @@ public final class Params {
    * Placement and launch options of an instance; null stands for AWS' default.
    *
    * @param confidentialCompute Disabled, or the kind of memory encryption
+   * @param primaryIpv6 whether it gets an IPv6 address that never changes
    */
   public record Launch(
       Placement placement,
       Reservation reservation,
       PrivateName privateName,
-      String confidentialCompute) {}
+      String confidentialCompute,
+      Boolean primaryIpv6) {}
 
   /**
    * @param group name of a placement group

@@ -6,6 +6,7 @@ public final class PartKinds {
   public static final String VPC = "aws/vpc";
   public static final String SUBNET = "aws/subnet";
   public static final String INTERNET_GATEWAY = "aws/internet-gateway";
+  public static final String EGRESS_GATEWAY = "aws/egress-only-gateway";
   public static final String ELASTIC_IP = "aws/elastic-ip";
   public static final String NAT_GATEWAY = "aws/nat-gateway";
   public static final String ROUTE_TABLE = "aws/route-table";
@@ -32,6 +33,7 @@ public final class PartKinds {
   public static final String KEY_ZONES = "zones";
   public static final String KEY_VPC = "vpc";
   public static final String KEY_GATEWAY = "internet-gateway";
+  public static final String KEY_EGRESS_GATEWAY = "egress-only-gateway";
   public static final String KEY_SERVICES = "services";
   public static final String KEY_LOAD_BALANCER = "load-balancer";
   public static final String KEY_TARGET_GROUP = "target-group";

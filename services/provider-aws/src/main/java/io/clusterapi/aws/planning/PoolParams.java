@@ -37,6 +37,7 @@ public final class PoolParams {
    * user sets it.
    *
    * @param image key of the image's part
+   * @param primaryIpv6 whether instances get an IPv6 address that never changes; null for no
    */
   public record Settings(
       String image,
@@ -48,7 +49,8 @@ public final class PoolParams {
       Params.Disk rootDisk,
       List<Params.Disk> disks,
       Params.Spot spot,
-      Params.PrivateName privateName) {}
+      Params.PrivateName privateName,
+      Boolean primaryIpv6) {}
 
   /**
    * @param autoscaled whether the capacity applies only to a new group
@@ -78,6 +80,7 @@ public final class PoolParams {
    * @param state EC2's word for it
    * @param terminating whether the group is ending it
    * @param addresses by type of address
+   * @param ipv6 its IPv6 address; null for none
    */
   public record Member(
       String id,
@@ -86,7 +89,8 @@ public final class PoolParams {
       boolean terminating,
       String revision,
       String version,
-      Map<String, String> addresses) {}
+      Map<String, String> addresses,
+      String ipv6) {}
 
   /** Reads stored parameters or an attribute; empty if the text is empty. */
   public static <T> Optional<T> read(String json, Class<T> type) {

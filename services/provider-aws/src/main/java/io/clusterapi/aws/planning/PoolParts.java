@@ -109,7 +109,8 @@ public final class PoolParts {
             declared.spotMarketOptions == null
                 ? null
                 : new Params.Spot(declared.spotMarketOptions.maxPrice),
-            LaunchOptions.privateName(declared.privateDnsName));
+            LaunchOptions.privateName(declared.privateDnsName),
+            Ipv6.isEnabled(cluster) ? true : null);
     PoolLaunch launch = request.getLaunch();
     String revision = hash(settings, launch.getBootstrapRevision());
     Map<String, String> instanceTags = tags.of("", ROLE, name, tags.kubernetesCluster());

@@ -16,20 +16,24 @@ public final class SecurityRules {
   static final String NODE = "node";
   static final String BASTION = "bastion";
 
-  private static final List<String> ANYWHERE = List.of("0.0.0.0/0");
-
   private final AWSCluster cluster;
   private final NetworkSpec network;
   private final int apiPort;
-  private final String vpcCidr;
+  private final List<String> vpcRanges;
+  private final List<String> anywhere;
   private final List<String> natIps;
 
-  SecurityRules(AWSCluster cluster, int apiPort, String vpcCidr, List<String> natIps) {
+  /**
+   * @param vpcRanges the IPv4 range of the VPC, then its IPv6 range if the cluster uses that
+   */
+  SecurityRules(AWSCluster cluster, int apiPort, List<String> vpcRanges, List<String> natIps) {
     this.cluster = cluster;
     this.network =
         cluster.getSpec().network == null ? new NetworkSpec() : cluster.getSpec().network;
     this.apiPort = apiPort;
-    this.vpcCidr = vpcCidr;
+    this.vpcRanges = vpcRanges;
+    this.anywhere =
+        vpcRanges.size() > 1 ? List.of("0.0.0.0/0", Ipv6.ANYWHERE) : List.of("0.0.0.0/0");
     this.natIps = natIps;
   }
 
@@ -78,7 +82,7 @@ public final class SecurityRules {
     List<String> from = cluster.getSpec().bastion.allowedCIDRBlocks;
     return Boolean.TRUE.equals(cluster.getSpec().bastion.disableIngressRules)
         ? List.of()
-        : List.of(from("SSH", 22, 22, from == null || from.isEmpty() ? ANYWHERE : from));
+        : List.of(from("SSH", 22, 22, from == null || from.isEmpty() ? anywhere : from));
   }
 
   private List<Rule> ssh() {
@@ -88,14 +92,18 @@ public final class SecurityRules {
   private List<Rule> apiLoadBalancer() {
     List<IngressRule> own = LoadBalancerType.declared(cluster).ingressRules;
     if (own == null || own.isEmpty()) {
-      return List.of(from("Kubernetes API", apiPort, apiPort, ANYWHERE));
+      return List.of(from("Kubernetes API", apiPort, apiPort, anywhere));
     }
     List<Rule> rules = new ArrayList<>();
     if (LoadBalancerType.internal(cluster)) {
-      rules.add(from("Kubernetes API from the VPC", apiPort, apiPort, List.of(vpcCidr)));
+      rules.add(from("Kubernetes API from the VPC", apiPort, apiPort, vpcRanges));
     } else if (!natIps.isEmpty()) {
       // Nodes in private subnets reach the public address of the load balancer through the NATs.
       rules.add(from("Kubernetes API from the NAT gateways", apiPort, apiPort, nats()));
+    }
+    if (!LoadBalancerType.internal(cluster) && vpcRanges.size() > 1) {
+      // Nothing translates IPv6 addresses: nodes come with their own.
+      rules.add(from("Kubernetes API from the VPC", apiPort, apiPort, vpcRanges.subList(1, 2)));
     }
     own.forEach(rule -> rules.add(declared(rule)));
     return rules;
@@ -111,8 +119,7 @@ public final class SecurityRules {
       return List.of();
     }
     boolean clientIps = Boolean.TRUE.equals(LoadBalancerType.declared(cluster).preserveClientIP);
-    return List.of(
-        from("Kubernetes API", apiPort, apiPort, clientIps ? ANYWHERE : List.of(vpcCidr)));
+    return List.of(from("Kubernetes API", apiPort, apiPort, clientIps ? anywhere : vpcRanges));
   }
 
   private List<Rule> controlPlane() {
@@ -130,7 +137,7 @@ public final class SecurityRules {
     List<String> from =
         network.nodePortIngressRuleCidrBlocks == null
                 || network.nodePortIngressRuleCidrBlocks.isEmpty()
-            ? ANYWHERE
+            ? anywhere
             : network.nodePortIngressRuleCidrBlocks;
     List<Rule> rules = new ArrayList<>();
     rules.add(from("Node Port Services", 30000, 32767, from));

@@ -133,7 +133,7 @@ public class NetworkSpec {
   }
 
   public static class IPv6 {
-    @JsonPropertyDescription("IPv4 range in CIDR notation.")
+    @JsonPropertyDescription("IPv6 range in CIDR notation.")
     public String cidrBlock;
 
     @JsonPropertyDescription("Pool with your own addresses.")

@@ -1,0 +1,26 @@
+package io.clusterapi.aws;
+
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.NetworkSpec;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+
+/** AWS with a dual-stack network. */
+final class AwsIpv6Fixture extends AwsFixture {
+  static AWSCluster dualStack() {
+    AWSCluster cluster = oneZone();
+    cluster.getSpec().network.vpc.ipv6 = new NetworkSpec.IPv6();
+    return cluster;
+  }
+
+  @Override
+  public List<HasMetadata> declared() {
+    return List.of(dualStack(), template());
+  }
+
+  @Override
+  public List<String> renewableParts() {
+    return List.of(PartKinds.KEY_EGRESS_GATEWAY, PartKinds.routeTable(false, ZONE));
+  }
+}
