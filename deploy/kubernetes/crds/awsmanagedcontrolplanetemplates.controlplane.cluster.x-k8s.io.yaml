@@ -638,7 +638,7 @@ spec:
                                   description: "IPv6 settings. If set, the network is dual stack."
                                   properties:
                                     cidrBlock:
-                                      description: IPv4 range in CIDR notation.
+                                      description: IPv6 range in CIDR notation.
                                       type: string
                                     egressOnlyInternetGatewayId:
                                       description: ID of the egress-only internet gateway.

@@ -450,7 +450,7 @@ spec:
                       type: integer
                   type: object
                 extendedLocation:
-                  description: Edge zone of the region.
+                  description: Edge zone of the region. Immutable.
                   properties:
                     name:
                       description: Name of the edge zone.
@@ -532,7 +532,7 @@ spec:
                       description: Load balancer of the API server. Default public.
                       properties:
                         availabilityZones:
-                          description: Zones of an internal load balancer. Immutable.
+                          description: "Zones of a private address, or of an outbound load balancer's addresses. Immutable."
                           items:
                             type: string
                           type: array
@@ -540,7 +540,7 @@ spec:
                           description: Pool of machines behind the load balancer.
                           properties:
                             name:
-                              description: Name. Default the load balancer's with -backendPool.
+                              description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
                               type: string
                           type: object
                         frontendIPs:
@@ -588,7 +588,7 @@ spec:
                             - name
                           x-kubernetes-list-type: map
                         frontendIPsCount:
-                          description: Number of addresses of an outbound load balancer.
+                          description: Number of addresses of an outbound load balancer. It can only grow.
                           format: int32
                           type: integer
                         id:
@@ -612,7 +612,7 @@ spec:
                       description: Load balancer for outbound traffic of a private control plane.
                       properties:
                         availabilityZones:
-                          description: Zones of an internal load balancer. Immutable.
+                          description: "Zones of a private address, or of an outbound load balancer's addresses. Immutable."
                           items:
                             type: string
                           type: array
@@ -620,7 +620,7 @@ spec:
                           description: Pool of machines behind the load balancer.
                           properties:
                             name:
-                              description: Name. Default the load balancer's with -backendPool.
+                              description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
                               type: string
                           type: object
                         frontendIPs:
@@ -668,7 +668,7 @@ spec:
                             - name
                           x-kubernetes-list-type: map
                         frontendIPsCount:
-                          description: Number of addresses of an outbound load balancer.
+                          description: Number of addresses of an outbound load balancer. It can only grow.
                           format: int32
                           type: integer
                         id:
@@ -689,10 +689,10 @@ spec:
                           type: string
                       type: object
                     nodeOutboundLB:
-                      description: Load balancer for outbound traffic of nodes.
+                      description: Load balancer for outbound traffic of nodes without NAT gateway. Default with IPv6.
                       properties:
                         availabilityZones:
-                          description: Zones of an internal load balancer. Immutable.
+                          description: "Zones of a private address, or of an outbound load balancer's addresses. Immutable."
                           items:
                             type: string
                           type: array
@@ -700,7 +700,7 @@ spec:
                           description: Pool of machines behind the load balancer.
                           properties:
                             name:
-                              description: Name. Default the load balancer's with -backendPool.
+                              description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
                               type: string
                           type: object
                         frontendIPs:
@@ -748,7 +748,7 @@ spec:
                             - name
                           x-kubernetes-list-type: map
                         frontendIPsCount:
-                          description: Number of addresses of an outbound load balancer.
+                          description: Number of addresses of an outbound load balancer. It can only grow.
                           format: int32
                           type: integer
                         id:
@@ -775,7 +775,7 @@ spec:
                         - None
                       type: string
                     privateDNSZoneName:
-                      description: Name of the private DNS zone of an internal API server. Immutable.
+                      description: Name of the private DNS zone of an internal API server. Default the Cluster's with .capz.io. Immutable.
                       type: string
                     privateDNSZoneResourceGroup:
                       description: Resource group of the private DNS zone. Immutable.

@@ -443,7 +443,7 @@ spec:
                               type: integer
                           type: object
                         extendedLocation:
-                          description: Edge zone of the region.
+                          description: Edge zone of the region. Immutable.
                           properties:
                             name:
                               description: Name of the edge zone.
@@ -525,7 +525,7 @@ spec:
                               description: Load balancer of the API server. Default public.
                               properties:
                                 availabilityZones:
-                                  description: Zones of an internal load balancer. Immutable.
+                                  description: "Zones of a private address, or of an outbound load balancer's addresses. Immutable."
                                   items:
                                     type: string
                                   type: array
@@ -533,7 +533,7 @@ spec:
                                   description: Pool of machines behind the load balancer.
                                   properties:
                                     name:
-                                      description: Name. Default the load balancer's with -backendPool.
+                                      description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
                                       type: string
                                   type: object
                                 frontendIPs:
@@ -581,7 +581,7 @@ spec:
                                     - name
                                   x-kubernetes-list-type: map
                                 frontendIPsCount:
-                                  description: Number of addresses of an outbound load balancer.
+                                  description: Number of addresses of an outbound load balancer. It can only grow.
                                   format: int32
                                   type: integer
                                 id:
@@ -605,7 +605,7 @@ spec:
                               description: Load balancer for outbound traffic of a private control plane.
                               properties:
                                 availabilityZones:
-                                  description: Zones of an internal load balancer. Immutable.
+                                  description: "Zones of a private address, or of an outbound load balancer's addresses. Immutable."
                                   items:
                                     type: string
                                   type: array
@@ -613,7 +613,7 @@ spec:
                                   description: Pool of machines behind the load balancer.
                                   properties:
                                     name:
-                                      description: Name. Default the load balancer's with -backendPool.
+                                      description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
                                       type: string
                                   type: object
                                 frontendIPs:
@@ -661,7 +661,7 @@ spec:
                                     - name
                                   x-kubernetes-list-type: map
                                 frontendIPsCount:
-                                  description: Number of addresses of an outbound load balancer.
+                                  description: Number of addresses of an outbound load balancer. It can only grow.
                                   format: int32
                                   type: integer
                                 id:
@@ -682,10 +682,10 @@ spec:
                                   type: string
                               type: object
                             nodeOutboundLB:
-                              description: Load balancer for outbound traffic of nodes.
+                              description: Load balancer for outbound traffic of nodes without NAT gateway. Default with IPv6.
                               properties:
                                 availabilityZones:
-                                  description: Zones of an internal load balancer. Immutable.
+                                  description: "Zones of a private address, or of an outbound load balancer's addresses. Immutable."
                                   items:
                                     type: string
                                   type: array
@@ -693,7 +693,7 @@ spec:
                                   description: Pool of machines behind the load balancer.
                                   properties:
                                     name:
-                                      description: Name. Default the load balancer's with -backendPool.
+                                      description: Name. Default the load balancer's with -backendPool or -outboundBackendPool.
                                       type: string
                                   type: object
                                 frontendIPs:
@@ -741,7 +741,7 @@ spec:
                                     - name
                                   x-kubernetes-list-type: map
                                 frontendIPsCount:
-                                  description: Number of addresses of an outbound load balancer.
+                                  description: Number of addresses of an outbound load balancer. It can only grow.
                                   format: int32
                                   type: integer
                                 id:
@@ -768,7 +768,7 @@ spec:
                                 - None
                               type: string
                             privateDNSZoneName:
-                              description: Name of the private DNS zone of an internal API server. Immutable.
+                              description: Name of the private DNS zone of an internal API server. Default the Cluster's with .capz.io. Immutable.
                               type: string
                             privateDNSZoneResourceGroup:
                               description: Resource group of the private DNS zone. Immutable.

@@ -93,16 +93,13 @@ public final class Simulator implements AutoCloseable {
     MaasCloud maas =
         new MaasCloud(
             world, faults, settings.maas(), scheduler, settings.loadBalancerAddresses(), machines);
+    AzureCloud azure =
+        new AzureCloud(
+            world, faults, settings.azure(), scheduler, settings.loadBalancerAddresses(), machines);
     List<SimulatedCloud> clouds =
         List.of(
             maas,
-            new AzureCloud(
-                world,
-                faults,
-                settings.azure(),
-                scheduler,
-                settings.loadBalancerAddresses(),
-                machines),
+            azure,
             new AwsCloud(
                 world,
                 faults,
@@ -113,7 +110,7 @@ public final class Simulator implements AutoCloseable {
             new VSphereCloud(world, faults, settings.vsphere(), scheduler, machines));
     endpoints = new CombinedEndpoints(clouds.stream().map(SimulatedCloud::endpoints).toList());
     clouds.forEach(SimulatedCloud::resume);
-    names = names(settings, maas);
+    names = names(settings, maas, azure);
     kubeadm =
         kubernetes.create(vertx, data.resolve("workload"), endpoints, machines, ledger, clock);
     machines.connect(kubeadm);
@@ -193,9 +190,9 @@ public final class Simulator implements AutoCloseable {
     return executor;
   }
 
-  private MaasCloud.Dns names(SimulatorSettings settings, MaasCloud maas) {
+  private MaasCloud.Dns names(SimulatorSettings settings, MaasCloud maas, AzureCloud azure) {
     try {
-      return maas.serveNames(vertx.nettyEventLoopGroup(), boots, settings.host());
+      return maas.serveNames(vertx.nettyEventLoopGroup(), boots, settings.host(), azure.names());
     } catch (IllegalStateException e) {
       close();
       throw e;

@@ -53,6 +53,11 @@ public final class TestCluster {
     return name;
   }
 
+  /** The address of the simulator's DNS server. */
+  String nameServer() {
+    return stack.local().options().simulatedDns();
+  }
+
   public String namespace() {
     return namespace;
   }

@@ -4,6 +4,9 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,8 +23,12 @@ public final class WorkloadCluster {
 
   /** A client with the kubeconfig of the cluster's Secret. */
   public static KubernetesClient client(TestCluster cluster) {
+    return client(cluster, new VertxHttpClientFactory());
+  }
+
+  private static KubernetesClient client(TestCluster cluster, VertxHttpClientFactory http) {
     return new KubernetesClientBuilder()
-        .withHttpClientFactory(new VertxHttpClientFactory())
+        .withHttpClientFactory(http)
         .withConfig(Config.fromKubeconfig(cluster.kubeconfig()))
         .build();
   }
@@ -36,10 +43,21 @@ public final class WorkloadCluster {
 
   /** Upstream's templates for Azure leave the cloud's controllers to their users. */
   public static void installAzureControllers(TestCluster cluster) throws IOException {
-    try (KubernetesClient client = client(cluster);
+    // Only the simulator's DNS knows the name of a private API server.
+    Vertx vertx =
+        Vertx.vertx(
+            new VertxOptions()
+                .setEventLoopPoolSize(1)
+                .setAddressResolverOptions(
+                    new AddressResolverOptions()
+                        .addServer(cluster.nameServer())
+                        .setSearchDomains(List.of())));
+    try (KubernetesClient client = client(cluster, new VertxHttpClientFactory(vertx));
         InputStream manifest =
             Files.newInputStream(Settings.root().resolve("examples/azure-cloud-provider.yaml"))) {
       client.load(manifest).serverSideApply();
+    } finally {
+      vertx.close();
     }
   }
 

@@ -42,7 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Azure for the contract suite. */
-final class AzureFixture implements ProviderFixture {
+class AzureFixture implements ProviderFixture {
   static final String SUBSCRIPTION = "00000000-0000-0000-0000-000000000001";
   static final Account ACCOUNT = new Account("AzurePublicCloud/" + SUBSCRIPTION, "default/id");
 
@@ -65,7 +65,7 @@ final class AzureFixture implements ProviderFixture {
          "routeTable":{"name":""},"natGateway":{"name":""}}]}}}
       """;
 
-  private static final String TEMPLATE =
+  static final String TEMPLATE =
       """
       {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"AzureMachineTemplate",
        "metadata":{"name":"demo","namespace":"default"},

@@ -36,7 +36,7 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
 
   /**
    * Fields that exclude others which the test sets first: further kinds of images and credentials,
-   * and fields of internal load balancers.
+   * and fields of private clusters, which {@link AzurePrivateOptionalFieldsTest} covers.
    */
   @Override
   protected Set<String> never() {
@@ -57,13 +57,20 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
           List.of(
               "apiServerLB.availabilityZones",
               "apiServerLB.frontendIPs.privateIP",
+              "nodeOutboundLB.availabilityZones",
+              "nodeOutboundLB.frontendIPs.privateIP",
+              "nodeOutboundLB.idleTimeoutInMinutes",
+              "nodeOutboundLB.sku",
+              "nodeOutboundLB.type",
               "privateDNSZoneName",
               "privateDNSZoneResourceGroup")) {
         never.add(spec + ".networkSpec." + field);
       }
+      never.add(spec + ".bastionSpec.azureBastion.subnet");
     }
     never.add("AzureCluster spec.identityRef.namespace");
     never.add("AzureClusterTemplate spec.template.spec.networkSpec.apiServerLB.sku");
+    never.add("AzureClusterTemplate spec.template.spec.networkSpec.apiServerLB.type");
     never.add(
         "AzureClusterTemplate spec.template.spec.networkSpec.apiServerLB.idleTimeoutInMinutes");
     never.add("AzureMachineTemplate spec.template.spec.providerID");

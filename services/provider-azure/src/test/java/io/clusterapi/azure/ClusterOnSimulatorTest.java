@@ -307,9 +307,9 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
   @Test
   void refusesUnsupportedFieldsBeforeMakingAnything() {
     AzureCluster cluster = AzureFixture.object(AzureCluster.class, CLUSTER);
-    cluster.getSpec().networkSpec.apiServerLB.type = "Internal";
+    cluster.getSpec().controlPlaneEnabled = false;
     ProviderRun run = run(fixture.as(AzureFixture.IDENTITY), cluster, template());
-    untilSaid(run, "Ready", "only Public is supported");
+    untilSaid(run, "Ready", "without control plane is not supported");
     assertThat(run.snapshot().operations).isEmpty();
     assertThat(live()).isEmpty();
   }

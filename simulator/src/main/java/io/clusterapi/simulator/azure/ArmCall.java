@@ -7,6 +7,7 @@ import io.clusterapi.simulator.cloud.Scope;
 import io.clusterapi.simulator.cloud.Transaction;
 import io.clusterapi.simulator.cloud.View;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -38,6 +39,24 @@ record ArmCall(ArmId id, ObjectNode body, String ifMatch, boolean onlyNew, View 
 
   Collection<Resource> list(String type) {
     return view.list(scope(), typeKey(type));
+  }
+
+  /** The resources of a type that are nested in another. */
+  List<Resource> children(ArmId parent, AzureType type) {
+    String prefix = parent.key() + "/";
+    return list(type.arm()).stream().filter(one -> one.id().startsWith(prefix)).toList();
+  }
+
+  /** The resource in which the called one is nested. */
+  Resource parent() {
+    return find(id.parent())
+        .orElseThrow(
+            () ->
+                new ArmError(
+                    404,
+                    "ParentResourceNotFound",
+                    "Failed to perform the operation on a nested resource. Parent resource '%s' not found."
+                        .formatted(id.parent().name())));
   }
 
   static String groupPrefix(String subscription, String group) {

@@ -30,7 +30,11 @@ final class ArmStore {
     shapes.put(AzureType.ROUTE_TABLE, network::routeTable);
     shapes.put(AzureType.NAT_GATEWAY, network::natGateway);
     shapes.put(AzureType.PUBLIC_IP, network::publicAddress);
-    shapes.put(AzureType.LOAD_BALANCER, BalancerShapes::loadBalancer);
+    shapes.put(AzureType.LOAD_BALANCER, network::loadBalancer);
+    shapes.put(AzureType.BASTION, Bastions::bastion);
+    shapes.put(AzureType.PEERING, Peerings::peering);
+    shapes.put(AzureType.DNS_ZONE, PrivateZones::zone);
+    shapes.put(AzureType.DNS_LINK, PrivateZones::link);
     shapes.put(AzureType.INTERFACE, BalancerShapes::networkInterface);
     shapes.put(AzureType.AVAILABILITY_SET, ComputeShapes::availabilitySet);
     shapes.put(AzureType.DISK, ComputeShapes::disk);
@@ -137,6 +141,9 @@ final class ArmStore {
     }
     Optional<Resource> before = call.find(call.id());
     preconditions(call, before);
+    if (type == AzureType.DNS_RECORD) {
+      return PrivateZones.putRecord(call, before);
+    }
     before.ifPresent(old -> settled(old));
     if (before.isEmpty()
         && call.list(type.arm()).size() >= faults.quota(type.arm()).orElse(Integer.MAX_VALUE)) {
@@ -148,6 +155,7 @@ final class ArmStore {
     neighbours(call, type);
     References.check(call, call.body().path("properties"));
     ObjectNode document = document(call, type, before);
+    EdgeZones.check(call, type, document, before);
     ObjectNode hidden = shapes.get(type).complete(call, document, before);
     boolean machine = type == AzureType.MACHINE && before.isEmpty();
     NetworkShapes.properties(document).put("provisioningState", machine ? "Creating" : "Updating");
@@ -199,9 +207,9 @@ final class ArmStore {
     }
   }
 
-  // Azure changes one subnet of a network at a time.
+  // Azure changes one subnet of a network at a time, and no peering meanwhile.
   private static void neighbours(ArmCall call, AzureType type) {
-    if (type == AzureType.SUBNET) {
+    if (type == AzureType.SUBNET || type == AzureType.PEERING) {
       for (Resource subnet : NetworkShapes.subnetsOf(call, call.id().parent())) {
         settled(subnet);
       }
@@ -213,11 +221,12 @@ final class ArmStore {
     document.put("id", before.map(old -> old.text("id")).orElse(call.id().text()));
     document.put("name", call.id().name());
     document.put("type", type.arm());
-    if (type == AzureType.SUBNET) {
+    if (type == AzureType.SUBNET || type == AzureType.PEERING) {
       return document;
     }
     String location = AzureInventory.region(document.path("location").asText());
-    if (!AzureInventory.isRegion(location)) {
+    boolean global = type == AzureType.DNS_ZONE || type == AzureType.DNS_LINK;
+    if (global ? !location.equals("global") : !AzureInventory.isRegion(location)) {
       throw ArmError.invalid(
           location.isEmpty() ? "LocationRequired" : "LocationNotAvailableForResourceType",
           "The provided location '%s' is not available for resource type '%s'."
@@ -289,6 +298,12 @@ final class ArmStore {
                 throw NetworkShapes.inUse(type, call.id(), user);
               });
       neighbours(call, type);
+      if (type == AzureType.DNS_ZONE) {
+        PrivateZones.checkUnlinked(call);
+      } else if (type == AzureType.DNS_RECORD) {
+        Records.delete(call, resource);
+        return new ArmAnswer(200, null, "");
+      }
     }
     if (Operations.state(resource).equals(Operations.DELETING)) {
       return new ArmAnswer(202, null, resource.secret("operation"));

@@ -2,6 +2,7 @@ package io.clusterapi.simulator.azure;
 
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.LoopbackAddresses;
+import io.clusterapi.simulator.cloud.NameSource;
 import io.clusterapi.simulator.cloud.Scheduler;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.http.SimulatedCloud;
@@ -45,6 +46,11 @@ public final class AzureCloud implements SimulatedCloud {
 
   @Override
   public Endpoints endpoints() {
+    return endpoints;
+  }
+
+  /** The names in private DNS zones. */
+  public NameSource names() {
     return endpoints;
   }
 

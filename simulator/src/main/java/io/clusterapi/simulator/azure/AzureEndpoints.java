@@ -1,12 +1,14 @@
 package io.clusterapi.simulator.azure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.simulator.cloud.NameSource;
 import io.clusterapi.simulator.cloud.Resource;
 import io.clusterapi.simulator.cloud.ResourceKey;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.machine.Endpoints;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -17,16 +19,25 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Which machines are behind which address of the load balancers. */
-final class AzureEndpoints implements Endpoints {
+final class AzureEndpoints implements Endpoints, NameSource {
   private record Address(String host, int port) {}
 
+  /**
+   * @param address the loopback address at which it listens
+   */
+  private record Listener(String address, Set<String> machines) {}
+
+  private static final int TTL_SECONDS = 5;
+
   private final World world;
+  private final PrivateNames names;
   private final CopyOnWriteArrayList<Consumer<Set<String>>> callbacks =
       new CopyOnWriteArrayList<>();
-  private volatile Map<Address, Set<String>> known;
+  private volatile Map<Address, Listener> known;
 
   AzureEndpoints(World world) {
     this.world = world;
+    this.names = new PrivateNames(world);
     world.onCommit(this::changed);
     known = compute();
   }
@@ -34,7 +45,26 @@ final class AzureEndpoints implements Endpoints {
   /** Takes no lock: workload clusters ask while they hold locks of their own. */
   @Override
   public Optional<Set<String>> targets(String host, int port) {
-    return Optional.ofNullable(known.get(new Address(host, port)));
+    return Optional.ofNullable(known.get(new Address(host, port))).map(Listener::machines);
+  }
+
+  @Override
+  public Optional<String> address(String host) {
+    return known.entrySet().stream()
+        .filter(entry -> entry.getKey().host().equalsIgnoreCase(host))
+        .map(entry -> entry.getValue().address())
+        .filter(address -> !address.equals(host))
+        .findFirst();
+  }
+
+  @Override
+  public boolean covers(String name) {
+    return names.covers(lower(name));
+  }
+
+  @Override
+  public Optional<Answer> lookUp(String name) {
+    return address(name).map(address -> new Answer(List.of(address), TTL_SECONDS));
   }
 
   @Override
@@ -55,8 +85,8 @@ final class AzureEndpoints implements Endpoints {
     // Computed under the lock: of two commits at once, the later look must win.
     Set<String> hosts = new HashSet<>();
     synchronized (this) {
-      Map<Address, Set<String>> now = compute();
-      Map<Address, Set<String>> before = known;
+      Map<Address, Listener> now = compute();
+      Map<Address, Listener> before = known;
       Stream.concat(before.keySet().stream(), now.keySet().stream())
           .filter(address -> !Objects.equals(before.get(address), now.get(address)))
           .forEach(address -> hosts.add(address.host()));
@@ -67,36 +97,41 @@ final class AzureEndpoints implements Endpoints {
     }
   }
 
-  private Map<Address, Set<String>> compute() {
+  private Map<Address, Listener> compute() {
     Map<String, Resource> addresses = byId(AzureType.PUBLIC_IP);
     Map<String, Set<String>> pools = pools();
-    Map<Address, Set<String>> found = new HashMap<>();
+    Map<Address, Listener> found = new HashMap<>();
     for (Resource balancer : byId(AzureType.LOAD_BALANCER).values()) {
       JsonNode properties = balancer.shown().path("properties");
       for (JsonNode rule : properties.path("loadBalancingRules")) {
         String frontend = rule.at("/properties/frontendIPConfiguration/id").asText();
         String pool = lower(rule.at("/properties/backendAddressPool/id").asText());
         int port = rule.at("/properties/frontendPort").asInt();
-        host(properties, frontend, addresses)
-            .ifPresent(
-                host ->
-                    found.put(
-                        new Address(host, port), Set.copyOf(pools.getOrDefault(pool, Set.of()))));
+        Set<String> machines = Set.copyOf(pools.getOrDefault(pool, Set.of()));
+        for (JsonNode one : properties.path("frontendIPConfigurations")) {
+          if (one.path("id").asText().equalsIgnoreCase(frontend)) {
+            hosts(balancer, one, addresses)
+                .forEach(
+                    (host, address) ->
+                        found.put(new Address(host, port), new Listener(address, machines)));
+          }
+        }
       }
     }
     return found;
   }
 
-  private static Optional<String> host(
-      JsonNode balancer, String frontend, Map<String, Resource> addresses) {
-    for (JsonNode one : balancer.path("frontendIPConfigurations")) {
-      if (one.path("id").asText().equalsIgnoreCase(frontend)) {
-        Resource address = addresses.get(lower(one.at("/properties/publicIPAddress/id").asText()));
-        return Optional.ofNullable(address)
-            .map(found -> found.shown().at("/properties/ipAddress").asText());
-      }
+  /** The hosts of a frontend, each with its loopback address. */
+  private Map<String, String> hosts(
+      Resource balancer, JsonNode frontend, Map<String, Resource> addresses) {
+    Map<String, String> hosts = new HashMap<>();
+    Resource address = addresses.get(lower(frontend.at("/properties/publicIPAddress/id").asText()));
+    if (address != null) {
+      String text = address.shown().at("/properties/ipAddress").asText();
+      hosts.put(text, text);
     }
-    return Optional.empty();
+    names.of(frontend).forEach(name -> hosts.put(name, balancer.secret(PrivateFrontends.STAND_IN)));
+    return hosts;
   }
 
   /** Machines by the pools their interfaces are in. */

@@ -45,7 +45,15 @@ final class AzureInventory {
     REGIONS.put("northcentralus", List.of());
   }
 
+  /** Edge zones with their parent regions. */
+  private static final Map<String, String> EDGE_ZONES =
+      Map.of("luxembourg", "westeurope", "losangeles", "westus", "attatlanta1", "eastus2");
+
   private AzureInventory() {}
+
+  static boolean isEdgeZone(String name, String region) {
+    return region.equals(EDGE_ZONES.get(region(name)));
+  }
 
   /** What Resource Manager makes of a location: it takes names with blanks and capitals. */
   static String region(String location) {

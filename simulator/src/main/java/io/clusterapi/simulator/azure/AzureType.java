@@ -13,6 +13,11 @@ enum AzureType {
   NAT_GATEWAY("Microsoft.Network/natGateways", "InUseNatGatewayCannotBeDeleted"),
   PUBLIC_IP("Microsoft.Network/publicIPAddresses", "PublicIPAddressCannotBeDeleted"),
   LOAD_BALANCER("Microsoft.Network/loadBalancers", "InUseLoadBalancerCannotBeDeleted"),
+  BASTION("Microsoft.Network/bastionHosts", "OperationNotAllowed"),
+  PEERING("Microsoft.Network/virtualNetworks/virtualNetworkPeerings", "OperationNotAllowed"),
+  DNS_ZONE("Microsoft.Network/privateDnsZones", "CannotDeleteResource"),
+  DNS_LINK("Microsoft.Network/privateDnsZones/virtualNetworkLinks", "OperationNotAllowed"),
+  DNS_RECORD("Microsoft.Network/privateDnsZones/A", "OperationNotAllowed"),
   INTERFACE("Microsoft.Network/networkInterfaces", "NicInUse"),
   AVAILABILITY_SET("Microsoft.Compute/availabilitySets", "OperationNotAllowed"),
   DISK("Microsoft.Compute/disks", "OperationNotAllowed"),
@@ -34,6 +39,11 @@ enum AzureType {
   /** Code of the refusal to delete one that something uses. */
   String inUse() {
     return inUse;
+  }
+
+  /** Whether the resources that it names cannot be deleted. */
+  boolean holdsWhatItNames() {
+    return this != PEERING && this != DNS_LINK;
   }
 
   boolean network() {

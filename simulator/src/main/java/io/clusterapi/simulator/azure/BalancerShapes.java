@@ -54,6 +54,7 @@ final class BalancerShapes {
     for (JsonNode frontend : properties.path("frontendIPConfigurations")) {
       frontend(call, (ObjectNode) frontend);
     }
+    PrivateFrontends.check(call, document);
     existing.ifPresent(old -> usedPartsStay(call, old, properties));
     return null;
   }
@@ -129,7 +130,17 @@ final class BalancerShapes {
       if (inner.has("publicIPAddress")) {
         NetworkShapes.unusedAddress(call, inner.at("/publicIPAddress/id").asText());
       }
-      inner.put("privateIPAddress", address(call, subnet, name, existing));
+      boolean ipv6 = inner.path("privateIPAddressVersion").asText().equals("IPv6");
+      if (ipv6 && (inner.path("primary").asBoolean() || configurations.size() == 1)) {
+        throw ArmError.invalid(
+            "IPv6IpConfigCannotBePrimary", "The primary IP configuration must be IPv4: " + name);
+      }
+      inner.put("privateIPAddressVersion", ipv6 ? "IPv6" : "IPv4");
+      inner.put(
+          "privateIPAddress",
+          earlierAddress(name, existing)
+              .orElseGet(() -> freeAddress(call, subnet, ipv6, configurations)));
+      PrivateFrontends.checkPools(call, inner);
       natRulesFree(call, inner);
     }
     existing
@@ -154,29 +165,35 @@ final class BalancerShapes {
     }
   }
 
-  private static String address(
-      ArmCall call, Resource subnet, String name, Optional<Resource> existing) {
-    for (JsonNode before :
-        existing
-            .map(old -> old.shown().at("/properties/ipConfigurations"))
-            .orElse(Documents.array())) {
-      if (before.path("name").asText().equals(name)) {
-        return before.at("/properties/privateIPAddress").asText();
-      }
-    }
+  private static Optional<String> earlierAddress(String name, Optional<Resource> existing) {
+    return existing.stream()
+        .flatMap(old -> Documents.items(old.shown().at("/properties/ipConfigurations")))
+        .filter(before -> before.path("name").asText().equals(name))
+        .map(before -> before.at("/properties/privateIPAddress").asText())
+        .findFirst();
+  }
+
+  private static String freeAddress(ArmCall call, Resource subnet, boolean ipv6, ArrayNode own) {
+    Set<String> taken = addressesOfOthers(call, subnet);
+    own.forEach(one -> taken.add(one.at("/properties/privateIPAddress").asText()));
+    return NetworkShapes.range(subnet, ipv6).free(taken);
+  }
+
+  /** The addresses in a subnet that other resources than the called one have. */
+  static Set<String> addressesOfOthers(ArmCall call, Resource subnet) {
     Set<String> taken = new HashSet<>();
-    for (Resource other : call.list(AzureType.INTERFACE.arm())) {
-      for (JsonNode one : other.shown().at("/properties/ipConfigurations")) {
-        if (one.at("/properties/subnet/id").asText().equalsIgnoreCase(subnet.text("id"))) {
-          taken.add(one.at("/properties/privateIPAddress").asText());
+    String own = call.id().key();
+    for (AzureType type : List.of(AzureType.INTERFACE, AzureType.LOAD_BALANCER)) {
+      String list = type == AzureType.INTERFACE ? "ipConfigurations" : "frontendIPConfigurations";
+      for (Resource other : call.list(type.arm())) {
+        for (JsonNode one : other.shown().path("properties").path(list)) {
+          if (!other.id().equals(own)
+              && one.at("/properties/subnet/id").asText().equalsIgnoreCase(subnet.text("id"))) {
+            taken.add(one.at("/properties/privateIPAddress").asText());
+          }
         }
       }
     }
-    for (Resource balancer : call.list(AzureType.LOAD_BALANCER.arm())) {
-      for (JsonNode one : balancer.shown().at("/properties/frontendIPConfigurations")) {
-        taken.add(one.at("/properties/privateIPAddress").asText());
-      }
-    }
-    return NetworkShapes.range(subnet).free(taken);
+    return taken;
   }
 }

@@ -85,8 +85,17 @@ final class NetworkShapes {
     if (prefixes.isEmpty()) {
       throw ArmError.invalid("InvalidRequestFormat", "addressPrefix is missing.");
     }
+    if (properties.has("addressPrefix") && properties.has("addressPrefixes")) {
+      throw ArmError.invalid(
+          "InvalidRequestFormat", "A subnet has addressPrefix or addressPrefixes, and not both.");
+    }
     for (String prefix : prefixes) {
       Ranges range = Ranges.parse(prefix);
+      if (range.ipv6() && range.length() != 64) {
+        throw ArmError.invalid(
+            "InvalidIPv6SubnetPrefixLength",
+            "The IPv6 prefix %s of a subnet must be a /64.".formatted(prefix));
+      }
       boolean inside =
           Documents.items(network.shown().at("/properties/addressSpace/addressPrefixes"))
               .anyMatch(outer -> Ranges.parse(outer.asText()).contains(range));
@@ -124,8 +133,35 @@ final class NetworkShapes {
     return all;
   }
 
+  static List<Ranges> ranges(Resource subnet) {
+    return prefixes((ObjectNode) subnet.shown().get("properties")).stream()
+        .map(Ranges::parse)
+        .toList();
+  }
+
+  /** The subnet's first IPv4 range. */
   static Ranges range(Resource subnet) {
-    return Ranges.parse(prefixes((ObjectNode) subnet.shown().get("properties")).get(0));
+    return range(subnet, false);
+  }
+
+  static Ranges range(Resource subnet, boolean ipv6) {
+    return ranges(subnet).stream()
+        .filter(range -> range.ipv6() == ipv6)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                ArmError.invalid(
+                    "SubnetHasNoPrefixOfIpVersion",
+                    "Subnet %s has no %s prefix."
+                        .formatted(subnet.text("id"), ipv6 ? "IPv6" : "IPv4")));
+  }
+
+  /** An internal load balancer gets a loopback address, which stands in for its private one. */
+  ObjectNode loadBalancer(ArmCall call, ObjectNode document, Optional<Resource> existing) {
+    BalancerShapes.loadBalancer(call, document, existing);
+    return existing.isEmpty() && PrivateFrontends.isInternal(document)
+        ? Documents.object(PrivateFrontends.STAND_IN, addresses.next(call.transaction()))
+        : null;
   }
 
   ObjectNode securityGroup(ArmCall call, ObjectNode document, Optional<Resource> existing) {

@@ -101,8 +101,9 @@ final class Operations {
     return AT_REST.contains(state(resource));
   }
 
+  /** A DNS record shows no state: it changes at once. */
   static String state(Resource resource) {
-    return resource.shown().at("/properties/provisioningState").asText();
+    return resource.shown().at("/properties/provisioningState").asText(SUCCEEDED);
   }
 
   private void succeeded(ArmCall call, Resource resource) {
@@ -144,6 +145,8 @@ final class Operations {
     }
     if (call.find(ArmId.parse(resource.text("id"))).isPresent()) {
       Records.delete(call, resource);
+      Peerings.removed(call, resource);
+      PrivateZones.removed(call, resource);
     }
   }
 

@@ -1,32 +1,42 @@
 package io.clusterapi.simulator.azure;
 
+import io.netty.util.NetUtil;
+import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.Set;
 
-/** IPv4 ranges. */
-record Ranges(long first, int length) {
+/**
+ * A range of IPv4 or IPv6 addresses.
+ *
+ * @param bits length of an address: 32 or 128
+ */
+record Ranges(BigInteger first, int length, int bits) {
+  private static final int RESERVED_AT_START = 4;
 
   static Ranges parse(String text) {
     String[] parts = text.split("/");
-    try {
-      long address = 0;
-      String[] octets = parts[0].split("\\.");
-      for (String octet : octets) {
-        address = address << 8 | Integer.parseInt(octet);
-      }
-      int length = Integer.parseInt(parts[1]);
-      if (octets.length == 4 && length >= 0 && length <= 32) {
-        long mask = length == 0 ? 0 : -1L << (32 - length) & 0xffffffffL;
-        return new Ranges(address & mask, length);
-      }
-    } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-      // answered below
+    byte[] address =
+        parts.length == 2 ? NetUtil.createByteArrayFromIpAddressString(parts[0]) : null;
+    if (address == null
+        || !parts[1].matches("\\d{1,3}")
+        || Integer.parseInt(parts[1]) > address.length * 8) {
+      throw ArmError.invalid(
+          "InvalidAddressPrefixFormat", "Address prefix %s is not valid.".formatted(text));
     }
-    throw ArmError.invalid(
-        "InvalidAddressPrefixFormat", "Address prefix %s is not valid.".formatted(text));
+    int bits = address.length * 8;
+    int length = Integer.parseInt(parts[1]);
+    return new Ranges(
+        new BigInteger(1, address).shiftRight(bits - length).shiftLeft(bits - length),
+        length,
+        bits);
   }
 
-  private long size() {
-    return 1L << (32 - length);
+  boolean ipv6() {
+    return bits == 128;
+  }
+
+  private BigInteger last() {
+    return first.add(BigInteger.ONE.shiftLeft(bits - length)).subtract(BigInteger.ONE);
   }
 
   boolean contains(Ranges other) {
@@ -34,29 +44,47 @@ record Ranges(long first, int length) {
   }
 
   boolean contains(String address) {
-    return contains(parse(address + "/32"));
+    return contains(of(address));
+  }
+
+  private static Ranges of(String address) {
+    return parse(address + (address.contains(":") ? "/128" : "/32"));
   }
 
   boolean overlaps(Ranges other) {
-    return first < other.first + other.size() && other.first < first + size();
+    return bits == other.bits
+        && first.compareTo(other.last()) <= 0
+        && other.first.compareTo(last()) <= 0;
   }
 
-  /** The first address nobody has; Azure keeps the first four and the last for itself. */
+  /** Whether Azure keeps this address of the range for itself: the first four and the last. */
+  boolean reserves(String address) {
+    BigInteger number = of(address).first;
+    return number.compareTo(firstUsable()) < 0 || number.equals(last());
+  }
+
+  private BigInteger firstUsable() {
+    return first.add(BigInteger.valueOf(RESERVED_AT_START));
+  }
+
+  /** The first address that nobody has. */
   String free(Set<String> taken) {
-    for (long address = first + 4; address < first + size() - 1; address++) {
-      String text =
-          (address >>> 24)
-              + "."
-              + (address >>> 16 & 0xff)
-              + "."
-              + (address >>> 8 & 0xff)
-              + "."
-              + (address & 0xff);
+    BigInteger last = last();
+    for (BigInteger address = firstUsable();
+        address.compareTo(last) < 0;
+        address = address.add(BigInteger.ONE)) {
+      String text = text(address);
       if (!taken.contains(text)) {
         return text;
       }
     }
     throw ArmError.invalid(
         "SubnetIsFull", "Subnet has no free addresses to allocate a network interface in.");
+  }
+
+  private String text(BigInteger address) {
+    // The extra bit keeps leading zeros.
+    byte[] padded = address.setBit(bits).toByteArray();
+    return NetUtil.bytesToIpAddress(Arrays.copyOfRange(padded, 1, padded.length));
   }
 }

@@ -78,6 +78,9 @@ final class References {
   static Optional<Resource> userOf(ArmCall call, ArmId id) {
     String own = id.key();
     for (AzureType type : AzureType.values()) {
+      if (!type.holdsWhatItNames()) {
+        continue;
+      }
       for (Resource other : call.list(type.arm())) {
         if (other.id().equals(own) || other.id().startsWith(own + "/")) {
           continue;

@@ -2,6 +2,7 @@ package io.clusterapi.simulator.maas;
 
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.LoopbackAddresses;
+import io.clusterapi.simulator.cloud.NameSource;
 import io.clusterapi.simulator.cloud.Scheduler;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.http.CloudApi;
@@ -10,6 +11,7 @@ import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.MachineRegistry;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** A simulated MAAS: machines in racks, REST 2.0 and DNS over one world. */
@@ -79,10 +81,12 @@ public final class MaasCloud implements SimulatedCloud {
    * Begins to answer DNS.
    *
    * @param blocking for names of other domains, which are asked of this system's resolver
+   * @param others the names of another cloud
    * @throws IllegalStateException when the port is taken
    */
-  public Dns serveNames(EventLoopGroup loops, Executor blocking, String host) {
-    NameServer server = new NameServer(new Zone(world), loops, blocking, host, settings.dnsPort());
+  public Dns serveNames(EventLoopGroup loops, Executor blocking, String host, NameSource others) {
+    NameServer server =
+        new NameServer(List.of(new Zone(world), others), loops, blocking, host, settings.dnsPort());
     return new Dns() {
       @Override
       public InetSocketAddress address() {

@@ -1,5 +1,6 @@
 package io.clusterapi.simulator.maas;
 
+import io.clusterapi.simulator.cloud.NameSource;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -29,13 +30,13 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * The DNS server of MAAS, over UDP: answers for its own domains and asks this system's resolver for
- * all other names, as the real one forwards.
+ * The DNS server of MAAS, over UDP: answers for the domains of the simulated clouds and asks this
+ * system's resolver for all other names, as the real one forwards.
  */
 final class NameServer implements AutoCloseable {
   private static final int FORWARDED_TTL = 5;
 
-  private final Zone zone;
+  private final List<NameSource> sources;
   private final Executor blocking;
   private final Channel channel;
 
@@ -43,8 +44,9 @@ final class NameServer implements AutoCloseable {
    * @param port 0 takes a free one
    * @throws IllegalStateException when the port is taken
    */
-  NameServer(Zone zone, EventLoopGroup loops, Executor blocking, String host, int port) {
-    this.zone = zone;
+  NameServer(
+      List<NameSource> sources, EventLoopGroup loops, Executor blocking, String host, int port) {
+    this.sources = sources;
     this.blocking = blocking;
     try {
       channel =
@@ -105,9 +107,10 @@ final class NameServer implements AutoCloseable {
       }
       response.addRecord(DnsSection.QUESTION, question);
       String name = question.name().replaceFirst("\\.$", "");
-      if (Zone.covers(name)) {
+      Optional<NameSource> source = sources.stream().filter(one -> one.covers(name)).findFirst();
+      if (source.isPresent()) {
         response.setAuthoritativeAnswer(true);
-        answer(context, response, question, zone.lookUp(name));
+        answer(context, response, question, source.get().lookUp(name));
       } else {
         blocking.execute(() -> answer(context, response, question, forwarded(name)));
       }
@@ -117,7 +120,7 @@ final class NameServer implements AutoCloseable {
         ChannelHandlerContext context,
         DatagramDnsResponse response,
         DnsQuestion question,
-        Optional<Zone.Answer> found) {
+        Optional<NameSource.Answer> found) {
       if (found.isEmpty()) {
         response.setCode(DnsResponseCode.NXDOMAIN);
       } else if (question.type().equals(DnsRecordType.A)) {
@@ -141,7 +144,7 @@ final class NameServer implements AutoCloseable {
     }
   }
 
-  private static Optional<Zone.Answer> forwarded(String name) {
+  private static Optional<NameSource.Answer> forwarded(String name) {
     try {
       List<String> addresses = new ArrayList<>();
       for (InetAddress address : InetAddress.getAllByName(name)) {
@@ -149,7 +152,7 @@ final class NameServer implements AutoCloseable {
           addresses.add(address.getHostAddress());
         }
       }
-      return Optional.of(new Zone.Answer(addresses, FORWARDED_TTL));
+      return Optional.of(new NameSource.Answer(addresses, FORWARDED_TTL));
     } catch (UnknownHostException e) {
       return Optional.empty();
     }

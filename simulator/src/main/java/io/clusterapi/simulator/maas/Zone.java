@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.maas;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.simulator.cloud.NameSource;
 import io.clusterapi.simulator.cloud.Resource;
 import io.clusterapi.simulator.cloud.World;
 import java.util.ArrayList;
@@ -9,14 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** What the DNS of MAAS says of the names in its domains. */
-final class Zone {
-  /**
-   * An answer.
-   *
-   * @param addresses none when the name exists without addresses
-   */
-  record Answer(List<String> addresses, int ttl) {}
-
+final class Zone implements NameSource {
   private static final int MACHINE_TTL = 30;
 
   private final World world;
@@ -26,13 +20,14 @@ final class Zone {
   }
 
   /** Whether the name is in a domain that MAAS answers for. */
-  static boolean covers(String name) {
+  @Override
+  public boolean covers(String name) {
     return Inventory.DOMAINS.stream()
         .anyMatch(domain -> name.equals(domain) || name.endsWith("." + domain));
   }
 
-  /** Empty when there is no such name. */
-  Optional<Answer> lookUp(String asked) {
+  @Override
+  public Optional<Answer> lookUp(String asked) {
     String name = asked.toLowerCase(Locale.ROOT);
     for (Resource resource : world.everywhere(MaasCloud.CLOUD, DnsResources.TYPE)) {
       if (resource.text("fqdn").equals(name)) {

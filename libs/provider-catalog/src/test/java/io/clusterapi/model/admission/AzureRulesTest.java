@@ -94,6 +94,51 @@ class AzureRulesTest {
   }
 
   @Test
+  void subnetsWithIpv6GetALoadBalancerInPlaceOfANatGateway() {
+    String network =
+        "{vnet: {cidrBlocks: [10.0.0.0/8, 'fd00::/56']}, subnets: ["
+            + "{name: c, role: control-plane, cidrBlocks: [10.0.0.0/16, 'fd00::/64']},"
+            + "{name: n, role: node, cidrBlocks: [10.1.0.0/16, 'fd00:0:0:1::/64']}]}";
+    ObjectNode admitted = create(with("AzureCluster", "spec.networkSpec", network)).object();
+
+    assertThat(admitted.at("/spec/networkSpec/subnets/1").has("natGateway")).isFalse();
+    assertThat(admitted.at("/spec/networkSpec/subnets/0/routeTable/name").asText())
+        .isEqualTo("c1-node-routetable");
+    assertThat(admitted.at("/spec/networkSpec/nodeOutboundLB"))
+        .isEqualTo(
+            Yaml.tree(
+                "{name: c1, type: Public, sku: Standard, idleTimeoutInMinutes: 4,"
+                    + " frontendIPsCount: 1, backendPool: {name: c1-outboundBackendPool},"
+                    + " frontendIPs: [{name: c1-frontEnd, publicIP: {name: pip-c1-node-outbound}}]}"));
+  }
+
+  @Test
+  void anOutboundLoadBalancerCanBeAddedAndGrowButNotShrink() {
+    String path = "spec.networkSpec.nodeOutboundLB";
+    ObjectNode one = create(with("AzureCluster", path, "{}")).object();
+    ObjectNode two = create(with(one.deepCopy(), path + ".frontendIPsCount", "2")).object();
+
+    assertThat(refusals(valid("AzureCluster"), one)).isEmpty();
+    assertThat(refusals(one, two)).isEmpty();
+    assertThat(two.at("/spec/networkSpec/nodeOutboundLB/frontendIPs").findValues("publicIP"))
+        .extracting(address -> address.path("name").asText())
+        .containsExactly("pip-c1-node-outbound", "pip-c1-node-outbound-2");
+    assertThat(refusals(two, one)).singleElement().asString().contains("c1-frontEnd-2");
+    assertThat(refusals(one, valid("AzureCluster")))
+        .singleElement()
+        .asString()
+        .contains("cannot be removed");
+  }
+
+  @Test
+  void aTemplateForWindowsIsRefusedByName() {
+    assertThat(
+            refusals(with("AzureMachineTemplate", "spec.template.spec.osDisk.osType", "Windows")))
+        .containsExactly(
+            "spec.template.spec.osDisk.osType: Forbidden: Windows is not supported: use Linux");
+  }
+
+  @Test
   void aSubnetWithMachinesIsNeitherMovedNorRemoved() {
     ObjectNode stored = valid("AzureCluster");
     String moved =
@@ -118,7 +163,18 @@ class AzureRulesTest {
         "spec.networkSpec.subnets | [{name: n, role: node}] | spec.networkSpec.subnets: Required value: one subnet must have the role control-plane",
         "spec.networkSpec.apiServerLB | {sku: Basic} | spec.networkSpec.apiServerLB.sku: Invalid value",
         "spec.networkSpec.apiServerLB | {idleTimeoutInMinutes: 3} | spec.networkSpec.apiServerLB.idleTimeoutInMinutes: Invalid value",
-        "spec.networkSpec.apiServerLB | {frontendIPs: [{name: a, privateIP: 10.0.0.9}]} | spec.networkSpec.apiServerLB.frontendIPs[0].privateIP: Forbidden: an internal address",
+        "spec.networkSpec.apiServerLB | {frontendIPs: [{name: a, privateIP: 10.0.0.9}]} | spec.networkSpec.apiServerLB.frontendIPs: Invalid value",
+        "spec.networkSpec.apiServerLB | {frontendIPs: [{name: a}, {name: b, privateIP: 10.1.0.9}]} | spec.networkSpec.apiServerLB.frontendIPs[1].privateIP: Invalid value",
+        "spec.networkSpec.apiServerLB | {type: Internal, frontendIPs: [{name: a}]} | spec.networkSpec.apiServerLB.frontendIPs: Invalid value",
+        "spec.networkSpec.nodeOutboundLB | {name: c1-public-lb} | spec.networkSpec.nodeOutboundLB.name: Invalid value",
+        "spec.networkSpec.nodeOutboundLB | {frontendIPs: [{name: a}]} | spec.networkSpec.nodeOutboundLB.frontendIPs[0].publicIP.name: Required value",
+        "spec.networkSpec.subnets | [{name: n, role: all, cidrBlocks: [10.0.0.0/16, 'fd00::/64']}] | spec.networkSpec.subnets[0].cidrBlocks[1]: Invalid value: \"fd00::/64\": must be within",
+        "spec.networkSpec.subnets | [{name: n, role: all, cidrBlocks: [10.0.0.0/16, 'fd00::/60']}] | spec.networkSpec.subnets[0].cidrBlocks[1]: Invalid value: \"fd00::/60\": an IPv6 range",
+        "spec.networkSpec.vnet | {peerings: [{remoteVnetName: hub}, {remoteVnetName: Hub, resourceGroup: g}]} | spec.networkSpec.vnet.peerings[1].remoteVnetName: Invalid value",
+        "spec.networkSpec.vnet | {peerings: [{remoteVnetName: a/b}]} | spec.networkSpec.vnet.peerings[0].remoteVnetName: Invalid value",
+        "spec.bastionSpec | {azureBastion: {enableTunneling: true}} | spec.bastionSpec.azureBastion.enableTunneling: Invalid value",
+        "spec.bastionSpec | {azureBastion: {subnet: {name: other}}} | spec.bastionSpec.azureBastion.subnet.name: Invalid value",
+        "spec.bastionSpec | {azureBastion: {subnet: {cidrBlocks: [10.9.0.0/28]}}} | spec.bastionSpec.azureBastion.subnet.cidrBlocks: Invalid value",
         "spec.networkSpec.nodeOutboundLB | {frontendIPsCount: 17} | spec.networkSpec.nodeOutboundLB.frontendIPsCount: Invalid value",
         "spec.networkSpec.controlPlaneOutboundLB | {} | spec.networkSpec.controlPlaneOutboundLB: Forbidden",
         "spec.networkSpec.privateDNSZoneName | a.io | spec.networkSpec.privateDNSZoneName: Forbidden",

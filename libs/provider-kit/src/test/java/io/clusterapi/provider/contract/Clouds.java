@@ -15,7 +15,7 @@ final class Clouds implements AutoCloseable {
 
   /** A cloud without resources. */
   SimulatedCloud empty() {
-    if (cloud == null || runs >= RUNS_OF_A_CLOUD || !cloud.simulator().ledger().live().isEmpty()) {
+    if (cloud == null || runs >= RUNS_OF_A_CLOUD || !cloud.isAsNew()) {
       close();
       cloud = new SimulatedCloud(fixture);
       runs = 0;

@@ -80,9 +80,15 @@ public abstract class OptionalFieldsContract {
     return Set.of();
   }
 
+  /** Whether to test the kind; a subclass for a second cluster need not repeat the others. */
+  protected boolean covers(Kind kind) {
+    return true;
+  }
+
   @TestFactory
   Stream<DynamicTest> planWithoutEachOptionalField() {
     return kinds.stream()
+        .filter(this::covers)
         .map(kind -> DynamicTest.dynamicTest(kind.kind(), () -> leaveOutEachField(kind)));
   }
 

@@ -2,6 +2,7 @@ package io.clusterapi.provider.contract;
 
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.service.ProviderService;
+import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -98,6 +99,9 @@ public interface ProviderFixture extends AutoCloseable {
   default int callsWithinTry() {
     return 1;
   }
+
+  /** Creates in a new cloud the user's own resources that the declared objects name. */
+  default void furnish(Simulator simulator) {}
 
   /** Settings of the simulator, derived from the usual ones. */
   default SimulatorSettings simulator(SimulatorSettings usual) {

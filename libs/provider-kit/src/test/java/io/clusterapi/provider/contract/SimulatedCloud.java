@@ -3,6 +3,7 @@ package io.clusterapi.provider.contract;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
+import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.smallrye.mutiny.Uni;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +23,7 @@ public final class SimulatedCloud implements AutoCloseable {
   private final ProviderFixture fixture;
   private final Path folder;
   private final Simulator simulator;
+  private final List<LedgerEntry> furniture;
   private final PretendSecrets secrets = new PretendSecrets();
   private final ImpatientScheduler scheduler = new ImpatientScheduler();
   private final ExecutorService blocking =
@@ -48,6 +50,13 @@ public final class SimulatedCloud implements AutoCloseable {
         Simulator.start(
             fixture.simulator(SimulatorSettings.in(folder)),
             (vertx, data, endpoints, machines, ledger, clock) -> new IdleKubeadm());
+    fixture.furnish(simulator);
+    this.furniture = simulator.ledger().live();
+  }
+
+  /** Whether the cloud has the resources that it began with, and no others. */
+  boolean isAsNew() {
+    return simulator.ledger().live().equals(furniture);
   }
 
   public Simulator simulator() {

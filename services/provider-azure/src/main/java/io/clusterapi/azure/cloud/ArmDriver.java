@@ -86,6 +86,11 @@ abstract class ArmDriver implements PartDriver {
     return false;
   }
 
+  /** Whether the cluster may use this resource, which somebody else owns. */
+  protected boolean mayUse(PartTry attempt, ObjectNode found) {
+    return usesForeign();
+  }
+
   protected boolean ours(PartTry attempt, ObjectNode found) {
     return attempt.owner().uid().equals(found.path("tags").path(AzureTags.OWNER_UID).asText());
   }
@@ -100,7 +105,7 @@ abstract class ArmDriver implements PartDriver {
               if (found == null) {
                 return Optional.empty();
               }
-              if (ours(attempt, found) || usesForeign()) {
+              if (ours(attempt, found) || mayUse(attempt, found)) {
                 return Optional.of(id);
               }
               if (attempt.request().verb() == Verb.DELETE) {

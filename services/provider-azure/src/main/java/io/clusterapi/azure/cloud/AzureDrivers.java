@@ -30,6 +30,8 @@ public final class AzureDrivers {
       switch (type) {
         case MACHINE -> all.add(new MachineDriver(calls, bootstrap));
         case NAT_RULE -> all.add(new SshRuleDriver(calls));
+        case PEERING -> all.add(new PeeringDriver(calls, absences));
+        case DNS_RECORD -> all.add(new DnsRecordDriver(calls, absences));
         default -> all.add(new DocumentDriver(calls, type, absences));
       }
     }

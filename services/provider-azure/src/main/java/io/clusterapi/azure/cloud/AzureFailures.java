@@ -33,6 +33,8 @@ final class AzureFailures {
           "RetryableErrorDueToAnotherOperation",
           "ReferencedResourceNotProvisioned",
           "ResourceGroupBeingDeleted",
+          // The other network still has the peering with an earlier network of this name.
+          "RemotePeeringIsDisconnected",
           "OperationPreempted",
           "CanceledAndSupersededDueToAnotherOperation",
           "StorageAccountOperationInProgress",

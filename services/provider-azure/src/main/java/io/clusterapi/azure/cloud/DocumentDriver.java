@@ -19,12 +19,16 @@ import io.clusterapi.provider.part.Sighting.Presence;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Drives a resource that its document describes completely. Differences are corrected, guarded by
  * the ETag that was read.
  */
-final class DocumentDriver extends ArmDriver {
+class DocumentDriver extends ArmDriver {
+  private static final Set<ArmType> HIDDEN_AT_FIRST =
+      Set.of(ArmType.GROUP, ArmType.NETWORK, ArmType.DNS_ZONE, ArmType.DNS_RECORD, ArmType.PEERING);
+
   private final Absences absences;
 
   DocumentDriver(ArmCalls calls, ArmType type, Absences absences) {
@@ -62,7 +66,7 @@ final class DocumentDriver extends ArmDriver {
   @Override
   protected boolean usesForeign() {
     return switch (type) {
-      case GROUP, NETWORK, SUBNET, AVAILABILITY_SET -> true;
+      case GROUP, NETWORK, SUBNET, AVAILABILITY_SET, DNS_ZONE, DNS_RECORD, PEERING -> true;
       default -> false;
     };
   }
@@ -96,13 +100,13 @@ final class DocumentDriver extends ArmDriver {
   }
 
   /**
-   * A group or network may be the user's, so the provider reads its tags before it deletes it, and
-   * right after the creation a read may show nothing. Subnets are deleted with their network, and
-   * availability sets often by another machine.
+   * A group, network, zone, record or peering may be the user's, so the provider reads it before it
+   * deletes it, and right after the creation a read may show nothing. Subnets are deleted with
+   * their network, and availability sets often by another machine.
    */
   @Override
   protected boolean mayBeHidden(String id) {
-    return (type == ArmType.GROUP || type == ArmType.NETWORK) && !absences.believed(id);
+    return HIDDEN_AT_FIRST.contains(type) && !absences.believed(id);
   }
 
   @Override
@@ -146,6 +150,11 @@ final class DocumentDriver extends ArmDriver {
       case INTERFACE -> {
         JsonNode main = properties.path("ipConfigurations").path(0).path("properties");
         put(attributes, "privateIp", main.path("privateIPAddress"));
+        for (JsonNode configuration : properties.path("ipConfigurations")) {
+          if (configuration.at("/properties/privateIPAddressVersion").asText().equals("IPv6")) {
+            put(attributes, "privateIpv6", configuration.at("/properties/privateIPAddress"));
+          }
+        }
       }
       case SUBNET -> put(attributes, "range", properties.path("addressPrefix"));
       default -> {

@@ -202,7 +202,8 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
   @Override
   protected void report(
       AzureCluster object, ClusterDesired cluster, PartPlan plan, ClusterSnapshot snapshot) {
-    new ClusterReporting(object, plan.parts(), snapshot.now()).report(port(cluster));
+    new ClusterReporting(object, plan.parts(), snapshot.now())
+        .report(cluster.getMeta().getName(), port(cluster));
   }
 
   @Override

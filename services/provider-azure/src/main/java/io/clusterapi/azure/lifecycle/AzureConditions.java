@@ -14,6 +14,11 @@ final class AzureConditions {
   static final String NAT_GATEWAYS = "NATGatewaysReady";
   static final String SUBNETS = "SubnetsReady";
   static final String LOAD_BALANCERS = "LoadBalancersReady";
+  static final String PEERINGS = "VnetPeeringReady";
+  static final String DNS_ZONE = "PrivateDNSZoneReady";
+  static final String DNS_LINKS = "PrivateDNSLinkReady";
+  static final String DNS_RECORD = "PrivateDNSRecordReady";
+  static final String BASTION = "BastionHostReady";
 
   static final List<String> OF_CLUSTERS =
       List.of(
@@ -24,7 +29,12 @@ final class AzureConditions {
           PUBLIC_ADDRESSES,
           NAT_GATEWAYS,
           SUBNETS,
+          PEERINGS,
           LOAD_BALANCERS,
+          DNS_ZONE,
+          DNS_LINKS,
+          DNS_RECORD,
+          BASTION,
           NETWORK);
 
   static final String VM = "VMRunning";

@@ -152,6 +152,9 @@ public final class AzureMachineController
         .part(PartKeys.nic(0))
         .ifPresent(part -> address(addresses, "InternalIP", part.attribute("privateIp")));
     parts
+        .part(PartKeys.nic(0))
+        .ifPresent(part -> address(addresses, "InternalIP", part.attribute("privateIpv6")));
+    parts
         .part(PartKeys.KEY_ADDRESS)
         .ifPresent(part -> address(addresses, "ExternalIP", part.attribute("address")));
     return addresses;

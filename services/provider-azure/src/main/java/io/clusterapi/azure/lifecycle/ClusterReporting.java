@@ -2,6 +2,7 @@ package io.clusterapi.azure.lifecycle;
 
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.PartKeys;
+import io.clusterapi.azure.planning.Place;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterSpec;
 import io.clusterapi.model.infrastructure.azure.AzureClusterStatus;
@@ -23,15 +24,20 @@ import java.util.TreeMap;
 final class ClusterReporting {
   /** Condition types by the kind of part they describe. */
   private static final Map<ArmType, String> CONDITIONS =
-      Map.of(
-          ArmType.GROUP, AzureConditions.GROUP,
-          ArmType.NETWORK, AzureConditions.VNET,
-          ArmType.SECURITY_GROUP, AzureConditions.SECURITY_GROUPS,
-          ArmType.ROUTE_TABLE, AzureConditions.ROUTE_TABLES,
-          ArmType.PUBLIC_ADDRESS, AzureConditions.PUBLIC_ADDRESSES,
-          ArmType.NAT_GATEWAY, AzureConditions.NAT_GATEWAYS,
-          ArmType.SUBNET, AzureConditions.SUBNETS,
-          ArmType.LOAD_BALANCER, AzureConditions.LOAD_BALANCERS);
+      Map.ofEntries(
+          Map.entry(ArmType.GROUP, AzureConditions.GROUP),
+          Map.entry(ArmType.NETWORK, AzureConditions.VNET),
+          Map.entry(ArmType.SECURITY_GROUP, AzureConditions.SECURITY_GROUPS),
+          Map.entry(ArmType.ROUTE_TABLE, AzureConditions.ROUTE_TABLES),
+          Map.entry(ArmType.PUBLIC_ADDRESS, AzureConditions.PUBLIC_ADDRESSES),
+          Map.entry(ArmType.NAT_GATEWAY, AzureConditions.NAT_GATEWAYS),
+          Map.entry(ArmType.SUBNET, AzureConditions.SUBNETS),
+          Map.entry(ArmType.LOAD_BALANCER, AzureConditions.LOAD_BALANCERS),
+          Map.entry(ArmType.PEERING, AzureConditions.PEERINGS),
+          Map.entry(ArmType.DNS_ZONE, AzureConditions.DNS_ZONE),
+          Map.entry(ArmType.DNS_LINK, AzureConditions.DNS_LINKS),
+          Map.entry(ArmType.DNS_RECORD, AzureConditions.DNS_RECORD),
+          Map.entry(ArmType.BASTION, AzureConditions.BASTION));
 
   private final AzureCluster object;
   private final AzureClusterStatus status;
@@ -49,7 +55,7 @@ final class ClusterReporting {
     this.status = object.getStatus();
   }
 
-  void report(int apiPort) {
+  void report(String cluster, int apiPort) {
     identifiers();
     failureDomains();
     status.longRunningOperationStates = operations(parts);
@@ -60,7 +66,7 @@ final class ClusterReporting {
     }
     boolean complete = all && parts.ready(PartKeys.KEY_API_BALANCER).isPresent();
     if (complete && !Boolean.TRUE.equals(status.ready)) {
-      endpoint(apiPort);
+      endpoint(cluster, apiPort);
       status.ready = true;
     }
     if (complete) {
@@ -136,7 +142,10 @@ final class ClusterReporting {
 
   private void failureDomains() {
     Optional<PartState> zones = parts.ready(PartKeys.KEY_ZONES);
-    if (zones.isEmpty() || zones.get().attribute("zones").isEmpty()) {
+    // The zones are those of the region; an edge zone has none.
+    if (zones.isEmpty()
+        || zones.get().attribute("zones").isEmpty()
+        || new Place(object).isInEdgeZone()) {
       return;
     }
     Map<String, AzureClusterSpec.FailureDomainSpec> declared = object.getSpec().failureDomains;
@@ -153,19 +162,25 @@ final class ClusterReporting {
     status.failureDomains = domains;
   }
 
-  private void endpoint(int apiPort) {
+  private void endpoint(String cluster, int apiPort) {
     AzureClusterSpec spec = object.getSpec();
     if (spec.controlPlaneEndpoint == null) {
       spec.controlPlaneEndpoint = new AzureClusterSpec.ControlPlaneEndpoint();
     }
     if (spec.controlPlaneEndpoint.host == null || spec.controlPlaneEndpoint.host.isEmpty()) {
-      PartState address = parts.ready(PartKeys.KEY_API_ADDRESS).orElseThrow();
-      String fqdn = address.attribute("fqdn");
-      spec.controlPlaneEndpoint.host = fqdn.isEmpty() ? address.attribute("address") : fqdn;
+      Place place = new Place(object);
+      spec.controlPlaneEndpoint.host =
+          place.isPrivate() ? place.privateHost(cluster) : publicHost();
     }
     if (spec.controlPlaneEndpoint.port == null || spec.controlPlaneEndpoint.port == 0) {
       spec.controlPlaneEndpoint.port = apiPort;
     }
+  }
+
+  private String publicHost() {
+    PartState address = parts.ready(PartKeys.KEY_API_ADDRESS).orElseThrow();
+    String fqdn = address.attribute("fqdn");
+    return fqdn.isEmpty() ? address.attribute("address") : fqdn;
   }
 
   /** The operations of Azure in progress; null for none. */

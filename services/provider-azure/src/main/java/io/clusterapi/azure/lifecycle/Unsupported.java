@@ -23,16 +23,24 @@ final class Unsupported {
     if ("AzureStackCloud".equals(spec.azureEnvironment)) {
       return refuse("spec.azureEnvironment: AzureStackCloud is not supported");
     }
-    if (spec.extendedLocation != null) {
-      return refuse("spec.extendedLocation: edge zones are not supported: leave it out");
-    }
-    if (spec.bastionSpec != null && spec.bastionSpec.azureBastion != null) {
-      return refuse("spec.bastionSpec.azureBastion is not supported: leave it out");
+    if (spec.bastionSpec != null
+        && spec.bastionSpec.azureBastion != null
+        && hasExtras(spec.bastionSpec.azureBastion.subnet)) {
+      return refuse(
+          "spec.bastionSpec.azureBastion.subnet: a security group, route table, NAT gateway or private endpoint is not supported there: leave it out");
     }
     if (Boolean.FALSE.equals(spec.controlPlaneEnabled)) {
       return refuse("spec.controlPlaneEnabled: a cluster without control plane is not supported");
     }
     return network(spec.networkSpec);
+  }
+
+  // Upstream writes the unused ones with empty names.
+  private static boolean hasExtras(SubnetSpec subnet) {
+    return (subnet.securityGroup != null && !empty(subnet.securityGroup.name))
+        || (subnet.routeTable != null && !empty(subnet.routeTable.name))
+        || (subnet.natGateway != null && !empty(subnet.natGateway.name))
+        || (subnet.privateEndpoints != null && !subnet.privateEndpoints.isEmpty());
   }
 
   private static Optional<Refusal> network(NetworkSpec network) {
@@ -41,32 +49,17 @@ final class Unsupported {
           "spec.networkSpec: wanted subnets and a load balancer of the API server, found none:"
               + " apply the object again to have them filled in");
     }
-    if (!"Public".equals(network.apiServerLB.type)) {
-      return refuse(
-          "spec.networkSpec.apiServerLB.type: only Public is supported, found "
-              + network.apiServerLB.type);
-    }
-    if (network.nodeOutboundLB != null) {
-      return refuse(
-          "spec.networkSpec.nodeOutboundLB is not supported: nodes reach the outside through the"
-              + " NAT gateways of their subnets");
-    }
-    if (network.controlPlaneOutboundLB != null) {
-      return refuse("spec.networkSpec.controlPlaneOutboundLB is not supported: leave it out");
-    }
-    if (network.vnet != null && network.vnet.peerings != null && !network.vnet.peerings.isEmpty()) {
-      return refuse("spec.networkSpec.vnet.peerings is not supported: leave it out");
-    }
     for (SubnetSpec subnet : network.subnets) {
       if (subnet.privateEndpoints != null && !subnet.privateEndpoints.isEmpty()) {
         return refuse(
             "spec.networkSpec.subnets: privateEndpoints of %s are not supported"
                 .formatted(subnet.name));
       }
-      if (subnet.cidrBlocks == null || subnet.cidrBlocks.size() != 1) {
+      if (subnet.cidrBlocks == null
+          || subnet.cidrBlocks.stream().allMatch(range -> range.contains(":"))) {
         return refuse(
-            ("spec.networkSpec.subnets: wanted one range in cidrBlocks of %s, found %s:"
-                    + " IPv6 and further ranges are not supported")
+            ("spec.networkSpec.subnets: wanted an IPv4 range in cidrBlocks of %s, found %s:"
+                    + " a subnet without IPv4 is not supported by Azure")
                 .formatted(subnet.name, subnet.cidrBlocks));
       }
     }
@@ -76,7 +69,7 @@ final class Unsupported {
   static Optional<String> in(AzureMachineSpec spec) {
     if (!"Linux".equals(spec.osDisk == null ? "Linux" : spec.osDisk.osType)) {
       return Optional.of(
-          "spec.osDisk.osType: only Linux is supported, found " + spec.osDisk.osType);
+          "spec.osDisk.osType: %s is not supported: use Linux".formatted(spec.osDisk.osType));
     }
     if ("SystemAssigned".equals(spec.identity)) {
       return Optional.of(

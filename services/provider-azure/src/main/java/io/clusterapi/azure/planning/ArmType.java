@@ -13,6 +13,15 @@ public enum ArmType {
   NAT_GATEWAY("azure/nat-gateway", "Microsoft.Network/natGateways", "2024-05-01"),
   LOAD_BALANCER("azure/load-balancer", "Microsoft.Network/loadBalancers", "2024-05-01"),
   NAT_RULE("azure/nat-rule", "Microsoft.Network/loadBalancers/inboundNatRules", "2024-05-01"),
+  BASTION("azure/bastion", "Microsoft.Network/bastionHosts", "2024-05-01"),
+  PEERING(
+      "azure/peering", "Microsoft.Network/virtualNetworks/virtualNetworkPeerings", "2024-05-01"),
+  DNS_ZONE("azure/private-dns-zone", "Microsoft.Network/privateDnsZones", "2020-06-01"),
+  DNS_LINK(
+      "azure/private-dns-link",
+      "Microsoft.Network/privateDnsZones/virtualNetworkLinks",
+      "2020-06-01"),
+  DNS_RECORD("azure/private-dns-record", "Microsoft.Network/privateDnsZones/A", "2020-06-01"),
   INTERFACE("azure/network-interface", "Microsoft.Network/networkInterfaces", "2024-05-01"),
   AVAILABILITY_SET("azure/availability-set", "Microsoft.Compute/availabilitySets", "2024-07-01"),
   MACHINE("azure/virtual-machine", "Microsoft.Compute/virtualMachines", "2024-07-01");
@@ -36,9 +45,9 @@ public enum ArmType {
     return apiVersion;
   }
 
-  /** Whether the resource has tags. Nested resources have none. */
+  /** Whether the resource has tags. Nested resources have none, except the links of a zone. */
   public boolean tagged() {
-    return arm.indexOf('/') == arm.lastIndexOf('/');
+    return this == DNS_LINK || arm.indexOf('/') == arm.lastIndexOf('/');
   }
 
   /** Identifier of a resource in a resource group; {@code parent/child} names a nested resource. */

@@ -13,6 +13,9 @@ public final class AzureTags {
   /** UID of the object that owns the resource. */
   public static final String OWNER_UID = "capi.clusterapi.io_owner-uid";
 
+  /** The same for a DNS record, which has metadata in place of tags. */
+  public static final String RECORD_OWNER_UID = "capi_owner_uid";
+
   /** Value in place of the UID for a resource that all machines of a cluster share. */
   public static final String SHARED = "shared";
 

@@ -68,11 +68,15 @@ public final class CloudConfig {
             "loadBalancerSku",
             "Standard",
             "loadBalancerName",
-            "",
+            place.network().nodeOutboundLB == null ? "" : place.network().nodeOutboundLB.name,
             "maximumLoadBalancerRuleCount",
             MOST_BALANCER_RULES,
             "useInstanceMetadata",
             true);
+    if (place.isInEdgeZone()) {
+      config.put("extendedLocationType", cluster.getSpec().extendedLocation.type);
+      config.put("extendedLocationName", cluster.getSpec().extendedLocation.name);
+    }
     config.put(MANAGED_IDENTITY, managed);
     if (managed) {
       config.put(

@@ -1,15 +1,14 @@
 package io.clusterapi.azure.planning;
 
-import static io.clusterapi.azure.planning.PartKeys.KEY_API_ADDRESS;
-import static io.clusterapi.azure.planning.PartKeys.KEY_API_BALANCER;
 import static io.clusterapi.azure.planning.PartKeys.KEY_GROUP;
 import static io.clusterapi.azure.planning.PartKeys.KEY_NETWORK;
 import static io.clusterapi.azure.planning.PartKeys.KEY_ZONES;
+import static io.clusterapi.azure.planning.Place.named;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
-import io.clusterapi.model.infrastructure.azure.NetworkSpec.PublicIPSpec;
+import io.clusterapi.model.infrastructure.azure.AzureClusterSpec.AzureBastion;
 import io.clusterapi.model.infrastructure.azure.NetworkSpec.SubnetSpec;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
@@ -23,7 +22,7 @@ import java.util.Optional;
 
 /**
  * The parts of one cluster: resource group, network, the groups, tables and gateways of its
- * subnets, the subnets, the API server's address and load balancer, and the Secrets with
+ * subnets, the subnets, load balancers, bastion, peerings, private DNS, and the Secrets with
  * azure.json.
  */
 public final class ClusterParts {
@@ -31,7 +30,7 @@ public final class ClusterParts {
   private final String cluster;
   private final int apiPort;
   private final Parts known;
-  private final AzureTags tags;
+  private final ClusterResources resources;
   private final Place place;
 
   public ClusterParts(AzureCluster object, String cluster, int apiPort, Parts known) {
@@ -40,8 +39,10 @@ public final class ClusterParts {
     this.apiPort = apiPort;
     this.known = known;
     this.place = new Place(object);
-    this.tags =
-        new AzureTags(cluster, object.getMetadata().getUid(), object.getSpec().additionalTags);
+    this.resources =
+        new ClusterResources(
+            place,
+            new AzureTags(cluster, object.getMetadata().getUid(), object.getSpec().additionalTags));
   }
 
   /** Whether the network is the cluster's own; empty until it is known. */
@@ -61,7 +62,8 @@ public final class ClusterParts {
     specs.add(
         PartSpec.of(KEY_ZONES, PartKeys.ZONES, new Params.Zones(place.location())).lookedUp());
     specs.add(
-        document(
+        resources
+            .document(
                 KEY_GROUP,
                 ArmType.GROUP,
                 ArmType.GROUP.id(place.subscription(), place.group(), ""),
@@ -81,26 +83,11 @@ public final class ClusterParts {
     for (SubnetSpec subnet : place.subnets()) {
       specs.add(subnet(subnet, own.get()));
     }
-    specs.add(apiAddress());
-    specs.add(
-        document(
-                KEY_API_BALANCER,
-                ArmType.LOAD_BALANCER,
-                place.balancerId(),
-                new Balancers(place).apiServer(apiPort),
-                "apiserver",
-                place.network().apiServerLB.name)
-            .dependsOn(KEY_GROUP, KEY_API_ADDRESS)
-            .watched());
+    place.bastion().ifPresent(bastion -> specs.addAll(bastion(bastion, own.get())));
+    specs.addAll(new Balancers(place, resources, apiPort).parts(object.getMetadata().getName()));
+    specs.addAll(new Peerings(place, resources).parts(own.get()));
+    specs.addAll(new PrivateDns(place, resources, cluster).parts(object.getMetadata().getUid()));
     return DesiredParts.all(specs);
-  }
-
-  private PartSpec document(
-      String key, ArmType type, String id, ObjectNode body, String role, String name) {
-    if (type.tagged()) {
-      body.set("tags", Json.object("tags", tags.of(key, role, name)).get("tags"));
-    }
-    return PartSpec.of(key, type.part(), new Params.Document(id, body));
   }
 
   private PartSpec network() {
@@ -114,7 +101,14 @@ public final class ClusterParts {
             place.location(),
             "properties",
             Json.object("addressSpace", Json.object("addressPrefixes", ranges)));
-    return document(KEY_NETWORK, ArmType.NETWORK, place.networkId(), body, "", place.networkName())
+    return resources
+        .document(
+            KEY_NETWORK,
+            ArmType.NETWORK,
+            place.networkId(),
+            place.inEdgeZone(body),
+            "",
+            place.networkName())
         .dependsOn(KEY_GROUP)
         .watched();
   }
@@ -141,28 +135,29 @@ public final class ClusterParts {
         specs.putIfAbsent(
             name, standard(PartKeys.routeTable(name), ArmType.ROUTE_TABLE, name, Json.object()));
       }
-      if (gateway(subnet)) {
+      if (Place.hasGateway(subnet)) {
         String name = subnet.natGateway.name;
         String address = subnet.natGateway.ip.name;
-        specs.putIfAbsent(address, address(PartKeys.address(address), subnet.natGateway.ip, null));
+        specs.putIfAbsent(
+            address,
+            resources.inGroup(
+                PartKeys.address(address),
+                ArmType.PUBLIC_ADDRESS,
+                address,
+                resources.address(subnet.natGateway.ip, null),
+                "node_outbound"));
         ObjectNode properties =
             Json.object(
                 "publicIpAddresses",
                 Json.array(Json.reference(place.id(ArmType.PUBLIC_ADDRESS, address))));
-        ObjectNode body =
-            Json.object(
-                "location",
-                place.location(),
-                "sku",
-                Json.object("name", "Standard"),
-                "properties",
-                properties);
+        ObjectNode body = resources.standardTier(properties);
         if (subnet.natGateway.zones != null && !subnet.natGateway.zones.isEmpty()) {
           body.set("zones", Json.array(subnet.natGateway.zones.toArray()));
         }
         specs.putIfAbsent(
             name,
-            document(
+            resources
+                .document(
                     PartKeys.nat(name),
                     ArmType.NAT_GATEWAY,
                     place.id(ArmType.NAT_GATEWAY, name),
@@ -176,63 +171,55 @@ public final class ClusterParts {
     return List.copyOf(specs.values());
   }
 
-  private static boolean named(String name) {
-    return name != null && !name.isEmpty();
-  }
-
-  private static boolean gateway(SubnetSpec subnet) {
-    return subnet.natGateway != null
-        && named(subnet.natGateway.name)
-        && subnet.natGateway.ip != null;
-  }
-
   private PartSpec standard(String key, ArmType type, String name, ObjectNode properties) {
     ObjectNode body = Json.object("location", place.location(), "properties", properties);
-    return document(key, type, place.id(type, name), body, "", name).dependsOn(KEY_GROUP).watched();
+    return resources.inGroup(key, type, name, body, "");
   }
 
-  private PartSpec address(String key, PublicIPSpec address, String label) {
-    ObjectNode properties =
-        Json.object("publicIPAllocationMethod", "Static", "publicIPAddressVersion", "IPv4");
-    if (label != null) {
-      properties.set("dnsSettings", Json.object("domainNameLabel", label));
+  private List<PartSpec> bastion(AzureBastion bastion, boolean ownNetwork) {
+    List<PartSpec> specs = new ArrayList<>();
+    if (place.subnetNamed(bastion.subnet.name).isEmpty()) {
+      specs.add(subnet(bastion.subnet, ownNetwork));
     }
-    if (address.ipTags != null && !address.ipTags.isEmpty()) {
-      ArrayNode ipTags = properties.putArray("ipTags");
-      address.ipTags.forEach(tag -> ipTags.add(Json.object("ipTagType", tag.type, "tag", tag.tag)));
+    String address = bastion.publicIP.name;
+    specs.add(
+        resources.inGroup(
+            PartKeys.address(address),
+            ArmType.PUBLIC_ADDRESS,
+            address,
+            resources.address(bastion.publicIP, ClusterResources.label(bastion.publicIP)),
+            "Bastion"));
+    ObjectNode configuration =
+        Json.object(
+            "privateIPAllocationMethod", "Dynamic",
+            "subnet", Json.reference(place.subnetId(bastion.subnet.name)),
+            "publicIPAddress", Json.reference(place.id(ArmType.PUBLIC_ADDRESS, address)));
+    ObjectNode properties =
+        Json.object(
+            "ipConfigurations", Json.array(Json.named(bastion.name + "-bastionIP", configuration)));
+    if ("Standard".equals(bastion.sku)) {
+      properties.put("enableTunneling", Boolean.TRUE.equals(bastion.enableTunneling));
     }
     ObjectNode body =
         Json.object(
             "location",
             place.location(),
             "sku",
-            Json.object("name", "Standard"),
+            Json.object("name", bastion.sku),
             "properties",
             properties);
-    String role = label == null ? "node_outbound" : "apiserver";
-    return document(
-            key,
-            ArmType.PUBLIC_ADDRESS,
-            place.id(ArmType.PUBLIC_ADDRESS, address.name),
-            body,
-            role,
-            address.name)
-        .dependsOn(KEY_GROUP)
-        .watched();
-  }
-
-  private PartSpec apiAddress() {
-    PublicIPSpec address = place.apiAddress();
-    String label =
-        address.dnsName != null && !address.dnsName.isEmpty()
-            ? address.dnsName.replaceFirst("\\..*", "")
-            : AzureNames.dnsLabel(
-                object.getMetadata().getName(), place.subscription(), place.group(), address.name);
-    return address(KEY_API_ADDRESS, address, label);
+    specs.add(
+        resources
+            .inGroup(PartKeys.KEY_BASTION, ArmType.BASTION, bastion.name, body, "Bastion")
+            .dependsOn(PartKeys.subnet(bastion.subnet.name), PartKeys.address(address)));
+    return specs;
   }
 
   private PartSpec subnet(SubnetSpec subnet, boolean own) {
-    ObjectNode properties = Json.object("addressPrefix", subnet.cidrBlocks.get(0));
+    ObjectNode properties =
+        subnet.cidrBlocks.size() == 1
+            ? Json.object("addressPrefix", subnet.cidrBlocks.get(0))
+            : Json.object("addressPrefixes", subnet.cidrBlocks);
     List<String> needs = new ArrayList<>(List.of(KEY_NETWORK));
     if (own && subnet.securityGroup != null && named(subnet.securityGroup.name)) {
       String name = subnet.securityGroup.name;
@@ -245,7 +232,7 @@ public final class ClusterParts {
       properties.set("routeTable", Json.reference(place.id(ArmType.ROUTE_TABLE, name)));
       needs.add(PartKeys.routeTable(name));
     }
-    if (own && gateway(subnet)) {
+    if (own && Place.hasGateway(subnet)) {
       String name = subnet.natGateway.name;
       properties.set("natGateway", Json.reference(place.id(ArmType.NAT_GATEWAY, name)));
       needs.add(PartKeys.nat(name));
@@ -256,7 +243,8 @@ public final class ClusterParts {
           one -> endpoints.add(Json.object("service", one.service, "locations", one.locations)));
     }
     PartSpec spec =
-        document(
+        resources
+            .document(
                 PartKeys.subnet(subnet.name),
                 ArmType.SUBNET,
                 place.subnetId(subnet.name),

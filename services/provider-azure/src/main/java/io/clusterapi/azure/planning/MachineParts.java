@@ -72,7 +72,7 @@ public final class MachineParts {
     if (Boolean.TRUE.equals(spec.allocatePublicIP)) {
       specs.add(publicAddress());
     }
-    if (request.controlPlane()) {
+    if (hasSshRule()) {
       specs.add(sshRule());
     }
     List<String> nics = new ArrayList<>();
@@ -113,6 +113,7 @@ public final class MachineParts {
   }
 
   private PartSpec document(String key, ArmType type, String resource, ObjectNode body) {
+    place.inEdgeZone(body);
     body.set("tags", Json.object("tags", tags.of(key, role(), resource)).get("tags"));
     return PartSpec.of(key, type.part(), new Params.Document(place.id(type, resource), body));
   }
@@ -129,6 +130,11 @@ public final class MachineParts {
             Json.object("name", "Standard"),
             "properties",
             Json.object("publicIPAllocationMethod", "Static")));
+  }
+
+  /** Inside the network of a private cluster, SSH reaches each machine at its own address. */
+  private boolean hasSshRule() {
+    return request.controlPlane() && !place.isPrivate();
   }
 
   private String sshRuleId() {
@@ -170,9 +176,21 @@ public final class MachineParts {
               "subnet",
               Json.reference(place.subnetId(subnet)));
       if (i == 0 && index == 0) {
-        main(properties, needs);
+        main(properties, subnet, needs);
       }
       configurations.add(Json.named(i == 0 ? "pipConfig" : nicName(index) + "-" + i, properties));
+    }
+    if (place.hasIpv6(subnet)) {
+      configurations.add(
+          Json.named(
+              "ipConfigv6",
+              Json.object(
+                  "primary",
+                  false,
+                  "privateIPAddressVersion",
+                  "IPv6",
+                  "subnet",
+                  Json.reference(place.subnetId(subnet)))));
     }
     ObjectNode properties =
         Json.object(
@@ -193,9 +211,24 @@ public final class MachineParts {
         .dependsOn(needs.toArray(String[]::new));
   }
 
-  private void main(ObjectNode properties, List<String> needs) {
+  private List<String> pools(String subnet) {
     if (request.controlPlane()) {
-      properties.set("loadBalancerBackendAddressPools", Json.array(Json.reference(place.poolId())));
+      return place.controlPlanePools();
+    }
+    // A machine with a public address reaches the outside through that address.
+    return Boolean.TRUE.equals(spec.allocatePublicIP)
+        ? List.of()
+        : place.nodeOutboundPool(subnet).stream().toList();
+  }
+
+  private void main(ObjectNode properties, String subnet, List<String> needs) {
+    List<String> pools = pools(subnet);
+    if (!pools.isEmpty()) {
+      properties.set(
+          "loadBalancerBackendAddressPools",
+          Json.array(pools.stream().map(Json::reference).toArray()));
+    }
+    if (hasSshRule()) {
       properties.set("loadBalancerInboundNatRules", Json.array(Json.reference(sshRuleId())));
       needs.add(KEY_SSH_RULE);
     }
@@ -207,7 +240,8 @@ public final class MachineParts {
   }
 
   /**
-   * Name of the availability set; empty if machines are spread over zones, and for spot instances.
+   * Name of the availability set; empty if machines are spread over zones, in an edge zone, and for
+   * spot instances.
    */
   private Optional<String> availabilitySet() {
     boolean zones =
@@ -215,7 +249,7 @@ public final class MachineParts {
             .part(PartKeys.KEY_ZONES)
             .map(part -> !part.attribute("zones").isEmpty())
             .orElse(true);
-    if (zones || spec.spotVMOptions != null) {
+    if (zones || place.isInEdgeZone() || spec.spotVMOptions != null) {
       return Optional.empty();
     }
     if (request.controlPlane()) {
@@ -254,6 +288,7 @@ public final class MachineParts {
                 zone,
                 set.map(one -> place.id(ArmType.AVAILABILITY_SET, one)).orElse(null),
                 nics);
+    place.inEdgeZone(body);
     body.set("tags", Json.object("tags", tags.ofMachine(KEY_MACHINE, role(), name)).get("tags"));
     return PartSpec.of(
         KEY_MACHINE,

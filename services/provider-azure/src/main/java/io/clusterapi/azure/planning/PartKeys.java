@@ -20,6 +20,12 @@ public final class PartKeys {
   public static final String KEY_API_ADDRESS = "address-apiserver";
   public static final String KEY_API_BALANCER = "load-balancer-apiserver";
 
+  public static final String KEY_INTERNAL_BALANCER = "load-balancer-apiserver-internal";
+  public static final String KEY_NODE_BALANCER = "load-balancer-node-outbound";
+  public static final String KEY_CONTROL_PLANE_BALANCER = "load-balancer-control-plane-outbound";
+  public static final String KEY_BASTION = "bastion";
+  public static final String KEY_DNS_ZONE = "private-dns-zone";
+  public static final String KEY_DNS_RECORD = "private-dns-record";
   public static final String KEY_SIZE = "size";
   public static final String KEY_ADDRESS = "public-address";
   public static final String KEY_SSH_RULE = "ssh-rule";
@@ -54,5 +60,13 @@ public final class PartKeys {
 
   public static String config(String template) {
     return "cloud-config-" + template;
+  }
+
+  public static String dnsLink(String network) {
+    return "private-dns-link-" + network;
+  }
+
+  public static String peering(String name) {
+    return "peering-" + name;
   }
 }

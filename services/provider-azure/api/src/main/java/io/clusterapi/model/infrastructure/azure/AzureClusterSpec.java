@@ -22,7 +22,7 @@ public class AzureClusterSpec {
   @JsonPropertyDescription("Azure region, such as westeurope. Immutable.")
   public String location;
 
-  @JsonPropertyDescription("Edge zone of the region.")
+  @JsonPropertyDescription("Edge zone of the region. Immutable.")
   public ExtendedLocation extendedLocation;
 
   @JsonPropertyDescription(

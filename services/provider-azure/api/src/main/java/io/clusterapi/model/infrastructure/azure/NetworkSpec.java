@@ -21,7 +21,8 @@ public class NetworkSpec {
   @JsonPropertyDescription("Load balancer of the API server. Default public.")
   public LoadBalancerSpec apiServerLB;
 
-  @JsonPropertyDescription("Load balancer for outbound traffic of nodes.")
+  @JsonPropertyDescription(
+      "Load balancer for outbound traffic of nodes without NAT gateway. Default with IPv6.")
   public LoadBalancerSpec nodeOutboundLB;
 
   @JsonPropertyDescription("Load balancer for outbound traffic of a private control plane.")
@@ -31,7 +32,8 @@ public class NetworkSpec {
   @ListMap("name")
   public List<AdditionalLBPort> additionalAPIServerLBPorts;
 
-  @JsonPropertyDescription("Name of the private DNS zone of an internal API server. Immutable.")
+  @JsonPropertyDescription(
+      "Name of the private DNS zone of an internal API server. Default the Cluster's with .capz.io. Immutable.")
   public String privateDNSZoneName;
 
   @JsonPropertyDescription("Resource group of the private DNS zone. Immutable.")
@@ -315,7 +317,7 @@ public class NetworkSpec {
     @ListMap("name")
     public List<FrontendIP> frontendIPs;
 
-    @JsonPropertyDescription("Number of addresses of an outbound load balancer.")
+    @JsonPropertyDescription("Number of addresses of an outbound load balancer. It can only grow.")
     public Integer frontendIPsCount;
 
     @JsonPropertyDescription("Pool of machines behind the load balancer.")
@@ -330,7 +332,8 @@ public class NetworkSpec {
     @JsonPropertyDescription("Minutes until an idle connection is closed, 4 to 30. Immutable.")
     public Integer idleTimeoutInMinutes;
 
-    @JsonPropertyDescription("Zones of an internal load balancer. Immutable.")
+    @JsonPropertyDescription(
+        "Zones of a private address, or of an outbound load balancer's addresses. Immutable.")
     public List<String> availabilityZones;
   }
 
@@ -349,7 +352,8 @@ public class NetworkSpec {
 
   /** The machines behind a load balancer. */
   public static class BackendPool {
-    @JsonPropertyDescription("Name. Default the load balancer's with -backendPool.")
+    @JsonPropertyDescription(
+        "Name. Default the load balancer's with -backendPool or -outboundBackendPool.")
     public String name;
   }
 }

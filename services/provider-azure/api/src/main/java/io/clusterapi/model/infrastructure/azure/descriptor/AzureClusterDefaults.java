@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Trees;
+import java.util.Set;
 
 /** Sets upstream's default names, ranges and load balancers of a cluster on Azure. */
 final class AzureClusterDefaults {
@@ -33,8 +34,22 @@ final class AzureClusterDefaults {
     }
     subnets(network, cluster);
     apiServer(network, cluster);
-    outbound(network, "nodeOutboundLB", cluster, cluster + "-outbound");
-    outbound(network, "controlPlaneOutboundLB", cluster, cluster + "-controlplane-outbound");
+    // A NAT gateway is no way out for subnets with IPv6, so their nodes get a load balancer.
+    if (!network.has("nodeOutboundLB")
+        && hasIpv6Nodes(network)
+        && !Trees.text(network, "apiServerLB.type").equals("Internal")) {
+      network.putObject("nodeOutboundLB");
+    }
+    outbound(network.path("nodeOutboundLB"), cluster, "pip-" + cluster + "-node-outbound");
+    outbound(
+        network.path("controlPlaneOutboundLB"),
+        cluster + "-outbound-lb",
+        "pip-" + cluster + "-controlplane-outbound");
+    for (JsonNode peering : Trees.at(network, "vnet.peerings")) {
+      if (peering instanceof ObjectNode one) {
+        Trees.setDefault(one, "resourceGroup", Trees.text(spec, "resourceGroup"));
+      }
+    }
     bastion(spec, cluster);
   }
 
@@ -66,7 +81,9 @@ final class AzureClusterDefaults {
           range(subnet, "10." + nodes + ".0.0/16");
           Trees.setDefault(subnet, "securityGroup.name", cluster + "-node-nsg");
           Trees.setDefault(subnet, "routeTable.name", cluster + "-node-routetable");
-          Trees.setDefault(subnet, "natGateway.name", cluster + "-node-natgw-" + nodes);
+          if (!hasIpv6(subnet)) {
+            Trees.setDefault(subnet, "natGateway.name", cluster + "-node-natgw-" + nodes);
+          }
           String gateway = Trees.text(subnet, "natGateway.name");
           if (!gateway.isEmpty()) {
             Trees.setDefault(subnet, "natGateway.ip.name", "pip-" + gateway);
@@ -77,6 +94,38 @@ final class AzureClusterDefaults {
         }
       }
     }
+    shareRouteTable(subnets);
+  }
+
+  /**
+   * With IPv6 the cloud provider routes the Pods' ranges, and the control plane needs the routes.
+   */
+  private static void shareRouteTable(ArrayNode subnets) {
+    for (JsonNode node : subnets) {
+      String table = Trees.text(node, "routeTable.name");
+      if (!isForNodes(node) || table.isEmpty()) {
+        continue;
+      }
+      for (JsonNode element : subnets) {
+        if (element instanceof ObjectNode subnet
+            && subnet.path("role").asText().equals("control-plane")
+            && hasIpv6(subnet)) {
+          Trees.setDefault(subnet, "routeTable.name", table);
+        }
+      }
+    }
+  }
+
+  private static boolean isForNodes(JsonNode subnet) {
+    return Set.of("node", "cluster", "all").contains(subnet.path("role").asText());
+  }
+
+  private static boolean hasIpv6(JsonNode subnet) {
+    return subnet.path("cidrBlocks").valueStream().anyMatch(range -> range.asText().contains(":"));
+  }
+
+  private static boolean hasIpv6Nodes(ObjectNode network) {
+    return network.path("subnets").valueStream().anyMatch(one -> isForNodes(one) && hasIpv6(one));
   }
 
   private static void range(ObjectNode subnet, String range) {
@@ -93,7 +142,7 @@ final class AzureClusterDefaults {
     Trees.setDefault(balancer, "type", "Public");
     boolean internal = balancer.path("type").asText().equals("Internal");
     String name = cluster + (internal ? "-internal-lb" : "-public-lb");
-    common(balancer, name);
+    common(balancer, name, "-backendPool");
     if (!balancer.has("frontendIPs")) {
       ObjectNode frontend = balancer.putArray("frontendIPs").addObject();
       frontend.put("name", Trees.text(balancer, "name") + "-frontEnd");
@@ -105,31 +154,36 @@ final class AzureClusterDefaults {
     }
   }
 
-  private static void outbound(ObjectNode network, String field, String cluster, String suffix) {
-    if (!(network.get(field) instanceof ObjectNode balancer)) {
+  /** A higher {@code frontendIPsCount} adds addresses; those in use keep their names. */
+  private static void outbound(JsonNode declared, String name, String address) {
+    if (!(declared instanceof ObjectNode balancer)) {
       return;
     }
     Trees.setDefault(balancer, "type", "Public");
-    common(balancer, field.equals("nodeOutboundLB") ? cluster : suffix + "-lb");
-    Trees.setDefault(balancer, "frontendIPsCount", 1);
+    common(balancer, name, "-outboundBackendPool");
+    Trees.setDefault(
+        balancer, "frontendIPsCount", Math.max(1, balancer.path("frontendIPs").size()));
     if (!balancer.has("frontendIPs")) {
-      int count = balancer.path("frontendIPsCount").asInt();
-      ArrayNode frontends = balancer.putArray("frontendIPs");
-      String ip = field.equals("nodeOutboundLB") ? "node-outbound" : "controlplane-outbound";
-      for (int i = 1; i <= Math.min(count, 16); i++) {
-        String number = count == 1 ? "" : "-" + i;
-        ObjectNode frontend = frontends.addObject();
-        frontend.put("name", Trees.text(balancer, "name") + "-frontEnd" + number);
-        frontend.putObject("publicIP").put("name", "pip-" + cluster + "-" + ip + number);
-      }
+      balancer.putArray("frontendIPs");
+    }
+    if (!(balancer.get("frontendIPs") instanceof ArrayNode frontends)) {
+      return;
+    }
+    int count =
+        Math.min(balancer.path("frontendIPsCount").asInt(), AzureBalancerRules.MOST_FRONTENDS);
+    while (frontends.size() < count) {
+      String number = count == 1 ? "" : "-" + (frontends.size() + 1);
+      ObjectNode frontend = frontends.addObject();
+      frontend.put("name", Trees.text(balancer, "name") + "-frontEnd" + number);
+      frontend.putObject("publicIP").put("name", address + number);
     }
   }
 
-  private static void common(ObjectNode balancer, String name) {
+  private static void common(ObjectNode balancer, String name, String poolSuffix) {
     Trees.setDefault(balancer, "name", name);
     Trees.setDefault(balancer, "sku", "Standard");
     Trees.setDefault(balancer, "idleTimeoutInMinutes", IDLE_MINUTES);
-    Trees.setDefault(balancer, "backendPool.name", Trees.text(balancer, "name") + "-backendPool");
+    Trees.setDefault(balancer, "backendPool.name", Trees.text(balancer, "name") + poolSuffix);
   }
 
   private static void bastion(ObjectNode spec, String cluster) {

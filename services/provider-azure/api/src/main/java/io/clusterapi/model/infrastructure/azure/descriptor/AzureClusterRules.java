@@ -6,6 +6,8 @@ import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -30,16 +32,7 @@ final class AzureClusterRules implements Rules {
     "spec.networkSpec.vnet.resourceGroup",
     "spec.networkSpec.vnet.name",
     "spec.networkSpec.vnet.cidrBlocks",
-    "spec.networkSpec.apiServerLB.name",
-    "spec.networkSpec.apiServerLB.sku",
-    "spec.networkSpec.apiServerLB.type",
-    "spec.networkSpec.apiServerLB.availabilityZones",
-    "spec.networkSpec.apiServerLB.idleTimeoutInMinutes",
-    "spec.networkSpec.nodeOutboundLB.name",
-    "spec.networkSpec.nodeOutboundLB.sku",
-    "spec.networkSpec.nodeOutboundLB.type",
-    "spec.networkSpec.nodeOutboundLB.idleTimeoutInMinutes",
-    "spec.networkSpec.controlPlaneOutboundLB"
+    "spec.extendedLocation"
   };
 
   @Override
@@ -82,9 +75,36 @@ final class AzureClusterRules implements Rules {
     }
     String bastion = "spec.bastionSpec.azureBastion";
     if (!Trees.at(old, bastion).isMissingNode() && !Trees.at(object, bastion).isMissingNode()) {
-      ChangedPaths.refuse(object, old, bastion + ".name", problems);
+      for (String field : new String[] {".name", ".subnet.cidrBlocks", ".publicIP.name"}) {
+        ChangedPaths.refuse(object, old, bastion + field, problems);
+      }
+      if (Trees.text(old, bastion + ".sku").equals("Standard")) {
+        // Azure upgrades a bastion, but does not downgrade it.
+        ChangedPaths.refuse(object, old, bastion + ".sku", problems);
+      }
     }
+    AzureBalancerRules.update(object, old, problems);
+    peerings(object, old, problems);
     subnets(object, old, problems);
+  }
+
+  // A peering cannot be led to another network.
+  private static void peerings(ObjectNode object, ObjectNode old, Problems problems) {
+    String path = "spec.networkSpec.vnet.peerings";
+    Map<String, JsonNode> groups = new HashMap<>();
+    Trees.at(old, path)
+        .forEach(one -> groups.put(one.path("remoteVnetName").asText(), one.path("resourceGroup")));
+    JsonNode after = Trees.at(object, path);
+    for (int i = 0; i < after.size(); i++) {
+      JsonNode before = groups.get(after.get(i).path("remoteVnetName").asText());
+      JsonNode group = after.get(i).path("resourceGroup");
+      if (before != null && before.isTextual() && !before.equals(group)) {
+        problems.invalid(
+            path + "[" + i + "].resourceGroup",
+            group,
+            "field is immutable, stored is " + before + ": remove the peering first");
+      }
+    }
   }
 
   // Machines in a subnet have addresses of its ranges, so the ranges of an existing subnet cannot

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.admission.Cidrs;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -12,9 +16,12 @@ import java.util.regex.Pattern;
 final class AzureClusterSpecRules {
   private static final Pattern GROUP = Pattern.compile("[-\\w._()]{1,90}");
   private static final Pattern SUBNET = Pattern.compile("[-\\w._]{1,80}");
-  private static final Pattern BALANCER = Pattern.compile("[-\\w._]{1,80}");
-  private static final Pattern ZONE = Pattern.compile("[1-3]");
-  private static final int MOST_FRONTENDS = 16;
+  private static final Pattern NETWORK = Pattern.compile("[-\\w._]{2,64}");
+  private static final Pattern BASTION = Pattern.compile("[-\\w._]{1,80}");
+  private static final Pattern DNS_ZONE = Pattern.compile("([-\\w]{1,63}\\.){1,33}[-\\w]{1,63}");
+  private static final String BASTION_SUBNET = "AzureBastionSubnet";
+  private static final int LONGEST_BASTION_PREFIX = 27;
+  private static final int MOST_PEERINGS = 500;
 
   private AzureClusterSpecRules() {}
 
@@ -39,16 +46,18 @@ final class AzureClusterSpecRules {
     Cidrs.checkAll(Trees.at(network, "vnet.cidrBlocks"), at + ".vnet.cidrBlocks", problems);
     name(Trees.at(network, "vnet.resourceGroup"), GROUP, at + ".vnet.resourceGroup", problems);
     subnets(network, at + ".subnets", problems);
-    apiServer(network.path("apiServerLB"), at + ".apiServerLB", problems);
-    for (String field : new String[] {"nodeOutboundLB", "controlPlaneOutboundLB"}) {
-      outbound(network.path(field), at + "." + field, problems);
+    AzureBalancerRules.check(network, at, spec.has("extendedLocation"), problems);
+    peerings(network.path("vnet"), at + ".vnet.peerings", problems);
+    bastion(spec, path + ".bastionSpec.azureBastion", problems);
+    if (spec.has("extendedLocation") && Trees.text(spec, "extendedLocation.name").isEmpty()) {
+      problems.required(path + ".extendedLocation.name", "the name of an edge zone must be given");
     }
-    if (network.has("controlPlaneOutboundLB")
-        && Trees.text(network, "apiServerLB.type").equals("Public")) {
-      problems.forbidden(
-          at + ".controlPlaneOutboundLB",
-          "only an internal API server needs it: the public load balancer is the way out already");
-    }
+    name(network.path("privateDNSZoneName"), DNS_ZONE, at + ".privateDNSZoneName", problems);
+    name(
+        network.path("privateDNSZoneResourceGroup"),
+        GROUP,
+        at + ".privateDNSZoneResourceGroup",
+        problems);
     boolean zone = network.has("privateDNSZoneName") || network.has("privateDNSZoneResourceGroup");
     if (zone && !Trees.text(network, "apiServerLB.type").equals("Internal")) {
       problems.forbidden(
@@ -68,14 +77,7 @@ final class AzureClusterSpecRules {
       String at = path + "[" + i + "]";
       roles.add(subnet.path("role").asText());
       name(subnet.path("name"), SUBNET, at + ".name", problems);
-      Cidrs.checkAll(subnet.path("cidrBlocks"), at + ".cidrBlocks", problems);
-      for (int j = 0; j < subnet.path("cidrBlocks").size(); j++) {
-        inside(
-            subnet.path("cidrBlocks").get(j).asText(),
-            Trees.at(network, "vnet.cidrBlocks"),
-            at + ".cidrBlocks[" + j + "]",
-            problems);
-      }
+      ranges(subnet, network, at, problems);
       rules(subnet.path("securityGroup").path("securityRules"), at, problems);
     }
     boolean both = roles.contains("cluster") || roles.contains("all");
@@ -83,6 +85,67 @@ final class AzureClusterSpecRules {
       if (!both && !roles.contains(role)) {
         problems.required(path, "one subnet must have the role " + role);
       }
+    }
+  }
+
+  private static void ranges(JsonNode subnet, JsonNode network, String path, Problems problems) {
+    JsonNode ranges = subnet.path("cidrBlocks");
+    Cidrs.checkAll(ranges, path + ".cidrBlocks", problems);
+    for (int i = 0; i < ranges.size(); i++) {
+      String range = ranges.get(i).asText();
+      String at = path + ".cidrBlocks[" + i + "]";
+      if (Cidrs.valid(range) && range.contains(":") && length(range) != 64) {
+        problems.invalid(at, range, "an IPv6 range of a subnet must be a /64");
+      }
+      inside(range, Trees.at(network, "vnet.cidrBlocks"), at, problems);
+    }
+  }
+
+  // The names of peerings and of DNS links derive from the networks' names.
+  private static void peerings(JsonNode vnet, String path, Problems problems) {
+    JsonNode peerings = vnet.path("peerings");
+    if (peerings.size() > MOST_PEERINGS) {
+      problems.invalid(
+          path, Integer.toString(peerings.size()), "at most " + MOST_PEERINGS + " peerings");
+      return;
+    }
+    Set<String> names = new HashSet<>(Set.of(vnet.path("name").asText().toLowerCase(Locale.ROOT)));
+    for (int i = 0; i < peerings.size(); i++) {
+      JsonNode remote = peerings.get(i).path("remoteVnetName");
+      String at = path + "[" + i + "]";
+      name(remote, NETWORK, at + ".remoteVnetName", problems);
+      name(peerings.get(i).path("resourceGroup"), GROUP, at + ".resourceGroup", problems);
+      if (!names.add(remote.asText().toLowerCase(Locale.ROOT))) {
+        problems.invalid(
+            at + ".remoteVnetName",
+            remote,
+            "must differ from the names of the cluster's network and of the other peered networks");
+      }
+    }
+  }
+
+  private static void bastion(JsonNode spec, String path, Problems problems) {
+    JsonNode bastion = Trees.at(spec, "bastionSpec.azureBastion");
+    name(bastion.path("name"), BASTION, path + ".name", problems);
+    name(Trees.at(bastion, "publicIP.name"), BASTION, path + ".publicIP.name", problems);
+    if (bastion.path("enableTunneling").asBoolean()
+        && !bastion.path("sku").asText().equals("Standard")) {
+      problems.invalid(path + ".enableTunneling", "true", "needs the sku Standard");
+    }
+    JsonNode subnet = bastion.path("subnet");
+    if (!subnet.path("name").asText(BASTION_SUBNET).equals(BASTION_SUBNET)) {
+      problems.invalid(
+          path + ".subnet.name", subnet.path("name"), "Azure requires " + BASTION_SUBNET);
+    }
+    ranges(subnet, spec.path("networkSpec"), path + ".subnet", problems);
+    JsonNode ranges = subnet.path("cidrBlocks");
+    String first = ranges.path(0).asText();
+    if (ranges.isArray()
+        && (!Cidrs.valid(first) || first.contains(":") || length(first) > LONGEST_BASTION_PREFIX)) {
+      problems.invalid(
+          path + ".subnet.cidrBlocks",
+          ranges,
+          "must begin with an IPv4 range of /27 or more addresses");
     }
   }
 
@@ -100,105 +163,44 @@ final class AzureClusterSpecRules {
     }
   }
 
-  // Only IPv4 ranges are compared; Azure itself checks the others.
   private static void inside(String range, JsonNode networks, String path, Problems problems) {
-    if (networks.isEmpty() || !Cidrs.valid(range) || range.contains(":")) {
-      return;
+    if (Cidrs.valid(range) && isOutside(range, networks)) {
+      problems.invalid(path, range, "must be within the virtual network, " + networks);
     }
-    for (JsonNode network : networks) {
-      if (!Cidrs.valid(network.asText())
-          || network.asText().contains(":")
-          || contains(network.asText(), range)) {
-        return;
-      }
-    }
-    problems.invalid(path, range, "must be within the virtual network, " + networks);
+  }
+
+  /** Whether a valid range lies in none of the others; false if those are absent or invalid. */
+  static boolean isOutside(String range, JsonNode others) {
+    return !others.isEmpty()
+        && others
+            .valueStream()
+            .map(JsonNode::asText)
+            .allMatch(one -> Cidrs.valid(one) && !contains(one, range));
   }
 
   private static boolean contains(String network, String range) {
-    int outer = length(network);
-    return outer <= length(range)
-        && (outer == 0 || (bits(network) ^ bits(range)) >>> (32 - outer) == 0);
+    byte[] outer = bytes(network);
+    byte[] inner = bytes(range);
+    int hostBits = Math.max(0, outer.length * 8 - length(network));
+    return outer.length == inner.length
+        && length(network) <= length(range)
+        && new BigInteger(1, outer).xor(new BigInteger(1, inner)).bitLength() <= hostBits;
   }
 
   private static int length(String range) {
     return Integer.parseInt(range.substring(range.indexOf('/') + 1));
   }
 
-  private static int bits(String range) {
-    int bits = 0;
-    for (String part : range.substring(0, range.indexOf('/')).split("\\.")) {
-      bits = bits << 8 | Integer.parseInt(part);
-    }
-    return bits;
-  }
-
-  private static void apiServer(JsonNode balancer, String path, Problems problems) {
-    if (!balancer.isObject()) {
-      return;
-    }
-    balancer(balancer, path, problems);
-    boolean internal = balancer.path("type").asText().equals("Internal");
-    JsonNode frontends = balancer.path("frontendIPs");
-    if (frontends.isArray() && frontends.size() != 1) {
-      problems.invalid(path + ".frontendIPs", frontends, "the API server has exactly one address");
-    }
-    for (int i = 0; i < frontends.size(); i++) {
-      boolean hasPrivate = frontends.get(i).has("privateIP");
-      if (!internal && hasPrivate) {
-        problems.forbidden(
-            path + ".frontendIPs[" + i + "].privateIP",
-            "an internal address beside the public one is not supported: leave it out");
-      }
-      if (internal && frontends.get(i).has("publicIP")) {
-        problems.forbidden(
-            path + ".frontendIPs[" + i + "].publicIP", "an internal load balancer has none");
-      }
+  private static byte[] bytes(String range) {
+    try {
+      // The range is valid, so this call looks nothing up.
+      return InetAddress.getByName(range.substring(0, range.indexOf('/'))).getAddress();
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException(range + " is no range", e);
     }
   }
 
-  private static void outbound(JsonNode balancer, String path, Problems problems) {
-    if (!balancer.isObject()) {
-      return;
-    }
-    balancer(balancer, path, problems);
-    int count = balancer.path("frontendIPsCount").asInt(1);
-    if (count < 1 || count > MOST_FRONTENDS) {
-      problems.invalid(
-          path + ".frontendIPsCount",
-          balancer.path("frontendIPsCount"),
-          "must be 1 to " + MOST_FRONTENDS);
-    }
-    if (balancer.path("type").asText().equals("Internal")) {
-      problems.invalid(
-          path + ".type", "Internal", "the way to the outside is a public load balancer");
-    }
-  }
-
-  private static void balancer(JsonNode balancer, String path, Problems problems) {
-    name(balancer.path("name"), BALANCER, path + ".name", problems);
-    if (!balancer.path("sku").asText("Standard").equals("Standard")) {
-      problems.invalid(path + ".sku", balancer.path("sku"), "only Standard is supported");
-    }
-    if (!Set.of("Public", "Internal").contains(balancer.path("type").asText("Public"))) {
-      problems.invalid(path + ".type", balancer.path("type"), "must be Public or Internal");
-    }
-    JsonNode idle = balancer.path("idleTimeoutInMinutes");
-    if (idle.isInt() && (idle.asInt() < 4 || idle.asInt() > 30)) {
-      problems.invalid(path + ".idleTimeoutInMinutes", idle, "must be 4 to 30");
-    }
-    JsonNode zones = balancer.path("availabilityZones");
-    Set<String> distinct = new HashSet<>();
-    for (int i = 0; i < zones.size(); i++) {
-      String zone = zones.get(i).asText();
-      if (!ZONE.matcher(zone).matches() || !distinct.add(zone)) {
-        problems.invalid(
-            path + ".availabilityZones[" + i + "]", zone, "must be 1, 2 or 3, and each once");
-      }
-    }
-  }
-
-  private static void name(JsonNode name, Pattern pattern, String path, Problems problems) {
+  static void name(JsonNode name, Pattern pattern, String path, Problems problems) {
     if (name.isTextual() && !pattern.matcher(name.asText()).matches()) {
       problems.invalid(path, name, "must match " + pattern.pattern());
     }

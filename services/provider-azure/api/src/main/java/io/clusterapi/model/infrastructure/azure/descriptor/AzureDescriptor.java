@@ -7,6 +7,7 @@ import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,11 +103,21 @@ public final class AzureDescriptor implements ProviderDescriptor, ProviderRules 
   @Override
   public Optional<ProviderSimulation> simulation() {
     return Optional.of(
-        (simulator, tokenFile) ->
-            Map.of(
+        new ProviderSimulation() {
+          // The name of a private API server is in a private DNS zone.
+          @Override
+          public boolean needsNameServer() {
+            return true;
+          }
+
+          @Override
+          public Map<String, String> settings(String simulator, Path tokenFile) {
+            return Map.of(
                 "capi.azure.endpoint", simulator,
                 "capi.azure.authority-host", simulator,
                 "capi.azure.metadata-endpoint", simulator,
-                "capi.azure.federated-token-file", tokenFile.toString()));
+                "capi.azure.federated-token-file", tokenFile.toString());
+          }
+        });
   }
 }
