@@ -37,7 +37,8 @@ public final class AwsApi implements CloudApi {
   @Override
   public boolean serves(CloudRequest request) {
     return (request.method().equals("POST") && request.path().equals("/"))
-        || S3Protocol.isMeant(request);
+        || S3Protocol.isMeant(request)
+        || EksProtocol.isMeant(request);
   }
 
   @Override
@@ -60,6 +61,11 @@ public final class AwsApi implements CloudApi {
       if (wire == Wire.S3) {
         ObjectNode input = S3Protocol.read(request);
         return answer(caller, input.get("Action").asText(), new Parameters(Map.of()), input, wire);
+      }
+      if (wire == Wire.EKS) {
+        ObjectNode input = json(request.body().isEmpty() ? "{}" : request.body());
+        return answer(
+            caller, EksProtocol.route(request, input), new Parameters(Map.of()), input, wire);
       }
       if (wire == Wire.JSON) {
         String action = request.header("X-Amz-Target").replaceFirst(".*\\.", "");

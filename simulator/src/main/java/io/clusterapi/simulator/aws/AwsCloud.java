@@ -10,7 +10,7 @@ import io.clusterapi.simulator.machine.MachineRegistry;
 
 /**
  * A simulated AWS: EC2, Auto Scaling, Elastic Load Balancing, Secrets Manager, the Parameter Store,
- * S3 and STS over one world.
+ * S3, STS, EKS and IAM over one world.
  */
 public final class AwsCloud implements SimulatedCloud {
   /** Its name in scopes, the ledger and {@code Machine.cloud}. */
@@ -25,6 +25,10 @@ public final class AwsCloud implements SimulatedCloud {
   private final Actions parameters = new Actions();
   private final Actions storage = new Actions();
   private final Actions tokens = new Actions();
+  private final Actions eks = new Actions();
+  private final Actions iam = new Actions();
+  private final EksClusters clusters;
+  private final EksUpdates updates;
   private final NatGateways natGateways;
   private final InstanceStates states;
   private final LoadBalancers loadBalancers;
@@ -82,6 +86,15 @@ public final class AwsCloud implements SimulatedCloud {
     new ParameterStore().addTo(parameters);
     new Buckets().addTo(storage);
     new SecurityTokens().addTo(tokens);
+    new Iam().addTo(iam);
+    EksHosting hosting = new EksHosting(world, registry);
+    updates = new EksUpdates(later, settings);
+    updates.addTo(eks);
+    clusters = new EksClusters(quotas, later, settings, addresses, hosting);
+    clusters.addTo(eks);
+    new EksSettings(updates).addTo(eks);
+    new EksAddons(updates).addTo(eks);
+    new EksAccessEntries().addTo(eks);
     api = new AwsApi(world, faults, scheduler, this::actions);
   }
 
@@ -95,6 +108,8 @@ public final class AwsCloud implements SimulatedCloud {
       case "ssm" -> parameters;
       case "s3" -> storage;
       case "sts" -> tokens;
+      case "eks" -> eks;
+      case "iam" -> iam;
       default ->
           throw new AwsError(
               "InvalidAction", "The service " + service + " is not part of the simulated cloud");
@@ -113,6 +128,8 @@ public final class AwsCloud implements SimulatedCloud {
 
   @Override
   public void resume() {
+    clusters.resume(world);
+    updates.resume(world);
     natGateways.resume(world);
     loadBalancers.resume(world);
     states.resume(world);

@@ -19,6 +19,12 @@ final class Inventory {
   /** The account that publishes the images of Cluster API machines. */
   private static final String IMAGE_OWNER = "819546954734";
 
+  private static final String EKS_OWNER = "602401143452";
+
+  /** The versions that EKS offers, oldest first. */
+  static final List<String> EKS_VERSIONS =
+      List.of("1.30", "1.31", "1.32", "1.33", "1.34", "1.35", "1.36");
+
   private static final String IMAGE_DATE = "1773100800";
 
   /** The account of Canonical, which publishes images of plain Ubuntu. */
@@ -161,7 +167,7 @@ final class Inventory {
 
     /** What it calls the disk it boots from. */
     String rootDevice() {
-      return name.contains("flatcar") ? "/dev/xvda" : "/dev/sda1";
+      return name.contains("flatcar") || name.contains("al2023") ? "/dev/xvda" : "/dev/sda1";
     }
   }
 
@@ -205,7 +211,36 @@ final class Inventory {
         }
       }
     }
+    for (String version : EKS_VERSIONS) {
+      for (String architecture : List.of("x86_64", "arm64")) {
+        for (String variant : List.of("standard", "nvidia")) {
+          String name = eksImageName(version, architecture, variant);
+          images.add(
+              new Image(id(region, name), EKS_OWNER, name, architecture, eksRelease(version)));
+        }
+      }
+    }
     return images;
+  }
+
+  /** The full version that EKS runs for one such as {@code 1.35}. */
+  static String eksRelease(String version) {
+    return "v" + version + ".5-eks-0a1b2c3";
+  }
+
+  /**
+   * The image of Amazon Linux 2023 for EKS nodes.
+   *
+   * @param variant standard or nvidia
+   */
+  static Optional<Image> eksImage(
+      String region, String version, String architecture, String variant) {
+    return image(region, id(region, eksImageName(version, architecture, variant)));
+  }
+
+  private static String eksImageName(String version, String architecture, String variant) {
+    return "amazon-eks-node-al2023-%s-%s-%s-v%s"
+        .formatted(architecture, variant, version, UBUNTU_DATE);
   }
 
   /** The image with the id in the region. */

@@ -7,15 +7,36 @@ import io.clusterapi.simulator.cloud.Resource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The Parameter Store of Systems Manager in its standard tier, as far as bootstrap data needs it.
  */
 final class ParameterStore {
   private static final int LIMIT = 4096;
+  private static final Pattern EKS_IMAGE =
+      Pattern.compile(
+          "/aws/service/eks/optimized-ami/([^/]+)/amazon-linux-2023/([^/]+)/([^/]+)/recommended/image_id");
 
   void addTo(Actions actions) {
-    actions.write("PutParameter", this::put).write("DeleteParameter", this::delete);
+    actions
+        .write("PutParameter", this::put)
+        .write("DeleteParameter", this::delete)
+        .read("GetParameter", this::get);
+  }
+
+  /** Only the public parameters that name the images of EKS can be read. */
+  private ObjectNode get(Call call) {
+    String name = call.json().path("Name").asText();
+    return Optional.of(EKS_IMAGE.matcher(name))
+        .filter(Matcher::matches)
+        .flatMap(
+            path -> Inventory.eksImage(call.region(), path.group(1), path.group(2), path.group(3)))
+        .map(
+            image ->
+                object("Parameter", object("Name", name, "Type", "String", "Value", image.id())))
+        .orElseThrow(() -> ResourceType.PARAMETER.notFound(name));
   }
 
   private ObjectNode put(Call call) {

@@ -69,6 +69,19 @@ enum ResourceType {
   LISTENER("listener", "", "ListenerNotFound", "Listener '%s' not found"),
   BUCKET("bucket", "", "NoSuchBucket", "The bucket %s does not exist"),
   OBJECT("object", "", "NoSuchKey", "The key %s does not exist"),
+  EKS_CLUSTER("eks-cluster", "", "ResourceNotFoundException", "No cluster found for name: %s."),
+  EKS_UPDATE("eks-update", "", "ResourceNotFoundException", "No update found for ID: %s"),
+  EKS_ADDON("eks-addon", "", "ResourceNotFoundException", "No addon found: %s"),
+  EKS_ACCESS_ENTRY(
+      "eks-access-entry", "", "ResourceNotFoundException", "No access entry found: %s"),
+  EKS_NODE_GROUP(
+      "eks-node-group", "", "ResourceNotFoundException", "No node group found for name: %s."),
+  EKS_FARGATE_PROFILE(
+      "eks-fargate-profile",
+      "",
+      "ResourceNotFoundException",
+      "No Fargate Profile found with name: %s."),
+  OIDC_PROVIDER("oidc-provider", "", "NoSuchEntity", "OpenIDConnect Provider not found for arn %s"),
   PARAMETER("parameter", "", "ParameterNotFound", "Parameter %s not found."),
   SECRET(
       "secret",
@@ -98,7 +111,10 @@ enum ResourceType {
   }
 
   AwsError notFound(String id) {
-    return new AwsError(notFoundCode, String.format(notFoundMessage, id));
+    return new AwsError(
+        type.startsWith("eks-") || this == OIDC_PROVIDER ? 404 : 400,
+        notFoundCode,
+        String.format(notFoundMessage, id));
   }
 
   /** The EC2 type an id belongs to, told by its prefix. */

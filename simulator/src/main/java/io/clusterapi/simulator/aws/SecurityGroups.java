@@ -76,6 +76,17 @@ final class SecurityGroups {
                 group, array(fromItself, SecurityGroupRules.everythingOut(call, id))));
   }
 
+  /** A group that another service makes and deletes. */
+  static Resource createPart(Call call, String name, String vpc, Map<String, String> tags) {
+    String id = Ids.next("sg-");
+    Resource group =
+        Records.createPart(
+            call, ResourceType.SECURITY_GROUP, id, shown(call, id, name, name, vpc, tags));
+    return call.transaction()
+        .put(
+            SecurityGroupRules.withRules(group, array(SecurityGroupRules.everythingOut(call, id))));
+  }
+
   private static ObjectNode shown(
       Call call, String id, String name, String description, String vpc, Map<String, String> tags) {
     return object(

@@ -20,6 +20,10 @@ enum Wire {
   SCALING("http://autoscaling.amazonaws.com/doc/2011-01-01/"),
   /** The query protocol of STS. */
   TOKENS("https://sts.amazonaws.com/doc/2011-06-15/"),
+  /** The query protocol of IAM. */
+  IAM("https://iam.amazonaws.com/doc/2010-05-08/"),
+  /** REST with JSON. */
+  EKS(""),
   /** REST with XML. */
   S3(""),
   /** JSON 1.1. */
@@ -37,6 +41,8 @@ enum Wire {
       case "elasticloadbalancing" -> BALANCING;
       case "autoscaling" -> SCALING;
       case "sts" -> TOKENS;
+      case "iam" -> IAM;
+      case "eks" -> EKS;
       case "s3" -> S3;
       case "secretsmanager", "ssm" -> JSON;
       default -> EC2;
@@ -48,7 +54,7 @@ enum Wire {
     String root = action + "Response";
     return switch (this) {
       case S3 -> S3Protocol.answer(action, content);
-      case JSON -> json(200, content, Map.of("x-amzn-RequestId", id));
+      case JSON, EKS -> json(200, content, Map.of("x-amzn-RequestId", id));
       case EC2 -> {
         ObjectNode document = object("requestId", id);
         document.setAll(content);
@@ -66,7 +72,7 @@ enum Wire {
     String id = UUID.randomUUID().toString();
     return switch (this) {
       case S3 -> S3Protocol.error(error);
-      case JSON ->
+      case JSON, EKS ->
           json(
               error.status(),
               object("__type", error.code(), "message", error.getMessage()),
@@ -90,6 +96,7 @@ enum Wire {
     return switch (this) {
       case EC2 -> error(new AwsError(503, "RequestLimitExceeded", "Request limit exceeded."));
       case S3 -> error(new AwsError(503, "SlowDown", "Please reduce your request rate."));
+      case EKS -> error(new AwsError(429, "TooManyRequestsException", "Rate exceeded"));
       case JSON -> error(new AwsError("ThrottlingException", "Rate exceeded"));
       default -> error(new AwsError("Throttling", "Rate exceeded"));
     };
@@ -99,7 +106,11 @@ enum Wire {
     return new CloudResponse(status, "text/xml;charset=UTF-8", body, Map.of());
   }
 
-  private static CloudResponse json(int status, ObjectNode body, Map<String, String> headers) {
-    return new CloudResponse(status, "application/x-amz-json-1.1", body.toString(), headers);
+  private CloudResponse json(int status, ObjectNode body, Map<String, String> headers) {
+    return new CloudResponse(
+        status,
+        this == EKS ? "application/json" : "application/x-amz-json-1.1",
+        body.toString(),
+        headers);
   }
 }

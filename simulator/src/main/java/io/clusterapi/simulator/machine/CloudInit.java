@@ -28,6 +28,8 @@ final class CloudInit {
   private final Consumer<String> log;
   private final BooleanSupplier poweredOn;
   private final Shell shell;
+  private final Kubeadm kubeadm;
+  private final List<String> nodeConfigs = new ArrayList<>();
 
   CloudInit(
       Machine machine,
@@ -38,6 +40,7 @@ final class CloudInit {
       BooleanSupplier poweredOn) {
     this.machine = machine;
     this.source = source;
+    this.kubeadm = kubeadm;
     this.executor = executor;
     this.log = log;
     this.poweredOn = poweredOn;
@@ -78,6 +81,9 @@ final class CloudInit {
     for (String script : scripts) {
       steps.add(() -> run("script", script));
     }
+    if (!nodeConfigs.isEmpty()) {
+      steps.add(this::runNodeadm);
+    }
     return steps(steps, 0, new boolean[1])
         .thenAccept(
             failed -> {
@@ -85,6 +91,16 @@ final class CloudInit {
                 log.accept(failed ? "cloud-init: finished with errors" : "cloud-init: finished");
                 machine.files().write(FINISHED, failed ? "with errors\n" : "\n");
               }
+            });
+  }
+
+  private CompletionStage<CommandResult> runNodeadm() {
+    return kubeadm
+        .nodeadm(machine, nodeConfigs)
+        .thenApply(
+            result -> {
+              log.accept("nodeadm: " + result.output());
+              return result;
             });
   }
 
@@ -131,6 +147,8 @@ final class CloudInit {
           source.runBootHook(machine, text);
         }
         case INCLUDE -> include(text, configs, scripts, depth);
+        // nodeadm reads only the user data itself, not what cloud-init includes.
+        case NODE_CONFIG -> nodeConfigs.addAll(depth == 0 ? List.of(text) : List.of());
       }
     }
   }

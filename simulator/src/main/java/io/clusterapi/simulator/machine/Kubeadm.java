@@ -21,4 +21,15 @@ public interface Kubeadm {
 
   /** True when a process of the machine answers on the port: what a health check would find. */
   boolean listens(Machine machine, int port);
+
+  /** Starts the control plane, or gives a running one its new state. Repeated after a restart. */
+  default void host(HostedCluster cluster) {}
+
+  /** Ends the hosted control plane at this host and port. */
+  default void unhost(String endpoint) {}
+
+  /** Runs nodeadm with these NodeConfigs. Later ones add to earlier ones. */
+  default CompletionStage<CommandResult> nodeadm(Machine machine, List<String> configs) {
+    return run(machine, List.of("nodeadm"));
+  }
 }

@@ -149,6 +149,15 @@ public final class MachineRegistry implements Machines {
             });
   }
 
+  /** Starts or changes a hosted control plane, once the machines have their Kubernetes. */
+  public void host(HostedCluster cluster) {
+    inTurn(cluster.endpoint(), () -> kubeadm.host(cluster));
+  }
+
+  public void unhost(String endpoint) {
+    inTurn(endpoint, () -> kubeadm.unhost(endpoint));
+  }
+
   public void powerOff(String id) {
     Entry entry = machines.get(id);
     if (entry != null && entry.power().on) {

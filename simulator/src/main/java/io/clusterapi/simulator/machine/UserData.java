@@ -26,7 +26,9 @@ final class UserData {
     CLOUD_CONFIG,
     SHELL_SCRIPT,
     BOOT_HOOK,
-    INCLUDE
+    INCLUDE,
+    /** For nodeadm, which reads the same user data. */
+    NODE_CONFIG
   }
 
   /**
@@ -108,6 +110,7 @@ final class UserData {
           case "text/x-shellscript" -> Kind.SHELL_SCRIPT;
           case "text/cloud-boothook" -> Kind.BOOT_HOOK;
           case "text/x-include-url" -> Kind.INCLUDE;
+          case "application/node.eks.aws" -> Kind.NODE_CONFIG;
           default -> byFirstLine(firstLine(text), type);
         };
     return new Part(kind, template || type.equals("text/jinja2"), text);

@@ -65,6 +65,15 @@ final class ClusterMachines {
     hosts.put(part.machine().id(), host(part.machine(), part.node(), true));
   }
 
+  /** Gives the API server of a hosted cluster another version. */
+  void upgradeHosted(String version) {
+    instances.computeIfPresent(
+        HostedPlane.ID,
+        (id, old) ->
+            new ControlPlaneInstance(
+                id, id, version, old.bindPort(), old.memberId(), old.api(), old.etcd()));
+  }
+
   List<NodeHost> hosts() {
     return List.copyOf(hosts.values());
   }

@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.simulator.machine.HostedCluster;
 import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.workload.api.ApiException;
 import io.clusterapi.simulator.workload.api.ApiServer;
@@ -14,6 +15,7 @@ import io.clusterapi.simulator.workload.etcd.EtcdCluster;
 import io.clusterapi.simulator.workload.etcd.EtcdException;
 import io.clusterapi.simulator.workload.etcd.EtcdMember;
 import io.clusterapi.simulator.workload.image.Images;
+import io.clusterapi.simulator.workload.kubeadm.ClusterObjects;
 import io.clusterapi.simulator.workload.kubeadm.ControlPlanePart;
 import io.clusterapi.simulator.workload.kubeadm.InitPlan;
 import io.clusterapi.simulator.workload.kubeadm.KubeadmException;
@@ -71,6 +73,8 @@ final class WorkloadCluster implements ServedCluster {
   private final AtomicBoolean reconcileQueued = new AtomicBoolean();
   private final Set<String> silent = ConcurrentHashMap.newKeySet();
   private volatile Future<Void> lastReconcile = Future.succeededFuture();
+  private final boolean hosted;
+  private volatile HostedCluster hosting;
   private boolean initialized;
   private volatile boolean ended;
 
@@ -92,6 +96,7 @@ final class WorkloadCluster implements ServedCluster {
       throw new IllegalStateException("the stored CA of cluster " + name + " is unreadable", e);
     }
     this.machines = new ClusterMachines(state.hosts(), state.instances());
+    this.hosted = machines.instance(HostedPlane.ID).isPresent();
     String region = state.hosts().isEmpty() ? "none" : state.hosts().get(0).region();
     this.etcdLedger = new EtcdLedger(around.ledger(), id, name, region);
     this.etcd = EtcdCluster.restore(state.etcd(), this::etcdChanged);
@@ -121,7 +126,7 @@ final class WorkloadCluster implements ServedCluster {
         event -> {
           if (controllers.concerns(event)) {
             reconcileLater();
-          } else if (event.object().key().plural().equals("secrets")) {
+          } else if (event.object().key().plural().equals(hosted ? "configmaps" : "secrets")) {
             this.changed.run();
           }
         });
@@ -187,7 +192,9 @@ final class WorkloadCluster implements ServedCluster {
   static WorkloadCluster load(
       Surroundings around, ClusterFiles files, ClusterState state, Consumer<String> changed) {
     WorkloadCluster cluster = new WorkloadCluster(around, files, state, changed);
-    cluster.etcdLedger.continueWith(cluster.etcd);
+    if (!cluster.hosted) {
+      cluster.etcdLedger.continueWith(cluster.etcd);
+    }
     return cluster;
   }
 
@@ -234,7 +241,10 @@ final class WorkloadCluster implements ServedCluster {
     if (ended) {
       return Optional.empty();
     }
-    Set<String> targets = around.endpoints().targets(host, port).orElse(Set.of());
+    Set<String> targets =
+        hosting != null
+            ? Set.of(HostedPlane.ID)
+            : around.endpoints().targets(host, port).orElse(Set.of());
     String current = listener.servedBy();
     synchronized (etcd) {
       return machines.toServe(targets, current);
@@ -283,8 +293,36 @@ final class WorkloadCluster implements ServedCluster {
 
   List<NodeHost> hosts() {
     synchronized (etcd) {
-      return machines.hosts();
+      return machines.hosts().stream()
+          .filter(one -> !one.machineId().equals(HostedPlane.ID))
+          .toList();
     }
+  }
+
+  /** Serves the cluster as its cloud describes it. */
+  void serveHosted(HostedCluster described) {
+    if (!initialized()) {
+      ClusterObjects.createHosted(writer, described);
+    }
+    synchronized (etcd) {
+      hosting = described;
+      initialized = true;
+      machines.upgradeHosted(described.version());
+      save();
+    }
+    refreshLater();
+    changed.run();
+  }
+
+  /** Empty for a cluster of kubeadm. */
+  Optional<HostedCluster> hosting() {
+    return Optional.ofNullable(hosting);
+  }
+
+  @Override
+  public Optional<HostedCluster.Identity> identify(String token) {
+    return hosting()
+        .flatMap(cloud -> cloud.gate().identify(token, HostedPlane.readMappings(store)));
   }
 
   /** Uploads what {@code kubeadm init} leaves in the cluster. */
@@ -406,6 +444,9 @@ final class WorkloadCluster implements ServedCluster {
         return;
       }
       byNode = machines.byNode(silent);
+    }
+    if (hosted && around.settings().deleteNodes()) {
+      HostedPlane.deleteLostNodes(store, byNode.values());
     }
     controllers.reconcile(byNode);
     synchronized (etcd) {

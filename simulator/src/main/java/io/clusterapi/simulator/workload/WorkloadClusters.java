@@ -3,6 +3,7 @@ package io.clusterapi.simulator.workload;
 import io.clusterapi.simulator.cloud.Ledger;
 import io.clusterapi.simulator.machine.CommandResult;
 import io.clusterapi.simulator.machine.Endpoints;
+import io.clusterapi.simulator.machine.HostedCluster;
 import io.clusterapi.simulator.machine.Kubeadm;
 import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.machine.Machines;
@@ -12,6 +13,7 @@ import io.clusterapi.simulator.workload.kubeadm.Arguments;
 import io.clusterapi.simulator.workload.kubeadm.InitPlan;
 import io.clusterapi.simulator.workload.kubeadm.JoinPlan;
 import io.clusterapi.simulator.workload.kubeadm.KubeadmException;
+import io.clusterapi.simulator.workload.kubeadm.NodeConfig;
 import io.clusterapi.simulator.workload.pki.Authority;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -350,6 +352,61 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     }
     endUnlessItRuns(plan.machine().id(), cluster);
     return CommandResult.success(plan.success());
+  }
+
+  @Override
+  public void host(HostedCluster described) {
+    byEndpoint
+        .computeIfAbsent(
+            described.endpoint(),
+            endpoint -> {
+              ClusterState state = HostedPlane.firstState(described);
+              return WorkloadCluster.load(
+                  around, new ClusterFiles(folder.resolve(state.id())), state, waits::poke);
+            })
+        .serveHosted(described);
+  }
+
+  @Override
+  public void unhost(String endpoint) {
+    Optional.ofNullable(byEndpoint.remove(endpoint)).ifPresent(WorkloadCluster::destroy);
+  }
+
+  @Override
+  public CompletionStage<CommandResult> nodeadm(Machine machine, List<String> configs) {
+    return blocking(() -> new NodeConfig(machine, configs))
+        .thenCompose(
+            config ->
+                waits
+                    .until(
+                        config.endpoint(),
+                        () -> admit(machine, config),
+                        around.settings().joinTimeout(),
+                        waited ->
+                            new KubeadmException(
+                                "the API server at "
+                                    + config.endpoint()
+                                    + " does not answer, or does not admit the instance's role"))
+                    .thenCompose(
+                        cluster ->
+                            blocking(
+                                () -> {
+                                  note(machine.id(), cluster);
+                                  cluster.join(machine, config.node());
+                                  endUnlessItRuns(machine.id(), cluster);
+                                  return CommandResult.success(
+                                      "the kubelet has registered its Node");
+                                })))
+        .exceptionally(failed -> failure(machine, failed));
+  }
+
+  private Optional<WorkloadCluster> admit(Machine machine, NodeConfig config) {
+    WorkloadCluster cluster = byEndpoint.get(config.endpoint());
+    Optional<HostedCluster> hosted = Optional.ofNullable(cluster).flatMap(WorkloadCluster::hosting);
+    hosted.ifPresent(config::check);
+    return hosted
+        .filter(cloud -> cloud.gate().admits(machine, HostedPlane.readMappings(cluster.store())))
+        .map(cloud -> cluster);
   }
 
   @Override

@@ -41,8 +41,7 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
     this.cluster = cluster;
     this.tokens =
         cluster.keys().map(keys -> new ServiceAccountTokens(cluster.store(), clock, keys));
-    this.authenticator =
-        new Authenticator(cluster.store(), cluster.clientAuthority(), clock, tokens);
+    this.authenticator = new Authenticator(cluster, clock, tokens);
     this.authorizer = new Authorizer(cluster.store());
     this.aggregator = new Aggregator(vertx, cluster.store(), cluster.keys());
     this.discovery = new Discovery(cluster.types(), aggregator);

@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.workload.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.simulator.machine.HostedCluster;
 import io.clusterapi.simulator.workload.store.BootstrapToken;
 import io.clusterapi.simulator.workload.store.Json;
 import io.clusterapi.simulator.workload.store.ObjectStore;
@@ -21,17 +22,15 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /** Tells the user of a request by client certificate or bootstrap token. */
 final class Authenticator {
   private final ObjectStore store;
+  private final ServedCluster cluster;
   private final X509Certificate authority;
   private final Clock clock;
   private final Optional<ServiceAccountTokens> accounts;
 
-  Authenticator(
-      ObjectStore store,
-      X509Certificate authority,
-      Clock clock,
-      Optional<ServiceAccountTokens> accounts) {
-    this.store = store;
-    this.authority = authority;
+  Authenticator(ServedCluster cluster, Clock clock, Optional<ServiceAccountTokens> accounts) {
+    this.cluster = cluster;
+    this.store = cluster.store();
+    this.authority = cluster.clientAuthority();
     this.clock = clock;
     this.accounts = accounts;
   }
@@ -100,11 +99,19 @@ final class Authenticator {
    */
   Optional<User> byToken(String text, List<String> audiences) {
     if (!BootstrapToken.wellFormed(text)) {
-      return accounts.flatMap(tokens -> tokens.user(text, audiences));
+      return accounts
+          .flatMap(tokens -> tokens.user(text, audiences))
+          .or(() -> cluster.identify(text).map(Authenticator::user));
     }
     return BootstrapToken.find(store, text)
         .filter(found -> found.valid(clock.instant()) && found.authenticates())
         .map(Authenticator::user);
+  }
+
+  private static User user(HostedCluster.Identity identity) {
+    Set<String> groups = new HashSet<>(identity.groups());
+    groups.add(User.AUTHENTICATED);
+    return new User(identity.name(), groups);
   }
 
   private static User user(BootstrapToken token) {

@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.workload.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.simulator.machine.HostedCluster;
 import io.clusterapi.simulator.workload.store.ObjectStore;
 import io.clusterapi.simulator.workload.store.ResourceTypes;
 import io.vertx.core.Future;
@@ -14,6 +15,11 @@ public interface ServedCluster {
   ObjectStore store();
 
   ResourceTypes types();
+
+  /** The user of a token that the cloud has issued. */
+  default Optional<HostedCluster.Identity> identify(String token) {
+    return Optional.empty();
+  }
 
   /** The Kubernetes version the API server answers with, such as {@code v1.35.3}. */
   String version();

@@ -2,6 +2,7 @@ package io.clusterapi.simulator.workload.kubeadm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.simulator.machine.HostedCluster;
 import io.clusterapi.simulator.workload.controllers.Writer;
 import io.clusterapi.simulator.workload.store.Json;
 import io.clusterapi.simulator.workload.store.ResourceType;
@@ -15,11 +16,27 @@ import java.util.List;
 import java.util.Map;
 
 /** The objects kubeadm init leaves in a new cluster. */
-final class ClusterObjects {
+public final class ClusterObjects {
   /** The name of the API server as a client of aggregated API servers. */
   static final String AGGREGATOR = "front-proxy-client";
 
   private static final String TEMPLATE = template();
+
+  private static final String NETWORK_PLUGIN =
+      """
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: aws-node, namespace: kube-system}
+      spec:
+        selector: {matchLabels: {k8s-app: aws-node}}
+        template:
+          metadata: {labels: {k8s-app: aws-node}}
+          spec:
+            hostNetwork: true
+            tolerations: [{operator: Exists}]
+            containers:
+            - {name: aws-node, image: eks/amazon-k8s-cni, env: [{name: WARM_ENI_TARGET, value: "1"}]}
+      """;
   // The CoreDNS version kubeadm installs, from the minor version on.
   private static final List<Map.Entry<Integer, String>> COREDNS =
       List.of(
@@ -59,23 +76,60 @@ final class ClusterObjects {
             "corednsImage", corednsImage(config, repository, plan.minor()),
             "version", plan.version(),
             "endpoint", plan.endpoint());
+    fill(values).forEach(document -> create(writer, (ObjectNode) document));
+    configMap(writer, "kube-system", "kubeadm-config", "ClusterConfiguration", uploaded(plan));
+    configMap(writer, "kube-system", "kubelet-config", "kubelet", plan.kubeletConfiguration());
+    configMap(writer, "kube-public", "cluster-info", "kubeconfig", clusterInfo(plan));
+    authentication(writer, plan.pki());
+  }
+
+  /**
+   * The objects of a new hosted cluster: kubeadm's without its own, and the cloud's network
+   * plug-in.
+   */
+  public static void createHosted(Writer writer, HostedCluster cluster) {
+    Map<String, String> values =
+        Map.of(
+            "apiServiceIp",
+            addressIn(cluster.serviceRange(), 1),
+            "dnsServiceIp",
+            addressIn(cluster.serviceRange(), 10),
+            "dnsDomain",
+            "cluster.local",
+            "podSubnet",
+            "",
+            "imageRepository",
+            "eks",
+            "corednsImage",
+            "eks/coredns:" + COREDNS.get(0).getValue(),
+            "version",
+            cluster.version(),
+            "endpoint",
+            cluster.endpoint());
+    for (JsonNode document : fill(values)) {
+      boolean addon = document.path("apiVersion").asText().equals("apps/v1");
+      if (!document.at("/metadata/name").asText().startsWith("kubeadm:")
+          && (cluster.addons() || !addon)) {
+        create(writer, (ObjectNode) document);
+      }
+    }
+    if (cluster.addons()) {
+      create(writer, Json.template(NETWORK_PLUGIN));
+    }
+  }
+
+  private static List<JsonNode> fill(Map<String, String> values) {
     String text = TEMPLATE;
     for (var value : values.entrySet()) {
       text = text.replace("${" + value.getKey() + "}", value.getValue());
     }
     try {
-      for (JsonNode document : Json.documents(text)) {
-        create(writer, (ObjectNode) document);
-      }
+      return Json.documents(text);
     } catch (IOException e) {
       throw new KubeadmException(
           "error execution phase addon: the networking configuration cannot be used: "
               + e.getMessage());
     }
-    configMap(writer, "kube-system", "kubeadm-config", "ClusterConfiguration", uploaded(plan));
-    configMap(writer, "kube-system", "kubelet-config", "kubelet", plan.kubeletConfiguration());
-    configMap(writer, "kube-public", "cluster-info", "kubeconfig", clusterInfo(plan));
-    authentication(writer, plan.pki());
   }
 
   private static void create(Writer writer, ObjectNode object) {

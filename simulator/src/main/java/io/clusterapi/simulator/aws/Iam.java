@@ -1,0 +1,99 @@
+package io.clusterapi.simulator.aws;
+
+import static io.clusterapi.simulator.cloud.Documents.array;
+import static io.clusterapi.simulator.cloud.Documents.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.simulator.cloud.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** IAM: the roles that every simulated account has, and OIDC providers. */
+final class Iam {
+  private static final String SUFFIX = ".cluster-api-provider-aws.sigs.k8s.io";
+  private static final List<String> ROLES =
+      Stream.of(
+              "control-plane",
+              "controllers",
+              "nodes",
+              "eks-controlplane",
+              "eks-nodegroup",
+              "eks-fargate")
+          .map(name -> name + SUFFIX)
+          .toList();
+
+  void addTo(Actions actions) {
+    actions
+        .read("GetRole", call -> object("Role", role(call, require(call, "RoleName", ROLES))))
+        .read("GetInstanceProfile", this::profile)
+        .write("CreateOpenIDConnectProvider", this::createProvider)
+        .read("GetOpenIDConnectProvider", call -> provider(call).shown())
+        .write("DeleteOpenIDConnectProvider", this::deleteProvider);
+  }
+
+  /** The role of an instance profile has the profile's name. */
+  static String roleArn(String account, String name) {
+    return "arn:aws:iam::" + account + ":role/" + name;
+  }
+
+  /** Whether the caller's account has this role. */
+  static boolean isRole(Call call, String arn) {
+    return ROLES.stream().anyMatch(name -> roleArn(call.account(), name).equals(arn));
+  }
+
+  private static String require(Call call, String parameter, List<String> known) {
+    String name = call.parameters().require(parameter);
+    if (!known.contains(name)) {
+      throw new AwsError(404, "NoSuchEntity", parameter + " " + name + " cannot be found.");
+    }
+    return name;
+  }
+
+  private static ObjectNode role(Call call, String name) {
+    return object("Path", "/", "RoleName", name, "Arn", roleArn(call.account(), name));
+  }
+
+  private ObjectNode profile(Call call) {
+    String name = require(call, "InstanceProfileName", Inventory.instanceProfiles());
+    return object(
+        "InstanceProfile",
+        object("Path", "/", "InstanceProfileName", name, "Roles", array(role(call, name))));
+  }
+
+  private ObjectNode createProvider(Call call) {
+    String url = call.parameters().require("Url");
+    if (!url.startsWith("https://")) {
+      throw new AwsError("ValidationError", "The URL must begin with https://");
+    }
+    String issuer = url.substring("https://".length());
+    String arn = "arn:aws:iam::" + call.account() + ":oidc-provider/" + issuer;
+    if (call.find(ResourceType.OIDC_PROVIDER, arn).isPresent()) {
+      throw new AwsError(
+          409, "EntityAlreadyExists", "Provider with url " + url + " already exists.");
+    }
+    Map<String, String> tags = Tags.read(call.parameters().groups("Tags.member"), "InvalidInput");
+    ObjectNode shown =
+        object(
+            "Url",
+            issuer,
+            "ClientIDList",
+            call.parameters().list("ClientIDList.member"),
+            "Tags",
+            Tags.set(tags, "Key", "Value"));
+    call.transaction()
+        .put(
+            Records.create(call, ResourceType.OIDC_PROVIDER, arn, shown, tags)
+                .withHidden(hidden -> hidden.set("tags", Tags.set(tags))));
+    return object("OpenIDConnectProviderArn", arn);
+  }
+
+  private static Resource provider(Call call) {
+    return call.named(ResourceType.OIDC_PROVIDER, "OpenIDConnectProviderArn");
+  }
+
+  private ObjectNode deleteProvider(Call call) {
+    Records.delete(call, ResourceType.OIDC_PROVIDER, provider(call));
+    return object();
+  }
+}
