@@ -3,6 +3,7 @@ package io.clusterapi.workload;
 import io.clusterapi.workload.api.ApiConnection;
 import io.clusterapi.workload.apply.Apply;
 import io.clusterapi.workload.apply.ClonedObjects;
+import io.clusterapi.workload.apply.SystemObjects;
 import io.clusterapi.workload.coredns.CoreDns;
 import io.clusterapi.workload.drain.Drain;
 import io.clusterapi.workload.drain.NodeVolumes;
@@ -91,6 +92,10 @@ public final class WorkloadConnection implements AutoCloseable {
 
   public Apply apply() {
     return new Apply(api);
+  }
+
+  public SystemObjects systemObjects() {
+    return new SystemObjects(api);
   }
 
   public ClonedObjects clonedObjects() {

@@ -4,21 +4,32 @@ import io.clusterapi.aws.cloud.AwsCalls;
 import io.clusterapi.aws.cloud.AwsClients;
 import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.aws.cloud.AwsSettings;
+import io.clusterapi.aws.cloud.EksDrivers;
 import io.clusterapi.aws.cloud.ProxiedHttpClient;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.SecretStore;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.PartDrivers;
+import io.clusterapi.workload.WorkloadClients;
+import io.clusterapi.workload.api.WorkloadSettings;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.vertx.core.Vertx;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 
 /** The clients of AWS and the drivers over them. */
@@ -50,12 +61,25 @@ public class AwsBeans {
 
   @Produces
   @Singleton
-  PartDrivers drivers(AwsClients clients, RateLimiter limiter, BootstrapData bootstrap) {
-    return new PartDrivers(
-        AwsDrivers.all(
-            new AwsCalls(clients, limiter),
-            bootstrap,
-            Infrastructure.getDefaultExecutor(),
-            new SteadyClock(Clock.systemUTC())));
+  PartDrivers drivers(
+      AwsClients clients,
+      RateLimiter limiter,
+      BootstrapData bootstrap,
+      ServiceClient secrets,
+      Vertx vertx,
+      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
+    AwsCalls calls = new AwsCalls(clients, limiter);
+    Executor blocking = Infrastructure.getDefaultExecutor();
+    WorkloadClients workloads =
+        new WorkloadClients(
+            vertx,
+            Infrastructure.getDefaultWorkerPool(),
+            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+    List<PartDriver> all =
+        new ArrayList<>(
+            AwsDrivers.all(calls, bootstrap, blocking, new SteadyClock(Clock.systemUTC())));
+    all.addAll(
+        EksDrivers.all(calls, SecretStore.of(secrets), workloads, blocking, Clock.systemUTC()));
+    return new PartDrivers(all);
   }
 }

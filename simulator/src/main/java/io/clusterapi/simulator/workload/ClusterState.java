@@ -3,7 +3,10 @@ package io.clusterapi.simulator.workload;
 import io.clusterapi.simulator.workload.api.ClusterKeys;
 import io.clusterapi.simulator.workload.controllers.NodeHost;
 import io.clusterapi.simulator.workload.etcd.EtcdCluster;
+import io.clusterapi.simulator.workload.kubeadm.ControlPlanePart;
+import io.clusterapi.simulator.workload.kubeadm.InitPlan;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * What is kept of a cluster besides its objects.
@@ -29,4 +32,24 @@ record ClusterState(
     ClusterKeys keys,
     List<NodeHost> hosts,
     List<ControlPlaneInstance> instances,
-    EtcdCluster.State etcd) {}
+    EtcdCluster.State etcd) {
+  /** A new cluster on its first control plane machine. */
+  static ClusterState first(InitPlan plan) {
+    ControlPlanePart part = plan.local();
+    String id = UUID.randomUUID().toString();
+    EtcdCluster first =
+        EtcdCluster.create(part.node().name(), part.peerUrl(), part.clientUrl(), () -> {});
+    long memberId = first.members().get(0).id();
+    return new ClusterState(
+        id,
+        plan.clusterName(),
+        plan.host(),
+        plan.port(),
+        false,
+        plan.pki().caPem(),
+        plan.pki().clusterKeys(),
+        List.of(ClusterMachines.host(part.machine(), part.node(), true)),
+        List.of(ClusterMachines.instance(part, memberId)),
+        first.state());
+  }
+}

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -166,25 +165,9 @@ final class WorkloadCluster implements ServedCluster {
   /** A new cluster on its first control plane machine; nothing is served yet. */
   static WorkloadCluster create(
       Surroundings around, Path folder, InitPlan plan, Consumer<String> changed) {
-    ControlPlanePart part = plan.local();
-    String id = UUID.randomUUID().toString();
-    EtcdCluster first =
-        EtcdCluster.create(part.node().name(), part.peerUrl(), part.clientUrl(), () -> {});
-    long memberId = first.members().get(0).id();
-    ClusterState state =
-        new ClusterState(
-            id,
-            plan.clusterName(),
-            plan.host(),
-            plan.port(),
-            false,
-            plan.pki().caPem(),
-            plan.pki().clusterKeys(),
-            List.of(ClusterMachines.host(part.machine(), part.node(), true)),
-            List.of(ClusterMachines.instance(part, memberId)),
-            first.state());
+    ClusterState state = ClusterState.first(plan);
     WorkloadCluster cluster =
-        new WorkloadCluster(around, new ClusterFiles(folder.resolve(id)), state, changed);
+        new WorkloadCluster(around, new ClusterFiles(folder.resolve(state.id())), state, changed);
     cluster.etcdChanged();
     return cluster;
   }

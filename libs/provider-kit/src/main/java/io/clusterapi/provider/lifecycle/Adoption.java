@@ -6,6 +6,7 @@ import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.planning.Note;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the infrastructure cluster of a Cluster its label and owner, and deletes the machine
- * templates with their Cluster.
+ * Gives the infrastructure cluster or the managed control plane of a Cluster its label and owner,
+ * and deletes the machine templates with their Cluster.
  */
 public final class Adoption<C extends HasMetadata, T extends HasMetadata>
     implements ClusterPlanner {
@@ -44,7 +45,9 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
   }
 
   private void adopt(ClusterSnapshot snapshot, ClusterDesired cluster, List<Effect> effects) {
-    Reference reference = cluster.getInfrastructureRef();
+    boolean controlPlane = Kinds.of(clusterType).group().equals(Groups.CONTROL_PLANE);
+    Reference reference =
+        controlPlane ? cluster.getControlPlaneRef() : cluster.getInfrastructureRef();
     if (reference == null || !reference.getKind().equals(Kinds.of(clusterType).kind())) {
       return;
     }
@@ -87,8 +90,9 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
             next,
             Note.of(
                 LifecycleReason.AdoptedByCluster,
-                "Cluster %s refers to it as its infrastructure",
-                snapshot.cluster())));
+                "Cluster %s refers to it as its %s",
+                snapshot.cluster(),
+                controlPlane ? "control plane" : "infrastructure")));
   }
 
   // Only while the Cluster itself reports its deletion. After a restart or from a restored backup,

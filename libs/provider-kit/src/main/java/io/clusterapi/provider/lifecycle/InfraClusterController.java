@@ -18,6 +18,7 @@ import io.clusterapi.provider.part.PartSituation;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,21 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   /** The kinds of pools, which keep the network alive too. */
   protected List<Class<? extends HasMetadata>> poolTypes() {
     return List.of();
+  }
+
+  /** Whether the Cluster's deletion has come to this object. */
+  protected boolean isDeletedIn(DeletionStage stage) {
+    return stage == DeletionStage.INFRASTRUCTURE;
+  }
+
+  /** The name by which Kubernetes' cloud controllers mark the cluster's resources. */
+  protected String nameInCloud(C object, ClusterSnapshot snapshot) {
+    return snapshot.cluster();
+  }
+
+  /** When a part must be renewed although nothing has changed. */
+  protected Optional<Instant> nextRenewal(Parts parts, Instant now) {
+    return Optional.empty();
   }
 
   protected abstract Account account(C object);
@@ -113,7 +129,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     if (cluster.isEmpty() || !Marks.ownedBy(object, cluster.get().getMeta().getUid())) {
       return plan.build();
     }
-    if (stage(snapshot, cluster.get()) == DeletionStage.INFRASTRUCTURE) {
+    if (isDeletedIn(stage(snapshot, cluster.get()))) {
       plan.effect(
           new Effect.Delete(
               object,
@@ -151,6 +167,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
         graph.plan(desired(object, cluster, graph.parts(), snapshot), capacities.lookups());
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
+    nextRenewal(parts.parts(), snapshot.now()).ifPresent(plan::wakeAt);
     boolean before = InfraContract.isClusterProvisioned(object);
     // A failed lookup is no problem of the cluster.
     report(object, cluster, parts.without(Capacity.KIND), snapshot);
@@ -205,7 +222,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     String uid = object.getMetadata().getUid();
     return new PartGraph(
         new PartSituation(
-            PartOwner.of(object, snapshot.cluster()),
+            PartOwner.of(object, nameInCloud(object, snapshot)),
             account(object, snapshot),
             snapshot.memory(object, Parts.class).orElse(Parts.NONE),
             snapshot.operations(uid),

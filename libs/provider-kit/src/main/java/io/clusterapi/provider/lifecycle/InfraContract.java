@@ -48,7 +48,7 @@ public final class InfraContract {
   }
 
   /** Null until it has a host. */
-  static Endpoint endpoint(HasMetadata cluster) {
+  public static Endpoint endpoint(HasMetadata cluster) {
     String host = text(at(cluster, "spec", "controlPlaneEndpoint", "host"));
     Object port = at(cluster, "spec", "controlPlaneEndpoint", "port");
     return host.isEmpty()
@@ -87,7 +87,7 @@ public final class InfraContract {
         .toList();
   }
 
-  static List<Condition> conditions(HasMetadata object) {
+  public static List<Condition> conditions(HasMetadata object) {
     return list(at(object, "status", "conditions")).stream().map(InfraContract::condition).toList();
   }
 

@@ -299,7 +299,8 @@ public abstract class InfraMachineController<
     return true;
   }
 
-  private Optional<C> infrastructure(ClusterSnapshot snapshot) {
+  /** The object that has the cluster's network and account. */
+  protected Optional<C> infrastructure(ClusterSnapshot snapshot) {
     Optional<String> name =
         snapshot
             .view(ClusterDesired.class)

@@ -302,7 +302,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
         && request.getInfrastructureRef().getName().equals(object.getMetadata().getName());
   }
 
-  private Optional<C> infrastructure(ClusterSnapshot snapshot) {
+  /** The object that has the cluster's network and account. */
+  protected Optional<C> infrastructure(ClusterSnapshot snapshot) {
     return snapshot
         .view(ClusterDesired.class)
         .map(ClusterDesired::getInfrastructureRef)

@@ -40,7 +40,7 @@ public final class Marks {
         .filter(value -> !value.isEmpty());
   }
 
-  static void annotate(HasMetadata object, String name, String value) {
+  public static void annotate(HasMetadata object, String name, String value) {
     if (value == null || value.isEmpty()) {
       return;
     }
@@ -52,7 +52,7 @@ public final class Marks {
     object.getMetadata().setAnnotations(all);
   }
 
-  static void label(HasMetadata object, String name, String value) {
+  public static void label(HasMetadata object, String name, String value) {
     Map<String, String> all = new HashMap<>();
     if (object.getMetadata().getLabels() != null) {
       all.putAll(object.getMetadata().getLabels());
@@ -78,12 +78,12 @@ public final class Marks {
     return object.getMetadata().getDeletionTimestamp() != null;
   }
 
-  static boolean hasFinalizer(HasMetadata object, String finalizer) {
+  public static boolean hasFinalizer(HasMetadata object, String finalizer) {
     List<String> finalizers = object.getMetadata().getFinalizers();
     return finalizers != null && finalizers.contains(finalizer);
   }
 
-  static void addFinalizer(HasMetadata object, String finalizer) {
+  public static void addFinalizer(HasMetadata object, String finalizer) {
     if (!hasFinalizer(object, finalizer)) {
       List<String> all = new java.util.ArrayList<>();
       if (object.getMetadata().getFinalizers() != null) {
@@ -94,7 +94,7 @@ public final class Marks {
     }
   }
 
-  static void removeFinalizer(HasMetadata object, String finalizer) {
+  public static void removeFinalizer(HasMetadata object, String finalizer) {
     object
         .getMetadata()
         .setFinalizers(
@@ -111,12 +111,12 @@ public final class Marks {
         : owners.stream().filter(owner -> owner.getKind().equals(kind)).findFirst();
   }
 
-  static boolean ownedBy(HasMetadata object, String uid) {
+  public static boolean ownedBy(HasMetadata object, String uid) {
     List<OwnerReference> owners = object.getMetadata().getOwnerReferences();
     return owners != null && owners.stream().anyMatch(owner -> uid.equals(owner.getUid()));
   }
 
-  static void addOwner(HasMetadata object, OwnerReference owner) {
+  public static void addOwner(HasMetadata object, OwnerReference owner) {
     List<OwnerReference> all = new java.util.ArrayList<>();
     if (object.getMetadata().getOwnerReferences() != null) {
       all.addAll(object.getMetadata().getOwnerReferences());
@@ -125,7 +125,7 @@ public final class Marks {
     object.getMetadata().setOwnerReferences(all);
   }
 
-  static OwnerReference ownerOf(ClusterDesired cluster, boolean controller) {
+  public static OwnerReference ownerOf(ClusterDesired cluster, boolean controller) {
     OwnerReference owner = new OwnerReference();
     owner.setApiVersion(cluster.getMeta().getApiVersion());
     owner.setKind(cluster.getMeta().getKind());

@@ -35,6 +35,7 @@ final class Declaring {
   private final FakeSnapshot snapshot;
   private final PretendSecrets secrets;
   private HasMetadata template;
+  private Class<? extends HasMetadata> controlPlaneType;
 
   Declaring(ProviderService<?, ?, ?> service, FakeSnapshot snapshot, PretendSecrets secrets) {
     this.service = service;
@@ -42,8 +43,9 @@ final class Declaring {
     this.secrets = secrets;
   }
 
+  /** A managed control plane, if one was declared, has the place of the infrastructure cluster. */
   Class<? extends HasMetadata> clusterType() {
-    return service.controllers().get(0).type();
+    return controlPlaneType != null ? controlPlaneType : service.controllers().get(0).type();
   }
 
   Class<? extends HasMetadata> machineType() {
@@ -58,6 +60,9 @@ final class Declaring {
   void declare(List<? extends HasMetadata> objects) {
     for (HasMetadata object : objects) {
       snapshot.add(object);
+      if (Kinds.of(object.getClass()).kind().endsWith("ControlPlane")) {
+        controlPlaneType = object.getClass();
+      }
       if (Kinds.of(object.getClass()).kind().endsWith("MachineTemplate")) {
         template = object;
       }
@@ -67,13 +72,16 @@ final class Declaring {
         snapshot.cluster(),
         ClusterDesired.newBuilder()
             .setMeta(meta("Cluster", snapshot.cluster()))
-            .setInfrastructureRef(reference(clusterType(), snapshot.cluster()))
+            .setInfrastructureRef(
+                reference(service.controllers().get(0).type(), snapshot.cluster()))
+            .setControlPlaneRef(
+                controlPlaneType == null ? null : reference(controlPlaneType, snapshot.cluster()))
             .build());
   }
 
   private static Reference reference(Class<? extends HasMetadata> type, String name) {
     return Reference.newBuilder()
-        .setApiGroup("infrastructure.cluster.x-k8s.io")
+        .setApiGroup(Kinds.of(type).group())
         .setKind(Kinds.of(type).kind())
         .setName(name)
         .build();

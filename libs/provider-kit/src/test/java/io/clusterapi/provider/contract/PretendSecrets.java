@@ -1,6 +1,6 @@
 package io.clusterapi.provider.contract;
 
-import io.clusterapi.provider.secret.SecretSource;
+import io.clusterapi.provider.secret.SecretStore;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.smallrye.mutiny.Uni;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Secrets in memory. For every machine there is one with bootstrap data. */
-public final class PretendSecrets implements SecretSource {
+public final class PretendSecrets implements SecretStore {
   private static final String BOOTSTRAP =
       "#cloud-config\nruncmd:\n- kubeadm init --config /run/kubeadm/kubeadm.yaml\n";
 
@@ -48,5 +48,17 @@ public final class PretendSecrets implements SecretSource {
   @Override
   public Uni<Optional<Secret>> secret(String namespace, String name) {
     return Uni.createFrom().item(() -> Optional.ofNullable(secrets.get(namespace + "/" + name)));
+  }
+
+  @Override
+  public Uni<Boolean> write(Secret secret) {
+    secrets.put(secret.getMetadata().getNamespace() + "/" + secret.getMetadata().getName(), secret);
+    return Uni.createFrom().item(true);
+  }
+
+  @Override
+  public Uni<Void> delete(String namespace, String name) {
+    remove(namespace, name);
+    return Uni.createFrom().voidItem();
   }
 }

@@ -108,6 +108,11 @@ public interface ProviderFixture extends AutoCloseable {
     return usual;
   }
 
+  /** The Kubernetes of the simulated machines. Most providers need none. */
+  default Simulator.KubernetesFactory kubernetes() {
+    return (vertx, data, endpoints, machines, ledger, clock) -> new IdleKubeadm();
+  }
+
   /** Adds the credentials to the cloud or the Secret, or removes them. */
   void credentials(Surroundings around, boolean present);
 

@@ -9,6 +9,7 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.Published;
 import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.lifecycle.InfraPublishing;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Parts;
@@ -357,7 +358,17 @@ public final class ProviderRun {
   /** The published state of the infrastructure cluster. */
   public InfraClusterObserved cluster() {
     HasMetadata object = snapshot.named(declaring.clusterType(), name).orElseThrow();
-    return (InfraClusterObserved) published(object);
+    return published(object) instanceof InfraClusterObserved state
+        ? state
+        : asInfrastructure(declaring.clusterType(), object);
+  }
+
+  private <T extends HasMetadata> InfraClusterObserved asInfrastructure(
+      Class<T> type, HasMetadata plane) {
+    return (InfraClusterObserved)
+        InfraPublishing.cluster(type, "")
+            .observed()
+            .map(type.cast(plane), Declaring.meta(plane.getKind(), name), List.of());
   }
 
   /** The published state of a host. */

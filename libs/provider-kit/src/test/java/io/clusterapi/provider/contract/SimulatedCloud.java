@@ -49,7 +49,7 @@ public final class SimulatedCloud implements AutoCloseable {
     this.simulator =
         Simulator.start(
             fixture.simulator(SimulatorSettings.in(folder)),
-            (vertx, data, endpoints, machines, ledger, clock) -> new IdleKubeadm());
+            fixture.kubernetes());
     fixture.furnish(simulator);
     this.furniture = simulator.ledger().live();
   }

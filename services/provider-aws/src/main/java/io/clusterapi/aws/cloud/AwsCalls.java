@@ -27,8 +27,10 @@ import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
 import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
+import software.amazon.awssdk.services.eks.EksAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
+import software.amazon.awssdk.services.iam.IamAsyncClient;
 import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
 import software.amazon.awssdk.services.ssm.SsmAsyncClient;
@@ -155,6 +157,53 @@ public final class AwsCalls {
       String action,
       Function<S3AsyncClient, CompletableFuture<R>> call) {
     return call(account, AwsBuckets.STORAGE, kind, action, () -> call.apply(clients.s3(account)));
+  }
+
+  <R> Uni<R> eks(
+      Account account,
+      Kind kind,
+      String action,
+      Function<EksAsyncClient, CompletableFuture<R>> call) {
+    return call(
+        account,
+        AwsBuckets.balancing("eks", kind.repetition()),
+        kind,
+        action,
+        () -> call.apply(clients.eks(account)));
+  }
+
+  <R> Uni<R> iam(
+      Account account,
+      Kind kind,
+      String action,
+      Function<IamAsyncClient, CompletableFuture<R>> call) {
+    return call(
+        account,
+        AwsBuckets.balancing("iam", kind.repetition()),
+        kind,
+        action,
+        () -> call.apply(clients.iam(account)));
+  }
+
+  /** The value of one of AWS' public parameters. Reads have a higher limit than writes. */
+  Uni<String> readParameter(Account account, String name) {
+    return call(
+            account,
+            AwsBuckets.balancing("ssm", Repetition.READS),
+            READ,
+            "GetParameter " + name,
+            () -> clients.parameters(account).getParameter(r -> r.name(name)))
+        .map(answer -> answer.parameter().value());
+  }
+
+  /** Signing needs credentials, but no call. */
+  Uni<EksToken> signEksToken(Account account, String cluster) {
+    return call(
+        account,
+        AwsBuckets.TOKENS,
+        READ,
+        "Signing a token for " + cluster,
+        () -> CompletableFuture.completedFuture(clients.signEksToken(account, cluster)));
   }
 
   /** The number of the AWS account to which the credentials belong. */

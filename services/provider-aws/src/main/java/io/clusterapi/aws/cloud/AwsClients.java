@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.URL;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,8 +20,10 @@ import software.amazon.awssdk.http.async.SdkAsyncHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.autoscaling.AutoScalingAsyncClient;
 import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
+import software.amazon.awssdk.services.eks.EksAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancingAsyncClient;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
+import software.amazon.awssdk.services.iam.IamAsyncClient;
 import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
 import software.amazon.awssdk.services.ssm.SsmAsyncClient;
@@ -40,6 +43,8 @@ public final class AwsClients implements AutoCloseable {
   private final Map<Account, SecretsManagerAsyncClient> secrets = new ConcurrentHashMap<>();
   private final Map<Account, SsmAsyncClient> parameters = new ConcurrentHashMap<>();
   private final Map<Account, S3AsyncClient> s3 = new ConcurrentHashMap<>();
+  private final Map<Account, EksAsyncClient> eks = new ConcurrentHashMap<>();
+  private final Map<Account, IamAsyncClient> iam = new ConcurrentHashMap<>();
   private final Map<Account, StsAsyncClient> tokens = new ConcurrentHashMap<>();
 
   /**
@@ -134,6 +139,24 @@ public final class AwsClients implements AutoCloseable {
         clock.instant());
   }
 
+  public EksAsyncClient eks(Account account) {
+    return eks.computeIfAbsent(
+        account, key -> configured(EksAsyncClient.builder(), key, Optional.empty()).build());
+  }
+
+  public IamAsyncClient iam(Account account) {
+    return iam.computeIfAbsent(
+        account, key -> configured(IamAsyncClient.builder(), key, Optional.empty()).build());
+  }
+
+  /**
+   * EKS compares the signature's time with its own, so this is the time of day, as in every call.
+   */
+  EksToken signEksToken(Account account, String cluster) {
+    return EksToken.sign(
+        cluster, account.scope(), principals.provider(account).resolveCredentials(), Instant.now());
+  }
+
   AwsSettings settings() {
     return settings;
   }
@@ -172,6 +195,8 @@ public final class AwsClients implements AutoCloseable {
     parameters.values().forEach(SsmAsyncClient::close);
     s3.values().forEach(S3AsyncClient::close);
     tokens.values().forEach(StsAsyncClient::close);
+    eks.values().forEach(EksAsyncClient::close);
+    iam.values().forEach(IamAsyncClient::close);
     http.close();
   }
 }

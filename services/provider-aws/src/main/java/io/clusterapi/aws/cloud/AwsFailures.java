@@ -112,6 +112,7 @@ final class AwsFailures {
           "ResourceNotFoundException",
           "ParameterNotFound",
           "NoSuchBucket",
+          "NoSuchEntity",
           "NatGatewayNotFound",
           "LoadBalancerNotFound",
           "TargetGroupNotFound",
@@ -130,11 +131,13 @@ final class AwsFailures {
 
   /**
    * Some errors have no code of their own for "not known yet", so the message decides: that of EC2
-   * about an instance profile or a new subnet's IPv6 range, that of load balancing about a VPC.
+   * about an instance profile or a new subnet's IPv6 range, that of load balancing about a VPC,
+   * that of EKS about an update that a late description did not show.
    */
   private static final Pattern UNKNOWN_YET =
       Pattern.compile(
-          "Invalid IAM Instance Profile|assign-ipv6-address-on-creation|launch template .*does not exist|\\b(vpc|subnet|sg|igw|nat|i)-[0-9a-f]+\\b.* (is not found|does not exist)");
+          "No changes needed|already at the desired|"
+              + "Invalid IAM Instance Profile|assign-ipv6-address-on-creation|launch template .*does not exist|\\b(vpc|subnet|sg|igw|nat|i)-[0-9a-f]+\\b.* (is not found|does not exist)");
 
   /**
    * EC2 also answers AuthFailure when the address of a NAT gateway is in use, even for a while

@@ -2,7 +2,9 @@ package io.clusterapi.aws.cloud;
 
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.infrastructure.aws.EksVersion;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.LookedUpDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.driver.Recent;
@@ -11,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import software.amazon.awssdk.services.ec2.model.Image;
 
 /**
@@ -45,12 +48,37 @@ final class ImageDriver extends LookedUpDriver {
           "No machine image is known: set spec.ami.id, or the version of the "
               + "Machine, by which the provider finds an image");
     }
-    return architecture(attempt, image.type()).flatMap(cpu -> newest(attempt, image, cpu));
+    return architecture(attempt, image.type())
+        .flatMap(
+            cpu ->
+                image.eksFamily() == null
+                    ? newest(attempt, image, cpu)
+                    : recommended(attempt, image, cpu));
+  }
+
+  /** The image that EKS recommends for the minor version. */
+  private Uni<Optional<String>> recommended(PartTry attempt, Params.Image image, String cpu) {
+    String name =
+        "/aws/service/eks/optimized-ami/%s/amazon-linux-2023/%s/%s/recommended/image_id"
+            .formatted(
+                EksVersion.parse(image.version()).map(EksVersion::toString).orElse(image.version()),
+                cpu,
+                image.eksFamily().endsWith("GPU") ? "nvidia" : "standard");
+    return LimitedCalls.absentIfUnknown(calls.readParameter(attempt.account(), name))
+        .onItem()
+        .ifNull()
+        .failWith(
+            () ->
+                AwsFailures.exception(
+                    Category.NOT_YET,
+                    "Wanted the image that EKS names in %s, found none in %s: choose another version or set %s"
+                        .formatted(name, attempt.account().scope(), field(attempt, "ami.id"))))
+        .map(Optional::of);
   }
 
   /** Whether the machine is a bastion. The AWSCluster chooses its image. */
   private static boolean ofBastion(PartTry attempt) {
-    return attempt.owner().kind().equals("AWSCluster");
+    return Set.of("AWSCluster", "AWSManagedControlPlane").contains(attempt.owner().kind());
   }
 
   /** The path of an AWSMachine's field, or of the same field in an AWSMachinePool. */

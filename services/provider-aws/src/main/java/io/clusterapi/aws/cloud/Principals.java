@@ -185,10 +185,12 @@ final class Principals {
               Session session =
                   new Session(
                       declared,
-                      AwsSessionCredentials.create(
-                          answer.credentials().accessKeyId(),
-                          answer.credentials().secretAccessKey(),
-                          answer.credentials().sessionToken()),
+                      AwsSessionCredentials.builder()
+                          .accessKeyId(answer.credentials().accessKeyId())
+                          .secretAccessKey(answer.credentials().secretAccessKey())
+                          .sessionToken(answer.credentials().sessionToken())
+                          .expirationTime(end)
+                          .build(),
                       end.minus(margin));
               sessions.put(account, session);
               return session;

@@ -3,15 +3,19 @@ package io.clusterapi.aws.lifecycle;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.MachineParts;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.events.MachineDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.core.MachineAddress;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineStatus;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
+import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
+import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
 import io.clusterapi.provider.lifecycle.V1Beta1Conditions.Severity;
 import io.clusterapi.provider.part.Account;
@@ -55,7 +59,30 @@ public final class AwsMachineController
       AWSMachine object, AWSCluster cluster, ClusterSnapshot snapshot) {
     return PrincipalUsage.refusal(cluster, snapshot)
         .map(Refusal::message)
-        .or(() -> UnsupportedIpv6.in(object.getSpec(), cluster.getSpec()));
+        .or(() -> UnsupportedIpv6.in(object.getSpec(), cluster.getSpec()))
+        .or(() -> hiddenFromNodeadm(object, snapshot));
+  }
+
+  private static Optional<String> hiddenFromNodeadm(AWSMachine object, ClusterSnapshot snapshot) {
+    boolean plain =
+        object.getSpec().cloudInit != null
+            && Boolean.TRUE.equals(object.getSpec().cloudInit.insecureSkipSecretsManager);
+    return Marks.owner(object, "Machine")
+        .flatMap(owner -> snapshot.view(MachineDesired.class, "Machine", owner.getName()))
+        .filter(machine -> !plain && NodeadmAdoption.isNodeadm(machine.getBootstrapRef()))
+        .map(
+            machine ->
+                "spec.cloudInit.insecureSkipSecretsManager: nodeadm reads only the user data itself: set it to true in a new template");
+  }
+
+  @Override
+  protected Optional<AWSCluster> infrastructure(ClusterSnapshot snapshot) {
+    return AwsClusters.find(snapshot);
+  }
+
+  @Override
+  public boolean isAffectedBy(AWSMachine object, Object change) {
+    return !(change instanceof NodeadmConfig) && super.isAffectedBy(object, change);
   }
 
   @Override

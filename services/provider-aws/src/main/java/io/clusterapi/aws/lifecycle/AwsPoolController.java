@@ -12,6 +12,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolStatus;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
@@ -47,6 +48,16 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
   @Override
   protected Class<AWSCluster> clusterType() {
     return AWSCluster.class;
+  }
+
+  @Override
+  protected Optional<AWSCluster> infrastructure(ClusterSnapshot snapshot) {
+    return AwsClusters.find(snapshot);
+  }
+
+  @Override
+  public boolean isAffectedBy(AWSMachinePool pool, Object change) {
+    return change instanceof AWSManagedControlPlane || super.isAffectedBy(pool, change);
   }
 
   @Override

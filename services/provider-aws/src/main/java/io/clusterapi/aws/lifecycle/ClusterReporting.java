@@ -1,5 +1,6 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.PartKinds;
@@ -61,6 +62,9 @@ final class ClusterReporting {
   }
 
   private boolean applies(ClusterStep step) {
+    if (step == ClusterStep.LOAD_BALANCER) {
+      return !(object instanceof EksNetwork);
+    }
     if (step == ClusterStep.EGRESS_GATEWAY && !Ipv6.isEnabled(object.getSpec())) {
       return false;
     }

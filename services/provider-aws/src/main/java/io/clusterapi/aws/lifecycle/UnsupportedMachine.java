@@ -24,7 +24,11 @@ final class UnsupportedMachine {
     asked.put(
         "securityGroupOverrides",
         spec.securityGroupOverrides != null && !spec.securityGroupOverrides.isEmpty());
-    asked.put("ami.eksLookupType", spec.ami != null && given(spec.ami.eksLookupType));
+    asked.put(
+        "ami.eksLookupType of Amazon Linux 2",
+        spec.ami != null
+            && given(spec.ami.eksLookupType)
+            && !spec.ami.eksLookupType.contains("2023"));
     return asked.entrySet().stream()
         .filter(Map.Entry::getValue)
         .map(Map.Entry::getKey)

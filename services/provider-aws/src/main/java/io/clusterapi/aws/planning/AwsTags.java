@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -25,6 +26,7 @@ public final class AwsTags {
   private static final String ROLE = "sigs.k8s.io/cluster-api-provider-aws/role";
 
   private final String cluster;
+  private final String kubernetesName;
   private final String ownerUid;
   private final Map<String, String> additional;
 
@@ -34,9 +36,24 @@ public final class AwsTags {
    * @param additional the user's own tags; null for none
    */
   public AwsTags(String cluster, String ownerUid, Map<String, String> additional) {
+    this(cluster, cluster, ownerUid, additional);
+  }
+
+  private AwsTags(
+      String cluster, String kubernetesName, String ownerUid, Map<String, String> additional) {
     this.cluster = cluster;
+    this.kubernetesName = kubernetesName;
     this.ownerUid = ownerUid;
     this.additional = additional == null ? Map.of() : additional;
+  }
+
+  /**
+   * The same for the resources of this cluster. Kubernetes knows an EKS cluster by its name in EKS.
+   */
+  public AwsTags in(AWSCluster network) {
+    return network instanceof EksNetwork eks
+        ? new AwsTags(cluster, eks.eksName(), ownerUid, additional)
+        : this;
   }
 
   /** Tags of one part. */
@@ -59,6 +76,6 @@ public final class AwsTags {
 
   /** The tag by which the cloud controller manager finds the cluster's resources. */
   public Map<String, String> kubernetesCluster() {
-    return Map.of("kubernetes.io/cluster/" + cluster, "owned");
+    return Map.of("kubernetes.io/cluster/" + kubernetesName, "owned");
   }
 }

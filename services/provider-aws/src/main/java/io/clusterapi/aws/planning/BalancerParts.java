@@ -74,6 +74,9 @@ final class BalancerParts {
    * @param behindOwnGateway whether the internet gateway is one of the cluster's parts
    */
   List<PartSpec> inSubnets(List<String> subnets, boolean behindOwnGateway) {
+    if (object instanceof EksNetwork) {
+      return List.of();
+    }
     String group = PartKinds.group(SecurityRules.API_LB);
     PartSpec balancer =
         (classic() ? classic(subnets, group) : network(subnets, group))

@@ -47,7 +47,8 @@ public final class ClusterParts {
     this.apiPort = apiPort;
     this.known = known;
     this.tags =
-        new AwsTags(cluster, object.getMetadata().getUid(), object.getSpec().additionalTags);
+        new AwsTags(cluster, object.getMetadata().getUid(), object.getSpec().additionalTags)
+            .in(object);
     this.roles = SecurityRules.roles(object);
     this.balancer = new BalancerParts(object, cluster, apiPort, tags);
   }
@@ -116,8 +117,9 @@ public final class ClusterParts {
     for (String role : roles) {
       securityGroup(role);
     }
-    if (override(SecurityRules.LB) == null) {
-      specs.add(ExistingNetwork.services());
+    String anchor = object instanceof EksNetwork ? SecurityRules.EKS_NODE : SecurityRules.LB;
+    if (override(anchor) == null) {
+      specs.add(ExistingNetwork.services(anchor));
     }
     Optional<PartState> vpc = known.ready(KEY_VPC);
     if (vpc.isEmpty()) {

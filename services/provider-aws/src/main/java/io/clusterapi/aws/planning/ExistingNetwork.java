@@ -64,12 +64,12 @@ public final class ExistingNetwork {
 
   /**
    * The part that stands for leftovers of the cluster's Services, which the provider finds by the
-   * cluster's name. The part depends on the security group {@code lb}: since its name is unique in
-   * the VPC, no other cluster there has the same name.
+   * cluster's name. The part depends on the security group of this role: since its name is unique
+   * in the VPC, no other cluster there has the same name.
    */
-  static PartSpec services() {
+  static PartSpec services(String role) {
     return PartSpec.of(PartKinds.KEY_SERVICES, PartKinds.SERVICES, Map.of())
-        .dependsOn(KEY_VPC, PartKinds.group(SecurityRules.LB));
+        .dependsOn(KEY_VPC, PartKinds.group(role));
   }
 
   /**

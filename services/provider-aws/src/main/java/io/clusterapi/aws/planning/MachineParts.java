@@ -55,7 +55,7 @@ public final class MachineParts {
     if (spec.additionalTags != null) {
       additional.putAll(spec.additionalTags);
     }
-    this.tags = new AwsTags(clusterName, machine.getMetadata().getUid(), additional);
+    this.tags = new AwsTags(clusterName, machine.getMetadata().getUid(), additional).in(cluster);
   }
 
   public DesiredParts desired() {
@@ -132,7 +132,7 @@ public final class MachineParts {
                 spec.imageLookupBaseOS,
                 spec.instanceType,
                 request.version(),
-                cluster.getSpec()))
+                cluster))
         .lookedUp();
   }
 
@@ -147,14 +147,26 @@ public final class MachineParts {
       String baseOs,
       String type,
       String version,
-      AWSClusterSpec cluster) {
+      AWSCluster network) {
+    AWSClusterSpec cluster = network.getSpec();
+    String family = ami == null ? null : ami.eksLookupType;
+    boolean searched =
+        !first(
+                owner,
+                format,
+                baseOs,
+                cluster.imageLookupOrg,
+                cluster.imageLookupFormat,
+                cluster.imageLookupBaseOS)
+            .isEmpty();
     return new Params.Image(
         ami == null ? null : ami.id,
         first(owner, cluster.imageLookupOrg, "819546954734"),
         first(format, cluster.imageLookupFormat, "capa-ami-{{.BaseOS}}-?{{.K8sVersion}}-*"),
         first(baseOs, cluster.imageLookupBaseOS, "ubuntu-24.04"),
         version.startsWith("v") ? version.substring(1) : version,
-        type);
+        type,
+        family == null && network instanceof EksNetwork && !searched ? "AmazonLinux2023" : family);
   }
 
   private PartSpec userData() {
@@ -301,7 +313,7 @@ public final class MachineParts {
   }
 
   private List<String> securityGroups() {
-    List<String> ids = new ArrayList<>();
+    List<String> ids = new ArrayList<>(EksParts.nodeGroups(clusterParts));
     List<String> roles =
         request.controlPlane()
             ? List.of(SecurityRules.NODE, SecurityRules.LB, SecurityRules.CONTROL_PLANE)

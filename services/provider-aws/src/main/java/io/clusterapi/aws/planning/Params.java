@@ -145,7 +145,18 @@ public final class Params {
   public record Dns(boolean check) {}
 
   public record Image(
-      String id, String owner, String nameFormat, String baseOs, String version, String type) {}
+      String id,
+      String owner,
+      String nameFormat,
+      String baseOs,
+      String version,
+      String type,
+      String eksFamily) {
+    public Image(
+        String id, String owner, String nameFormat, String baseOs, String version, String type) {
+      this(id, owner, nameFormat, baseOs, version, type, null);
+    }
+  }
 
   /**
    * @param prefix name of the chunks without the number; it tells the {@link SecretBackend}

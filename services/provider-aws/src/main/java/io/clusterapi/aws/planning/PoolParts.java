@@ -28,6 +28,7 @@ public final class PoolParts {
 
   private final AWSMachinePoolSpec spec;
   private final AWSClusterSpec cluster;
+  private final AWSCluster network;
   private final Parts clusterParts;
   private final PoolInstancesDesired request;
   private final AwsTags tags;
@@ -40,6 +41,7 @@ public final class PoolParts {
   public PoolParts(AWSMachinePool pool, InfraPoolController.PoolContext<AWSCluster> context) {
     this.spec = pool.getSpec();
     this.cluster = context.cluster().getSpec();
+    this.network = context.cluster();
     this.clusterParts = context.clusterParts();
     this.request = context.request();
     String uid = pool.getMetadata().getUid();
@@ -47,7 +49,7 @@ public final class PoolParts {
     Map<String, String> additional =
         new TreeMap<>(cluster.additionalTags == null ? Map.of() : cluster.additionalTags);
     additional.putAll(spec.additionalTags == null ? Map.of() : spec.additionalTags);
-    this.tags = new AwsTags(context.clusterName(), uid, additional);
+    this.tags = new AwsTags(context.clusterName(), uid, additional).in(network);
   }
 
   public DesiredParts desired() {
@@ -77,7 +79,7 @@ public final class PoolParts {
             declared.imageLookupBaseOS,
             declared.instanceType,
             request.getLaunch().getVersion(),
-            cluster);
+            network);
     return PartSpec.of(PartKinds.KEY_IMAGE + "-" + hash(image, ""), PartKinds.IMAGE, image)
         .lookedUp();
   }
@@ -85,10 +87,12 @@ public final class PoolParts {
   private PoolParams.LaunchTemplate template(String image) {
     AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
     List<String> groups =
-        Stream.concat(
+        Stream.of(
+                EksParts.nodeGroups(clusterParts).stream(),
                 Stream.of(SecurityRules.NODE, SecurityRules.LB)
                     .flatMap(role -> clusterParts.id(PartKinds.group(role)).stream()),
                 ids(declared.additionalSecurityGroups).stream())
+            .flatMap(ids -> ids)
             .toList();
     String key =
         declared.sshKeyName != null

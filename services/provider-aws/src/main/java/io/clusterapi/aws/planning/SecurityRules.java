@@ -14,6 +14,7 @@ public final class SecurityRules {
   static final String LB = "lb";
   static final String CONTROL_PLANE = "controlplane";
   static final String NODE = "node";
+  static final String EKS_NODE = "node-eks-additional";
   static final String BASTION = "bastion";
 
   private final AWSCluster cluster;
@@ -39,6 +40,9 @@ public final class SecurityRules {
 
   /** Roles of the cluster's security groups. */
   public static List<String> roles(AWSCluster cluster) {
+    if (cluster instanceof EksNetwork) {
+      return bastion(cluster) ? List.of(BASTION, EKS_NODE) : List.of(EKS_NODE);
+    }
     return bastion(cluster)
         ? List.of(BASTION, API_LB, LB, CONTROL_PLANE, NODE)
         : List.of(API_LB, LB, CONTROL_PLANE, NODE);
@@ -53,7 +57,7 @@ public final class SecurityRules {
   boolean needsNatIps(String role) {
     return switch (role) {
       case API_LB -> given(LoadBalancerType.declared(cluster).ingressRules);
-      case CONTROL_PLANE -> nats(network.additionalControlPlaneIngressRules);
+      case CONTROL_PLANE, EKS_NODE -> nats(network.additionalControlPlaneIngressRules);
       case NODE -> nats(network.additionalNodeIngressRules);
       default -> false;
     };
@@ -74,6 +78,9 @@ public final class SecurityRules {
       case API_LB -> apiLoadBalancer();
       case LB -> loadBalanced();
       case CONTROL_PLANE -> controlPlane();
+      case EKS_NODE ->
+          Stream.concat(ssh().stream(), declared(network.additionalControlPlaneIngressRules))
+              .toList();
       default -> node();
     };
   }
@@ -180,7 +187,7 @@ public final class SecurityRules {
       cidrs.addAll(nats());
     } else if (cidrs.isEmpty() && groups.isEmpty()) {
       // As upstream, a rule without a source allows the control plane.
-      groups.add(PartKinds.group(CONTROL_PLANE));
+      groups.add(PartKinds.group(cluster instanceof EksNetwork ? EKS_NODE : CONTROL_PLANE));
     }
     return new Rule(rule.description, rule.protocol, rule.fromPort, rule.toPort, cidrs, groups);
   }

@@ -18,7 +18,6 @@ final class AWSMachinePoolRules implements Rules {
           "spec.suspendProcesses",
           "spec.lifecycleHooks",
           "spec.ignition",
-          TEMPLATE + ".ami.eksLookupType",
           TEMPLATE + ".versionNumber",
           TEMPLATE + ".marketType",
           TEMPLATE + ".capacityReservationId",
@@ -31,6 +30,10 @@ final class AWSMachinePoolRules implements Rules {
       if (!Trees.at(object, path).isMissingNode() && !Trees.at(object, path).isNull()) {
         problems.forbidden(path, "not supported in a pool; leave it out");
       }
+    }
+    if (Trees.text(object, TEMPLATE + ".ami.eksLookupType").matches("AmazonLinux(GPU)?")) {
+      problems.forbidden(
+          TEMPLATE + ".ami.eksLookupType", "Amazon Linux 2 is not supported; use AmazonLinux2023");
     }
     if (object.at("/spec/capacityRebalance").asBoolean()) {
       problems.forbidden(

@@ -1,0 +1,143 @@
+package io.clusterapi.aws.lifecycle;
+
+import io.clusterapi.aws.planning.EksKinds;
+import io.clusterapi.aws.planning.EksNetwork;
+import io.clusterapi.aws.planning.EksParts;
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.DeletionStage;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.infrastructure.aws.AWSMachine;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
+import io.clusterapi.provider.lifecycle.InfraClusterController;
+import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
+import io.clusterapi.provider.lifecycle.TemplateCapacities;
+import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartPlan;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds and removes an EKS cluster with its network. */
+public final class EksControlPlaneController
+    extends InfraClusterController<AWSManagedControlPlane> {
+  private final AwsClusterController networks = new AwsClusterController();
+
+  @Override
+  public Class<AWSManagedControlPlane> type() {
+    return AWSManagedControlPlane.class;
+  }
+
+  @Override
+  protected String finalizer() {
+    return "awsmanagedcontrolplane.controlplane.cluster.x-k8s.io";
+  }
+
+  @Override
+  protected Class<? extends HasMetadata> machineType() {
+    return AWSMachine.class;
+  }
+
+  @Override
+  protected List<Class<? extends HasMetadata>> poolTypes() {
+    return List.of(AWSMachinePool.class);
+  }
+
+  @Override
+  protected boolean isDeletedIn(DeletionStage stage) {
+    return stage == DeletionStage.CONTROL_PLANE || stage == DeletionStage.INFRASTRUCTURE;
+  }
+
+  @Override
+  protected String nameInCloud(AWSManagedControlPlane plane, ClusterSnapshot snapshot) {
+    return plane.getSpec().eksClusterName;
+  }
+
+  @Override
+  protected Account account(AWSManagedControlPlane plane) {
+    return AwsClusterController.accountOf(new EksNetwork(plane));
+  }
+
+  @Override
+  protected Optional<Refusal> refusal(
+      AWSManagedControlPlane plane, Parts parts, ClusterSnapshot snapshot) {
+    return networks.refusal(new EksNetwork(plane), parts, snapshot);
+  }
+
+  @Override
+  protected DesiredParts desired(
+      AWSManagedControlPlane plane, ClusterDesired cluster, Parts parts) {
+    throw new UnsupportedOperationException("the parts depend on the cluster's machines");
+  }
+
+  @Override
+  protected DesiredParts desired(
+      AWSManagedControlPlane plane, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
+    Set<String> profiles =
+        Stream.concat(
+                snapshot.all(AWSMachine.class).stream()
+                    .map(AWSMachine::getSpec)
+                    .filter(Objects::nonNull)
+                    .map(spec -> spec.iamInstanceProfile),
+                snapshot.all(AWSMachinePool.class).stream()
+                    .map(pool -> pool.getSpec().awsLaunchTemplate.iamInstanceProfile))
+            .filter(profile -> profile != null && !profile.isEmpty())
+            .collect(Collectors.toSet());
+    return new EksParts(plane, cluster, parts).desired(profiles, snapshot.now());
+  }
+
+  @Override
+  protected Optional<Instant> nextRenewal(Parts parts, Instant now) {
+    return EksParts.renewal(parts).filter(now::isBefore);
+  }
+
+  @Override
+  protected Optional<TemplateCapacities<?>> capacities(AWSManagedControlPlane plane) {
+    return networks.capacities(new EksNetwork(plane));
+  }
+
+  /** EKS deletes add-ons and access entries with the cluster. */
+  @Override
+  protected Optional<String> whole(AWSManagedControlPlane plane, Parts parts) {
+    return parts.part(EksKinds.KEY_CLUSTER).map(PartState::key);
+  }
+
+  @Override
+  protected void report(
+      AWSManagedControlPlane plane,
+      ClusterDesired cluster,
+      PartPlan plan,
+      ClusterSnapshot snapshot) {
+    new EksReporting(plane, snapshot.now()).report(plan.parts(), snapshot.cluster());
+  }
+
+  @Override
+  protected void reportRefusal(
+      AWSManagedControlPlane plane, Refusal refusal, ClusterSnapshot snapshot) {
+    new EksReporting(plane, snapshot.now())
+        .reportAsNetwork(
+            reporting ->
+                reporting.refused(refusal.condition(), refusal.reason(), refusal.message()));
+  }
+
+  @Override
+  protected void reportRemoval(
+      AWSManagedControlPlane plane, String waitingFor, ClusterSnapshot snapshot) {
+    new EksReporting(plane, snapshot.now())
+        .reportAsNetwork(reporting -> reporting.removing(waitingFor));
+  }
+
+  @Override
+  public boolean isAffectedBy(AWSManagedControlPlane plane, Object change) {
+    return !(change instanceof NodeadmConfig) && super.isAffectedBy(plane, change);
+  }
+}

@@ -1,0 +1,239 @@
+package io.clusterapi.aws.lifecycle;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import io.clusterapi.aws.planning.AwsIdentity;
+import io.clusterapi.aws.planning.EksKinds;
+import io.clusterapi.aws.planning.EksParams;
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.MachineDesired;
+import io.clusterapi.events.PoolInstancesDesired;
+import io.clusterapi.events.Reference;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.InheritedMetadata;
+import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfigSpec;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
+import io.clusterapi.planning.ChildNames;
+import io.clusterapi.planning.Note;
+import io.clusterapi.provider.lifecycle.InfraContract;
+import io.clusterapi.provider.lifecycle.LifecycleReason;
+import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.lifecycle.V1Beta1Conditions;
+import io.clusterapi.provider.lifecycle.V1Beta1Conditions.Severity;
+import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartGraph;
+import io.clusterapi.provider.part.PartOwner;
+import io.clusterapi.provider.part.PartPlan;
+import io.clusterapi.provider.part.PartSituation;
+import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Renders the bootstrap data of a Machine, or of all instances of a MachinePool, into a Secret. */
+public final class NodeadmController implements Controller<NodeadmConfig> {
+  static final String KIND = "NodeadmConfig";
+  static final String POOL = "MachinePool";
+  private static final String FINALIZER = "nodeadmconfig.bootstrap.cluster.x-k8s.io";
+  private static final String AVAILABLE = "DataSecretAvailable";
+
+  @Override
+  public Class<NodeadmConfig> type() {
+    return NodeadmConfig.class;
+  }
+
+  @Override
+  public boolean isAffectedBy(NodeadmConfig config, Object change) {
+    if (change instanceof MachineDesired machine) {
+      return refersTo(machine.getBootstrapRef(), config);
+    }
+    if (change instanceof PoolInstancesDesired pool) {
+      return refersTo(pool.getBootstrapRef(), config);
+    }
+    return change instanceof ClusterDesired
+        || change instanceof AWSManagedControlPlane
+        || change instanceof NodeadmConfigTemplate;
+  }
+
+  static boolean refersTo(Reference reference, NodeadmConfig config) {
+    return reference != null
+        && reference.getKind().equals(KIND)
+        && reference.getName().equals(config.getMetadata().getName());
+  }
+
+  @Override
+  public ResourcePlan<NodeadmConfig> plan(NodeadmConfig config, ClusterSnapshot snapshot) {
+    PlanningScope<NodeadmConfig, Parts> scope =
+        new PlanningScope<>(config, snapshot, Parts.class, Parts.NONE);
+    Optional<PoolInstancesDesired> pool =
+        Marks.owner(config, POOL)
+            .flatMap(owner -> snapshot.view(PoolInstancesDesired.class, POOL, owner.getName()))
+            .filter(request -> refersTo(request.getBootstrapRef(), config));
+    if (Marks.paused(config, snapshot.view(ClusterDesired.class))) {
+      return scope.build();
+    }
+    if (Marks.deleting(config)) {
+      remove(scope);
+    } else if (pool.filter(PoolInstancesDesired::getDiscarded).isPresent()) {
+      scope.effect(
+          new Effect.Delete(
+              config,
+              Note.of(
+                  LifecycleReason.PoolDeleted,
+                  "MachinePool %s is being deleted",
+                  pool.get().getMeta().getName())));
+    } else if (pool.isPresent() || Marks.owner(config, "Machine").isPresent()) {
+      InheritedMetadata.follow(config, snapshot);
+      report(scope, fillIn(scope).or(() -> render(scope, pool.isPresent())));
+    }
+    return scope.build();
+  }
+
+  /** Clones a template that was applied after the request. Returns why it cannot. */
+  private static Optional<String> fillIn(PlanningScope<NodeadmConfig, Parts> scope) {
+    Optional<String> name = Marks.annotation(scope.object(), NodeadmCommands.UNFILLED);
+    Optional<NodeadmConfigTemplate> template =
+        name.flatMap(wanted -> scope.snapshot().sharedNamed(NodeadmConfigTemplate.class, wanted));
+    template.ifPresent(
+        found -> {
+          NodeadmCommands.fill(scope.object(), found);
+          scope.because(Note.of(LifecycleReason.TemplateCloned, "Cloned from %s", name.get()));
+        });
+    return name.filter(any -> template.isEmpty())
+        .map(
+            "Wanted to clone NodeadmConfigTemplate %s, found none of that name: apply it"
+                ::formatted);
+  }
+
+  /**
+   * A Machine's data is rendered once. A pool's data gets a new Secret and revision with each
+   * change.
+   *
+   * @return why the data is missing or outdated
+   */
+  private static Optional<String> render(
+      PlanningScope<NodeadmConfig, Parts> scope, boolean ofPool) {
+    NodeadmConfig config = scope.object();
+    NodeadmConfigStatus status = status(config);
+    if (!ofPool && status.dataSecretName != null && !scope.memory().empty()) {
+      return Optional.empty();
+    }
+    Optional<PartState> eks =
+        AwsClusters.findControlPlane(scope.snapshot())
+            .filter(InfraContract::isClusterProvisioned)
+            .flatMap(plane -> scope.snapshot().memory(plane, Parts.class))
+            .flatMap(parts -> parts.ready(EksKinds.KEY_CLUSTER));
+    if (eks.isEmpty()) {
+      return Optional.of(
+          "Waiting for the AWSManagedControlPlane of cluster " + scope.snapshot().cluster());
+    }
+    if (!Marks.hasFinalizer(config, FINALIZER)) {
+      Marks.addFinalizer(config, FINALIZER);
+      scope.because(
+          Note.of(LifecycleReason.FinalizerAdded, "The provider takes charge of its Secret"));
+    }
+    NodeadmConfigSpec spec =
+        Objects.requireNonNullElseGet(config.getSpec(), NodeadmConfigSpec::new);
+    String revision =
+        ChildNames.suffix(16, sortedText(spec), eks.get().attribute(EksParams.ENDPOINT));
+    String name =
+        ofPool
+            ? ChildNames.child(config.getMetadata().getName(), 10, revision, "")
+            : config.getMetadata().getName();
+    PartSpec data =
+        PartSpec.of(
+            name,
+            EksKinds.NODEADM,
+            new EksParams.Nodeadm(
+                name,
+                eks.get().id(),
+                eks.get().attribute(EksParams.ENDPOINT),
+                eks.get().attribute(EksParams.AUTHORITY),
+                eks.get().attribute(EksParams.SERVICE_RANGE),
+                spec));
+    PartGraph graph = graph(scope);
+    // The former Secret stays until the new one exists.
+    carryOut(
+        graph.plan(new DesiredParts(List.of(data), graph.parts().ready(name).isPresent())), scope);
+    if (scope.memory().ready(name).isEmpty()) {
+      return Optional.of(
+          scope.memory().part(name).map(PartState::message).orElse("Writing Secret " + name));
+    }
+    if (!name.equals(status.dataSecretName)) {
+      scope.because(
+          Note.of(NodeadmReason.BootstrapDataRendered, "Secret %s has the bootstrap data", name));
+    }
+    status.dataSecretName = name;
+    status.ready = true;
+    status.initialization = new NodeadmConfigStatus.Initialization();
+    status.initialization.dataSecretCreated = true;
+    Marks.annotate(config, PoolBootstrap.REVISION, ofPool ? revision : null);
+    return Optional.empty();
+  }
+
+  private static String sortedText(NodeadmConfigSpec spec) {
+    try {
+      return Mapper.json()
+          .writer()
+          .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+          .writeValueAsString(Mapper.valueToTree(spec));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a tree is always written", e);
+    }
+  }
+
+  private static void report(PlanningScope<NodeadmConfig, Parts> scope, Optional<String> obstacle) {
+    NodeadmConfigStatus status = status(scope.object());
+    V1Beta1Conditions conditions = new V1Beta1Conditions(status.conditions, scope.now());
+    obstacle.ifPresentOrElse(
+        why -> conditions.isFalse(AVAILABLE, Severity.Info, "DataSecretNotAvailable", why),
+        () -> conditions.isTrue(AVAILABLE));
+    status.conditions = conditions.summarize(List.of(AVAILABLE)).list();
+    status.observedGeneration = scope.object().getMetadata().getGeneration();
+  }
+
+  private static void remove(PlanningScope<NodeadmConfig, Parts> scope) {
+    if (Marks.hasFinalizer(scope.object(), FINALIZER)) {
+      carryOut(graph(scope).remove(), scope);
+      if (scope.memory().empty()) {
+        Marks.removeFinalizer(scope.object(), FINALIZER);
+        scope.because(Note.of(LifecycleReason.FinalizerRemoved, "Its Secret is deleted"));
+      }
+    }
+  }
+
+  private static void carryOut(PartPlan plan, PlanningScope<NodeadmConfig, Parts> scope) {
+    scope.remember(plan.parts());
+    plan.effects().forEach(scope::effect);
+    plan.wakeAt().ifPresent(scope::wakeAt);
+  }
+
+  private static PartGraph graph(PlanningScope<NodeadmConfig, Parts> scope) {
+    return new PartGraph(
+        new PartSituation(
+            PartOwner.of(scope.object(), scope.snapshot().cluster()),
+            AwsIdentity.OWN.in(""),
+            scope.memory(),
+            scope.snapshot().operations(scope.uid()),
+            key -> Optional.empty(),
+            scope.now()));
+  }
+
+  private static NodeadmConfigStatus status(NodeadmConfig config) {
+    if (config.getStatus() == null) {
+      config.setStatus(new NodeadmConfigStatus());
+    }
+    return config.getStatus();
+  }
+}

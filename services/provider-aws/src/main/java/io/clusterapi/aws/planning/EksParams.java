@@ -1,0 +1,122 @@
+package io.clusterapi.aws.planning;
+
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfigSpec;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import java.util.List;
+import java.util.Map;
+
+/** Parameters and attributes of the parts of an EKS cluster. They are stored as JSON. */
+public final class EksParams {
+  /** Attribute of the cluster: the URL of its API server. */
+  public static final String ENDPOINT = "endpoint";
+
+  /** Attribute of the cluster: the certificate of its CA, as PEM in base64. */
+  public static final String AUTHORITY = "authority";
+
+  /** Attribute of the cluster: the security group that EKS has made for the nodes. */
+  public static final String SECURITY_GROUP = "securityGroup";
+
+  public static final String SERVICE_RANGE = "serviceRange";
+  public static final String ISSUER = "issuer";
+  public static final String ARN = "arn";
+  public static final String STATUS = "status";
+
+  /** Attribute of the cluster, the settings and an add-on: the version that runs. */
+  public static final String VERSION = "version";
+
+  /** Attribute of the settings: the ID of EKS' update in progress; empty for none. */
+  public static final String UPDATE = "update";
+
+  /** Attribute of an add-on: its problems, one a line. */
+  public static final String ISSUES = "issues";
+
+  /** Attribute of the kubeconfig: when its token must be renewed, in epoch milliseconds. */
+  public static final String RENEW_AT = "renewAt";
+
+  private EksParams() {}
+
+  /** An existing IAM role. The part's identifier is its ARN. */
+  public record Role(String name) {}
+
+  /**
+   * @param subnets keys of their parts
+   * @param securityGroup key of its part
+   * @param addons whether EKS installs its usual add-ons
+   * @param creatorIsAdmin whether the provider's identity administers the cluster
+   * @param settings those of a new cluster
+   */
+  public record Cluster(
+      String name,
+      List<String> subnets,
+      String securityGroup,
+      boolean ipv6,
+      String serviceRange,
+      boolean addons,
+      boolean creatorIsAdmin,
+      Settings settings,
+      Map<String, String> tags) {}
+
+  /**
+   * The fields that EKS changes by updates, in its words. A null leaves the field to EKS.
+   *
+   * @param logs the enabled types
+   * @param key the KMS key
+   */
+  public record Settings(
+      String version,
+      boolean publicAccess,
+      boolean privateAccess,
+      List<String> publicRanges,
+      List<String> logs,
+      String key,
+      String authenticationMode,
+      String supportType) {}
+
+  /**
+   * @param program gets the tokens; null for a token in the file
+   * @param renewal changes when the token must be renewed
+   */
+  public record Kubeconfig(
+      String secret,
+      String cluster,
+      String endpoint,
+      String authority,
+      String program,
+      long renewal) {}
+
+  public record Addon(AWSManagedControlPlaneSpec.Addon declared, Map<String, String> tags) {}
+
+  public record AccessEntry(
+      AWSManagedControlPlaneSpec.AccessEntry declared, Map<String, String> tags) {}
+
+  /**
+   * Lets the role of an instance profile register Nodes.
+   *
+   * @param byEntry with an access entry instead of aws-auth
+   */
+  public record NodeRole(String profile, boolean byEntry, Map<String, String> tags) {}
+
+  /**
+   * Changes in kube-system.
+   *
+   * @param cniVersion of the add-on, whose update may undo the environment
+   */
+  public record Workload(
+      AWSManagedControlPlaneSpec.IAMAuthenticatorConfig mappings,
+      List<EnvVar> cniEnvironment,
+      String cniVersion,
+      boolean withoutCni,
+      boolean withoutProxy) {}
+
+  public record OidcProvider(String issuer, Map<String, String> tags) {}
+
+  /** The bootstrap data of a NodeadmConfig. */
+  public record Nodeadm(
+      String secret,
+      String cluster,
+      String endpoint,
+      String authority,
+      String serviceRange,
+      NodeadmConfigSpec spec) {}
+}

@@ -1,0 +1,310 @@
+package io.clusterapi.aws.planning;
+
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
+import io.clusterapi.model.infrastructure.aws.EksVersion;
+import io.clusterapi.planning.ChildNames;
+import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The parts of an AWSManagedControlPlane: its network, the EKS cluster, and all that needs the
+ * cluster.
+ */
+public final class EksParts {
+  private static final String DEFAULT_ROLE =
+      "eks-controlplane.cluster-api-provider-aws.sigs.k8s.io";
+  private static final String CONFIG_MAP = "CONFIG_MAP";
+  private static final Duration TOKEN_LIFE = Duration.ofMinutes(15);
+
+  private final AWSManagedControlPlaneSpec spec;
+  private final EksNetwork network;
+  private final ClusterDesired cluster;
+  private final Parts known;
+  private final AwsTags tags;
+
+  public EksParts(AWSManagedControlPlane plane, ClusterDesired cluster, Parts known) {
+    this.spec = plane.getSpec();
+    this.network = new EksNetwork(plane);
+    this.cluster = cluster;
+    this.known = known;
+    this.tags =
+        new AwsTags(cluster.getMeta().getName(), plane.getMetadata().getUid(), spec.additionalTags)
+            .in(network);
+  }
+
+  /** The security groups of an EKS cluster's nodes; none for another cluster. */
+  public static List<String> nodeGroups(Parts clusterParts) {
+    return Stream.concat(
+            clusterParts
+                .part(EksKinds.KEY_CLUSTER)
+                .map(part -> part.attribute(EksParams.SECURITY_GROUP))
+                .filter(id -> !id.isEmpty())
+                .stream(),
+            clusterParts.id(PartKinds.group(SecurityRules.EKS_NODE)).stream())
+        .toList();
+  }
+
+  /** The version that EKS runs; empty without a cluster. */
+  public static Optional<EksVersion> runningVersion(Parts clusterParts) {
+    return Stream.of(EksKinds.KEY_CLUSTER, EksKinds.KEY_SETTINGS)
+        .flatMap(key -> clusterParts.part(key).stream())
+        .flatMap(part -> EksVersion.parse(part.attribute(EksParams.VERSION)).stream())
+        .reduce((one, other) -> one.isBefore(other) ? other : one);
+  }
+
+  /** When the kubeconfig's token is due. */
+  public static Optional<Instant> renewal(Parts parts) {
+    return parts
+        .part(EksKinds.KEY_KUBECONFIG)
+        .map(part -> part.attribute(EksParams.RENEW_AT))
+        .filter(text -> !text.isEmpty())
+        .map(text -> Instant.ofEpochMilli(Long.parseLong(text)));
+  }
+
+  /**
+   * @param profiles the instance profiles of the cluster's machines and pools
+   */
+  public DesiredParts desired(Set<String> profiles, Instant now) {
+    DesiredParts ofNetwork =
+        new ClusterParts(network, cluster.getMeta().getName(), 0, known).desired();
+    List<PartSpec> specs = new ArrayList<>(ofNetwork.parts());
+    specs.add(
+        PartSpec.of(
+                EksKinds.KEY_ROLE,
+                EksKinds.ROLE,
+                new EksParams.Role(Objects.requireNonNullElse(spec.roleName, DEFAULT_ROLE)))
+            .lookedUp());
+    List<String> subnets =
+        specs.stream()
+            .filter(part -> part.kind().equals(PartKinds.SUBNET))
+            .map(PartSpec::key)
+            .filter(
+                key ->
+                    !isTrue(spec.restrictPrivateSubnets)
+                        || key.startsWith(PartKinds.subnet(false, "")))
+            .sorted()
+            .toList();
+    Optional<PartState> made =
+        known
+            .part(EksKinds.KEY_CLUSTER)
+            .filter(part -> !part.attribute(EksParams.ENDPOINT).isEmpty());
+    if (ofNetwork.complete() || !subnets.isEmpty()) {
+      specs.add(eksCluster(subnets));
+    }
+    if (made.isEmpty()) {
+      return DesiredParts.soFar(specs);
+    }
+    specs.add(
+        PartSpec.of(EksKinds.KEY_SETTINGS, EksKinds.SETTINGS, settings())
+            .dependsOn(EksKinds.KEY_CLUSTER)
+            .watched());
+    specs.add(kubeconfig(EksKinds.KEY_KUBECONFIG, made.get(), null, currentRenewal(now)));
+    specs.add(
+        kubeconfig(
+            EksKinds.KEY_USER_KUBECONFIG,
+            made.get(),
+            Objects.requireNonNullElse(spec.tokenMethod, "iam-authenticator"),
+            0));
+    orNone(spec.addons).forEach(addon -> specs.add(addon(addon)));
+    orNone(spec.accessEntries).forEach(entry -> specs.add(accessEntry(entry)));
+    profiles.forEach(profile -> specs.add(nodeRole(profile)));
+    workload().ifPresent(specs::add);
+    if (isTrue(spec.associateOIDCProvider)) {
+      specs.add(
+          PartSpec.of(
+              EksKinds.KEY_OIDC_PROVIDER,
+              EksKinds.OIDC_PROVIDER,
+              new EksParams.OidcProvider(
+                  made.get().attribute(EksParams.ISSUER), tagsOf(EksKinds.KEY_OIDC_PROVIDER))));
+    }
+    return new DesiredParts(specs, ofNetwork.complete());
+  }
+
+  private PartSpec eksCluster(List<String> subnets) {
+    String group = PartKinds.group(SecurityRules.EKS_NODE);
+    boolean ipv6 =
+        spec.network != null && spec.network.vpc != null && spec.network.vpc.ipv6 != null;
+    EksParams.Cluster wanted =
+        new EksParams.Cluster(
+            spec.eksClusterName,
+            subnets,
+            group,
+            ipv6,
+            ipv6
+                ? null
+                : cluster.getServiceCidrs().stream()
+                    .filter(range -> !range.contains(":"))
+                    .findFirst()
+                    .orElse(null),
+            !Boolean.FALSE.equals(spec.bootstrapSelfManagedAddons),
+            spec.accessConfig == null
+                || !Boolean.FALSE.equals(spec.accessConfig.bootstrapClusterCreatorAdminPermissions),
+            settings(),
+            tagsOf(EksKinds.KEY_CLUSTER));
+    PartSpec part =
+        PartSpec.of(EksKinds.KEY_CLUSTER, EksKinds.CLUSTER, wanted)
+            .dependsOn(subnets.toArray(String[]::new))
+            .dependsOn(group)
+            .after(EksKinds.KEY_ROLE)
+            .watched();
+    // A second cluster would have another endpoint and CA, and none of the first one's objects.
+    return network.getStatus().ready ? part.irreplaceable() : part;
+  }
+
+  private EksParams.Settings settings() {
+    var access =
+        Objects.requireNonNullElseGet(
+            spec.endpointAccess, AWSManagedControlPlaneSpec.EndpointAccess::new);
+    boolean open = !Boolean.FALSE.equals(access.publicAccess);
+    return new EksParams.Settings(
+        EksVersion.parse(spec.version).map(EksVersion::toString).orElse(null),
+        open,
+        isTrue(access.privateAccess),
+        open ? orNone(access.publicCIDRs).stream().sorted().toList() : List.of(),
+        spec.logging == null ? null : logs(spec.logging),
+        spec.encryptionConfig == null ? null : spec.encryptionConfig.provider,
+        mode(),
+        spec.upgradePolicy == null ? null : spec.upgradePolicy.toUpperCase(Locale.ROOT));
+  }
+
+  private String mode() {
+    return Optional.ofNullable(spec.accessConfig)
+        .map(config -> config.authenticationMode)
+        .map(mode -> mode.toUpperCase(Locale.ROOT))
+        .orElse(CONFIG_MAP);
+  }
+
+  private static List<String> logs(AWSManagedControlPlaneSpec.Logging logging) {
+    return Map.of(
+            "api",
+            isTrue(logging.apiServer),
+            "audit",
+            isTrue(logging.audit),
+            "authenticator",
+            isTrue(logging.authenticator),
+            "controllerManager",
+            isTrue(logging.controllerManager),
+            "scheduler",
+            isTrue(logging.scheduler))
+        .entrySet()
+        .stream()
+        .filter(Map.Entry::getValue)
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
+  /** It depends on no other part, so that no update of the cluster delays a new token. */
+  private PartSpec kubeconfig(String key, PartState eks, String program, long renewal) {
+    return PartSpec.of(
+        key,
+        EksKinds.KUBECONFIG,
+        new EksParams.Kubeconfig(
+            cluster.getMeta().getName() + "-" + key,
+            spec.eksClusterName,
+            eks.attribute(EksParams.ENDPOINT),
+            eks.attribute(EksParams.AUTHORITY),
+            program,
+            renewal));
+  }
+
+  /**
+   * The last renewal that has come due. One far in the future means that the clock was set back.
+   */
+  private long currentRenewal(Instant now) {
+    return renewal(known)
+        .filter(due -> !now.isBefore(due) || due.isAfter(now.plus(TOKEN_LIFE)))
+        .map(Instant::toEpochMilli)
+        .or(
+            () ->
+                known
+                    .part(EksKinds.KEY_KUBECONFIG)
+                    .flatMap(part -> PoolParams.read(part.parameters(), EksParams.Kubeconfig.class))
+                    .map(EksParams.Kubeconfig::renewal))
+        .orElse(0L);
+  }
+
+  private static String addonKey(String name) {
+    return "addon-" + name;
+  }
+
+  private PartSpec addon(AWSManagedControlPlaneSpec.Addon addon) {
+    String key = addonKey(addon.name);
+    return PartSpec.of(key, EksKinds.ADDON, new EksParams.Addon(addon, tagsOf(key)))
+        .dependsOn(EksKinds.KEY_CLUSTER)
+        .watched();
+  }
+
+  /** The settings come first, because they switch the authentication mode. */
+  private PartSpec accessEntry(AWSManagedControlPlaneSpec.AccessEntry entry) {
+    String key = "access-entry-" + ChildNames.suffix(10, entry.principalARN, "");
+    return PartSpec.of(key, EksKinds.ACCESS_ENTRY, new EksParams.AccessEntry(entry, tagsOf(key)))
+        .dependsOn(EksKinds.KEY_CLUSTER)
+        .after(EksKinds.KEY_SETTINGS);
+  }
+
+  private PartSpec nodeRole(String profile) {
+    String key = "node-role-" + ChildNames.suffix(10, profile, "");
+    return PartSpec.of(
+            key,
+            EksKinds.NODE_ROLE,
+            new EksParams.NodeRole(profile, !mode().equals(CONFIG_MAP), tagsOf(key)))
+        .dependsOn(EksKinds.KEY_CLUSTER)
+        .after(EksKinds.KEY_KUBECONFIG);
+  }
+
+  /** The part stays once it exists, so that it removes mappings that are no longer declared. */
+  private Optional<PartSpec> workload() {
+    var cni = Objects.requireNonNullElseGet(spec.vpcCni, AWSManagedControlPlaneSpec.VpcCni::new);
+    Optional<String> cniVersion =
+        orNone(spec.addons).stream()
+            .filter(addon -> addon.name.equals("vpc-cni"))
+            .map(addon -> addon.version)
+            .findFirst();
+    EksParams.Workload wanted =
+        new EksParams.Workload(
+            spec.iamAuthenticatorConfig,
+            orNone(cni.env),
+            cniVersion.orElse(null),
+            isTrue(cni.disable),
+            spec.kubeProxy != null && isTrue(spec.kubeProxy.disable));
+    boolean needed =
+        wanted.mappings() != null
+            || !wanted.cniEnvironment().isEmpty()
+            || wanted.withoutCni()
+            || wanted.withoutProxy()
+            || known.part(EksKinds.KEY_WORKLOAD).isPresent();
+    PartSpec part =
+        PartSpec.of(EksKinds.KEY_WORKLOAD, EksKinds.WORKLOAD, wanted)
+            .dependsOn(EksKinds.KEY_CLUSTER)
+            .after(EksKinds.KEY_KUBECONFIG);
+    return Optional.of(cniVersion.isPresent() ? part.after(addonKey("vpc-cni")) : part)
+        .filter(any -> needed);
+  }
+
+  private Map<String, String> tagsOf(String key) {
+    return tags.of(key, "common", spec.eksClusterName, tags.kubernetesCluster());
+  }
+
+  private static boolean isTrue(Boolean flag) {
+    return Boolean.TRUE.equals(flag);
+  }
+
+  private static <T> List<T> orNone(List<T> list) {
+    return list == null ? List.of() : list;
+  }
+}

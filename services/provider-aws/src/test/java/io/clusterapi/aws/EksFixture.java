@@ -1,0 +1,176 @@
+package io.clusterapi.aws;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.clusterapi.aws.cloud.AwsCalls;
+import io.clusterapi.aws.cloud.EksDrivers;
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.admission.Admission;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.simulator.Simulator;
+import io.clusterapi.simulator.SimulatorSettings;
+import io.clusterapi.simulator.workload.WorkloadClusters;
+import io.clusterapi.workload.WorkloadClients;
+import io.clusterapi.workload.api.WorkloadSettings;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import software.amazon.awssdk.services.eks.EksAsyncClient;
+import software.amazon.awssdk.services.eks.model.Cluster;
+
+/** EKS for the contract suite. The simulator runs the clusters' Kubernetes APIs. */
+class EksFixture extends AwsFixture {
+  static final String ADMIN = "arn:aws:iam::123456789012:role/operators";
+  static final String ADMIN_POLICY =
+      "arn:aws:eks::aws:cluster-access-policy/AmazonEKSClusterAdminPolicy";
+
+  /** Shared, because each has an event loop. Its threads are daemons. */
+  static final WorkloadClients WORKLOADS = WorkloadClients.create(WorkloadSettings.defaults());
+
+  @Override
+  public List<PartDriver> drivers(Surroundings around) {
+    List<PartDriver> all = new ArrayList<>(super.drivers(around));
+    all.addAll(
+        EksDrivers.all(
+            new AwsCalls(clients(around.simulator()), around.limiter()),
+            around.secrets(),
+            WORKLOADS,
+            around.blocking(),
+            around.clock()));
+    return all;
+  }
+
+  @Override
+  public Simulator.KubernetesFactory kubernetes() {
+    return (vertx, data, endpoints, machines, ledger, time) -> {
+      WorkloadClusters clusters =
+          new WorkloadClusters(
+              vertx,
+              data,
+              endpoints,
+              ledger,
+              time,
+              io.clusterapi.simulator.workload.WorkloadSettings.of(new Properties()));
+      clusters.start(machines);
+      return clusters;
+    };
+  }
+
+  /** A control plane in two zones, with the defaults of admission. */
+  static AWSManagedControlPlane controlPlane(String name, String more) {
+    return admit(
+        AWSManagedControlPlane.class,
+        name,
+        "{region: eu-central-1, sshKeyName: default, version: v1.35.3, network: {vpc: {availabilityZoneUsageLimit: 2}}, %s}"
+            .formatted(more));
+  }
+
+  /**
+   * @param spec YAML
+   */
+  static <T extends HasMetadata> T admit(Class<T> type, String name, String spec) {
+    Kind kind = Kinds.of(type);
+    try {
+      ObjectNode tree =
+          (ObjectNode)
+              new YAMLMapper()
+                  .readTree(
+                      "{apiVersion: %s, kind: %s, metadata: {namespace: default, name: %s}, spec: %s}"
+                          .formatted(kind.apiVersion(), kind.kind(), name, spec));
+      return Mapper.fromTree(
+          Admission.admit(kind, tree, Optional.empty(), FieldValidation.STRICT).object(), type);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(spec, e);
+    }
+  }
+
+  private static List<HasMetadata> declare(String name) {
+    return List.of(
+        controlPlane(
+            name,
+            """
+        associateOIDCProvider: true, addons: [{name: vpc-cni, version: v1.19.2-eksbuild.1}],
+        accessConfig: {authenticationMode: api_and_config_map},
+        accessEntries: [{principalARN: "%s", accessPolicies: [{policyARN: "%s", accessScope: {type: cluster}}]}]
+        """
+                .formatted(ADMIN, ADMIN_POLICY)),
+        template());
+  }
+
+  @Override
+  public List<HasMetadata> declared() {
+    return declare(NAME);
+  }
+
+  @Override
+  public List<HasMetadata> neighbor() {
+    return declare(NEIGHBOR);
+  }
+
+  @Override
+  public Optional<List<HasMetadata>> overFailureDomains() {
+    return Optional.of(declared());
+  }
+
+  @Override
+  public Set<String> constants() {
+    return Set.of(
+        "iam:GetRole", "iam:GetInstanceProfile", "ssm:GetParameter", "sts:GetCallerIdentity");
+  }
+
+  @Override
+  public List<String> quotas() {
+    return List.of("eks-cluster", "subnet", "instance");
+  }
+
+  @Override
+  public List<String> renewableParts() {
+    return List.of(PartKinds.nat(ZONE));
+  }
+
+  @Override
+  public List<Drift> drifts() {
+    return List.of(
+        new Drift(
+            "the public ranges of the endpoint",
+            run ->
+                eks(run)
+                    .updateClusterConfig(
+                        r ->
+                            r.name("default_demo")
+                                .resourcesVpcConfig(
+                                    access -> access.publicAccessCidrs("192.0.2.0/24")))
+                    .join(),
+            run ->
+                run.surroundings()
+                            .simulator()
+                            .faults()
+                            .calls()
+                            .getOrDefault("eks:UpdateClusterConfig", 0)
+                        > 1
+                    && describe(run)
+                        .resourcesVpcConfig()
+                        .publicAccessCidrs()
+                        .equals(List.of("0.0.0.0/0"))));
+  }
+
+  EksAsyncClient eks(ProviderRun run) {
+    return clients(run.surroundings().simulator()).eks(ACCOUNT);
+  }
+
+  Cluster describe(ProviderRun run) {
+    return eks(run).describeCluster(r -> r.name("default_demo")).join().cluster();
+  }
+}

@@ -1,0 +1,261 @@
+package io.clusterapi.aws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.clusterapi.events.PoolLaunch;
+import io.clusterapi.events.Reference;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
+import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
+import io.clusterapi.provider.contract.OnSimulator;
+import io.clusterapi.provider.contract.PoolRun;
+import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.simulator.cloud.Fault;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.eks.model.Cluster;
+
+/** An EKS cluster on the simulator, with its Kubernetes API. */
+@Tag("ci")
+class EksTest extends OnSimulator<EksFixture> {
+  private static final String NAME = "default_demo";
+  private static final String NODES = "nodes.cluster-api-provider-aws.sigs.k8s.io";
+
+  EksTest() {
+    super(new EksFixture());
+  }
+
+  private ProviderRun ready(String spec) {
+    ProviderRun run = provisioned(EksFixture.controlPlane("demo", spec), AwsFixture.template());
+    settle(run);
+    return run;
+  }
+
+  private static void settle(ProviderRun run) {
+    run.tick();
+    run.until(
+        "all is applied", () -> run.complaints().isEmpty() && run.snapshot().operations.isEmpty());
+  }
+
+  private static AWSManagedControlPlane plane(ProviderRun run) {
+    return run.object(AWSManagedControlPlane.class, "demo");
+  }
+
+  private static void edit(ProviderRun run, String more, String version) {
+    AWSManagedControlPlaneSpec spec = EksFixture.controlPlane("demo", more).getSpec();
+    spec.network = plane(run).getSpec().network;
+    spec.version = version;
+    plane(run).setSpec(spec);
+    run.restart();
+  }
+
+  private static Optional<String> secret(ProviderRun run, String name) {
+    return run.surroundings()
+        .secrets()
+        .secret("default", name)
+        .await()
+        .indefinitely()
+        .map(
+            found ->
+                new String(
+                    Base64.getDecoder().decode(found.getData().get("value")),
+                    StandardCharsets.UTF_8));
+  }
+
+  private static KubernetesClient connect(String kubeconfig) {
+    return new KubernetesClientBuilder()
+        .withConfig(
+            new ConfigBuilder(Config.fromKubeconfig(kubeconfig))
+                .withRequestRetryBackoffLimit(0)
+                .build())
+        .build();
+  }
+
+  @Test
+  void aPoolJoinsThroughAwsAuthAndNothingIsLeft() {
+    ProviderRun run =
+        ready(
+            """
+        iamAuthenticatorConfig: {mapRoles: [{rolearn: "%s", username: ops, groups: [ops]}]},
+        vpcCni: {env: [{name: ENABLE_PREFIX_DELEGATION, value: "true"}]}, kubeProxy: {disable: true}
+        """
+                .formatted(EksFixture.ADMIN));
+    run.snapshot()
+        .add(
+            EksFixture.admit(
+                NodeadmConfig.class,
+                "pool",
+                "{kubelet: {flags: [--node-labels=team=a]}, preNodeadmCommands: [echo hello]}"));
+    PoolRun pool = new PoolRun(run, AwsFixture.pool("pool"));
+    pool.change(
+        request ->
+            request.setBootstrapRef(new Reference(Groups.BOOTSTRAP, "NodeadmConfig", "pool")));
+    run.until("the data exists", () -> dataSecret(run) != null);
+    String data = dataSecret(run);
+    pool.change(
+        request -> request.setCapacity(1).setLaunch(new PoolLaunch("v1.35.3", data, "first")));
+    pool.untilRunning(1);
+    settle(run);
+
+    try (KubernetesClient api = connect(secret(run, "demo-kubeconfig").orElseThrow())) {
+      await().until(() -> !api.nodes().list().getItems().isEmpty());
+      var node = api.nodes().list().getItems().get(0);
+      assertThat(node.getSpec().getProviderID()).isEqualTo(pool.ids().get(0));
+      assertThat(node.getMetadata().getLabels()).containsEntry("team", "a");
+      var sets = api.apps().daemonSets().inNamespace("kube-system");
+      assertThat(sets.withName("kube-proxy").get()).isNull();
+      assertThat(
+              sets.withName("aws-node")
+                  .get()
+                  .getSpec()
+                  .getTemplate()
+                  .getSpec()
+                  .getContainers()
+                  .get(0)
+                  .getEnv())
+          .extracting(EnvVar::getName)
+          .containsExactly("WARM_ENI_TARGET", "ENABLE_PREFIX_DELEGATION");
+      var auth = api.configMaps().inNamespace("kube-system").withName("aws-auth");
+      assertThat(auth.get().getData().get("mapRoles")).contains(EksFixture.ADMIN, NODES);
+      edit(run, "", "v1.35.3");
+      settle(run);
+      assertThat(auth.get().getData().get("mapRoles"))
+          .contains(NODES)
+          .doesNotContain(EksFixture.ADMIN);
+    }
+
+    run.object(NodeadmConfig.class, "pool").getSpec().preNodeadmCommands = List.of("echo again");
+    run.restart();
+    run.until("a new Secret replaces the old one", () -> secret(run, data).isEmpty());
+    String next = dataSecret(run);
+    assertThat(secret(run, next).orElseThrow()).contains("echo again", "172.20.0.0/16");
+    pool.delete();
+run.until("its data is gone", () -> run.snapshot().all(NodeadmConfig.class).isEmpty());
+    run.delete();
+    assertThat(
+            Stream.of(next, "demo-kubeconfig", "demo-user-kubeconfig")
+                .flatMap(name -> secret(run, name).stream()))
+        .isEmpty();
+  }
+
+  private static String dataSecret(ProviderRun run) {
+    NodeadmConfigStatus status = run.object(NodeadmConfig.class, "pool").getStatus();
+    return status == null ? null : status.dataSecretName;
+  }
+
+  @Test
+  void changesGoOneUpdateAtATimeThoughAnswersAreLost() {
+    ProviderRun run =
+        ready(
+            "addons: [{name: coredns, version: v1.11.4-eksbuild.2}, {name: kube-proxy, version: v1.35.0-eksbuild.2}]");
+    assertThat(plane(run).getStatus().addons.get(0).status).isEqualTo("DEGRADED");
+    faults(fault("eks:Update*", Fault.Kind.FAIL_AFTER, 0.5, 1));
+
+    edit(
+        run,
+        """
+        logging: {audit: true}, upgradePolicy: standard, encryptionConfig: {provider: "arn:aws:kms:eu-central-1:123456789012:key/1"},
+        endpointAccess: {private: true, publicCIDRs: [192.0.2.0/24]}, additionalTags: {cost: "7"},
+        accessConfig: {authenticationMode: api}, accessEntries: [{principalARN: "%s", kubernetesGroups: [ops]}],
+        addons: [{name: coredns, version: v1.12.1-eksbuild.2}], associateOIDCProvider: true
+        """
+            .formatted(EksFixture.ADMIN),
+        "v1.36.1");
+    settle(run);
+
+    Cluster cluster = fixture.describe(run);
+    assertThat(cluster.version()).isEqualTo("1.36");
+    assertThat(cluster.accessConfig().authenticationModeAsString()).isEqualTo("API");
+    assertThat(cluster.resourcesVpcConfig().publicAccessCidrs()).containsExactly("192.0.2.0/24");
+    assertThat(cluster.logging().clusterLogging().get(0).typesAsStrings()).containsExactly("audit");
+    assertThat(cluster.encryptionConfig()).hasSize(1);
+    assertThat(cluster.upgradePolicy().supportTypeAsString()).isEqualTo("STANDARD");
+    assertThat(cluster.tags())
+        .containsEntry("cost", "7")
+        .containsEntry("kubernetes.io/cluster/" + NAME, "owned");
+    assertThat(plane(run).getStatus().version).isEqualTo("v1.36.1");
+    assertThat(plane(run).getStatus().addons)
+        .extracting(addon -> addon.version)
+        .containsExactly("v1.12.1-eksbuild.2");
+    assertThat(List.of(count("eks-addon"), count("eks-access-entry"), count("oidc-provider")))
+        .containsOnly(1L);
+
+    edit(run, "accessConfig: {authenticationMode: api}", "v1.37.0");
+    untilSaid(run, "UpdateClusterVersion 1.37 for spec.version", "Unsupported");
+    assertThat(plane(run).getStatus().version).isEqualTo("v1.36.0");
+    run.delete();
+  }
+
+  @Test
+  void anUpgradeTakesOneMinorVersionAStepAndTheTokenIsRenewed() {
+    AWSManagedControlPlane old = EksFixture.controlPlane("demo", "tokenMethod: aws-cli");
+    old.getSpec().version = "1.33";
+    ProviderRun run = provisioned(old, AwsFixture.template());
+    edit(run, "tokenMethod: aws-cli", "v1.35.3");
+    run.until("it is upgraded", () -> plane(run).getStatus().version.equals("v1.35.3"));
+    assertThat(cloud.simulator().faults().calls()).containsEntry("eks:UpdateClusterVersion", 2);
+    assertThat(secret(run, "demo-user-kubeconfig").orElseThrow())
+        .contains("get-token", NAME)
+        .doesNotContain("k8s-aws-v1");
+
+    String first = secret(run, "demo-kubeconfig").orElseThrow();
+    String token = Config.fromKubeconfig(first).getAutoOAuthToken();
+    try (KubernetesClient api = connect(first.replace(token, backdate(token)))) {
+      assertThatThrownBy(() -> api.nodes().list()).hasMessageContaining("Unauthorized");
+    }
+    for (int renewal = 0; renewal < 3; renewal++) {
+      run.surroundings().secrets().remove("default", "demo-kubeconfig");
+      Instant before = run.now();
+      run.until("the next token is written", () -> secret(run, "demo-kubeconfig").isPresent());
+      assertThat(Duration.between(before, run.now())).isLessThan(Duration.ofMinutes(6));
+    }
+    assertThat(run.snapshot().memories.toString() + Mapper.toTree(plane(run)))
+        .doesNotContain("k8s-aws-v1");
+  }
+
+  private static String backdate(String token) {
+    String prefix = "k8s-aws-v1.";
+    String url =
+        new String(
+            Base64.getUrlDecoder().decode(token.substring(prefix.length())),
+            StandardCharsets.UTF_8);
+    assertThat(url)
+        .startsWith("https://sts.eu-central-1.amazonaws.com/?")
+        .contains("X-Amz-SignedHeaders=host%3Bx-k8s-aws-id");
+    return prefix
+        + Base64.getUrlEncoder()
+            .withoutPadding()
+            .encodeToString(
+                url.replaceFirst("X-Amz-Date=[0-9]{4}", "X-Amz-Date=2020")
+                    .getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void aSecretOfAnotherOwnerIsNeitherReplacedNorDeleted() {
+    ProviderRun run = run(EksFixture.controlPlane("demo", ""), AwsFixture.template());
+    run.surroundings().secrets().put("default", "demo-kubeconfig", Map.of("value", "theirs"));
+    untilSaid(
+        run, "Secret demo-kubeconfig exists and does not belong to AWSManagedControlPlane demo");
+    assertThat(run.cluster().getProvisioned()).isFalse();
+    run.delete();
+    assertThat(secret(run, "demo-kubeconfig")).contains("theirs");
+  }
+}
