@@ -454,13 +454,17 @@ channels:
     x-dead-letters: capi.bootstrap.commands.v1.dlq
   capi.provisioning.aws.commands.v1:
     address: capi.provisioning.aws.commands.v1
-    title: Requests to the provider aws for hosts
+    title: "Requests to the provider aws for hosts, and for its own kinds of bootstrap configuration"
     description: "Commands: each requests an action from the only owner of a kind, once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
       DeprovisionMachine:
         $ref: "#/components/messages/DeprovisionMachine"
+      PrepareBootstrap:
+        $ref: "#/components/messages/PrepareBootstrap"
+      DiscardBootstrap:
+        $ref: "#/components/messages/DiscardBootstrap"
     bindings:
       kafka:
         topic: capi.provisioning.aws.commands.v1
@@ -472,13 +476,17 @@ channels:
     x-dead-letters: capi.provisioning.aws.commands.v1.dlq
   capi.provisioning.vsphere.commands.v1:
     address: capi.provisioning.vsphere.commands.v1
-    title: Requests to the provider vsphere for hosts
+    title: "Requests to the provider vsphere for hosts, and for its own kinds of bootstrap configuration"
     description: "Commands: each requests an action from the only owner of a kind, once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
       DeprovisionMachine:
         $ref: "#/components/messages/DeprovisionMachine"
+      PrepareBootstrap:
+        $ref: "#/components/messages/PrepareBootstrap"
+      DiscardBootstrap:
+        $ref: "#/components/messages/DiscardBootstrap"
     bindings:
       kafka:
         topic: capi.provisioning.vsphere.commands.v1
@@ -490,13 +498,17 @@ channels:
     x-dead-letters: capi.provisioning.vsphere.commands.v1.dlq
   capi.provisioning.azure.commands.v1:
     address: capi.provisioning.azure.commands.v1
-    title: Requests to the provider azure for hosts
+    title: "Requests to the provider azure for hosts, and for its own kinds of bootstrap configuration"
     description: "Commands: each requests an action from the only owner of a kind, once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
       DeprovisionMachine:
         $ref: "#/components/messages/DeprovisionMachine"
+      PrepareBootstrap:
+        $ref: "#/components/messages/PrepareBootstrap"
+      DiscardBootstrap:
+        $ref: "#/components/messages/DiscardBootstrap"
     bindings:
       kafka:
         topic: capi.provisioning.azure.commands.v1
@@ -508,13 +520,17 @@ channels:
     x-dead-letters: capi.provisioning.azure.commands.v1.dlq
   capi.provisioning.maas.commands.v1:
     address: capi.provisioning.maas.commands.v1
-    title: Requests to the provider maas for hosts
+    title: "Requests to the provider maas for hosts, and for its own kinds of bootstrap configuration"
     description: "Commands: each requests an action from the only owner of a kind, once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
       DeprovisionMachine:
         $ref: "#/components/messages/DeprovisionMachine"
+      PrepareBootstrap:
+        $ref: "#/components/messages/PrepareBootstrap"
+      DiscardBootstrap:
+        $ref: "#/components/messages/DiscardBootstrap"
     bindings:
       kafka:
         topic: capi.provisioning.maas.commands.v1
@@ -592,13 +608,17 @@ channels:
     x-dead-letters: capi.history.v1.dlq
   capi.provisioning.commands.v1:
     address: "capi.provisioning.{provider}.commands.v1"
-    title: "Requests to the provider {provider} for hosts"
+    title: "Requests to the provider {provider} for hosts, and for its own kinds of bootstrap configuration"
     description: "Commands: each requests an action from the only owner of a kind, once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
       DeprovisionMachine:
         $ref: "#/components/messages/DeprovisionMachine"
+      PrepareBootstrap:
+        $ref: "#/components/messages/PrepareBootstrap"
+      DiscardBootstrap:
+        $ref: "#/components/messages/DiscardBootstrap"
     bindings:
       kafka:
         topicConfiguration:

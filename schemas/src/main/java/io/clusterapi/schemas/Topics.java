@@ -250,8 +250,14 @@ public final class Topics {
     return new Topic(
         "capi.provisioning." + provider + ".commands.v1",
         COMMAND,
-        List.of(ProvisionMachine.class, DeprovisionMachine.class),
-        "Requests to the provider " + provider + " for hosts");
+        List.of(
+            ProvisionMachine.class,
+            DeprovisionMachine.class,
+            PrepareBootstrap.class,
+            DiscardBootstrap.class),
+        "Requests to the provider "
+            + provider
+            + " for hosts, and for its own kinds of bootstrap configuration");
   }
 
   /** The topic of that name, or null. */

@@ -16,7 +16,6 @@ import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.simulator.Simulator;
-import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.workload.WorkloadClusters;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.api.WorkloadSettings;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import software.amazon.awssdk.services.eks.EksAsyncClient;
 import software.amazon.awssdk.services.eks.model.Cluster;
 

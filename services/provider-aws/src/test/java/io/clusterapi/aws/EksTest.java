@@ -148,7 +148,7 @@ class EksTest extends OnSimulator<EksFixture> {
     String next = dataSecret(run);
     assertThat(secret(run, next).orElseThrow()).contains("echo again", "172.20.0.0/16");
     pool.delete();
-run.until("its data is gone", () -> run.snapshot().all(NodeadmConfig.class).isEmpty());
+    run.until("its data is gone", () -> run.snapshot().all(NodeadmConfig.class).isEmpty());
     run.delete();
     assertThat(
             Stream.of(next, "demo-kubeconfig", "demo-user-kubeconfig")

@@ -47,9 +47,7 @@ public final class SimulatedCloud implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     this.simulator =
-        Simulator.start(
-            fixture.simulator(SimulatorSettings.in(folder)),
-            fixture.kubernetes());
+        Simulator.start(fixture.simulator(SimulatorSettings.in(folder)), fixture.kubernetes());
     fixture.furnish(simulator);
     this.furniture = simulator.ledger().live();
   }

@@ -6,6 +6,7 @@ import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.events.NodeObserved;
+import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
@@ -61,7 +62,7 @@ public final class ClusterController implements Controller<Cluster> {
       setFinalizer(cluster, true);
     }
     if (isPaused(cluster)) {
-      requestLink(cluster, summary, plan);
+      requestLink(cluster, summary, snapshot, plan);
       ClusterConditions.setPaused(cluster, snapshot.now());
       return plan.build();
     }
@@ -74,7 +75,7 @@ public final class ClusterController implements Controller<Cluster> {
     copyInfrastructureStatus(cluster, summary, plan);
     copyControlPlaneStatus(cluster, summary, plan);
     // This follows the copy of the endpoint, because a changed endpoint replaces the link.
-    requestLink(cluster, summary, plan);
+    requestLink(cluster, summary, snapshot, plan);
     copyReplicaCounts(cluster, summary);
     TopologyStep.upgradePlans(cluster, memory);
     if (deleting && !TopologyStep.isBusy(cluster, snapshot)) {
@@ -113,7 +114,10 @@ public final class ClusterController implements Controller<Cluster> {
 
   /** Requests the link from the creation of the kubeconfig until the control plane is gone. */
   private static void requestLink(
-      Cluster cluster, ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
+      Cluster cluster,
+      ClusterSummary summary,
+      ClusterSnapshot snapshot,
+      ResourcePlan.Builder<Cluster> plan) {
     // Without a control plane object, the user provides the kubeconfig under the usual name. The
     // link is needed then too: the cluster counts as initialized only when a control-plane Machine
     // has its Node.
@@ -130,7 +134,14 @@ public final class ClusterController implements Controller<Cluster> {
                     new Effect.Observe(
                         cluster.getMetadata().getUid(),
                         WORKLOAD,
-                        new WorkloadWatchRequest(secret, endpointText(cluster), summary.known()))));
+                        new WorkloadWatchRequest(
+                            secret,
+                            endpointText(cluster),
+                            snapshot
+                                .view(ResourceChanged.class, "Secret", secret)
+                                .map(ResourceChanged::getDigest)
+                                .orElse(""),
+                            summary.known()))));
   }
 
   private static String endpointText(Cluster cluster) {

@@ -5,9 +5,16 @@ package io.clusterapi.cluster.planning;
  *
  * @param kubeconfigSecret Secret with the kubeconfig, in the Cluster's namespace
  * @param endpoint host and port of the API server; a changed endpoint replaces the link
+ * @param digest of the Secret; when it changes, the link reads the kubeconfig again
  * @param known the stored state of the link and of the cluster's machines
  */
-public record WorkloadWatchRequest(String kubeconfigSecret, String endpoint, Known known) {
+public record WorkloadWatchRequest(
+    String kubeconfigSecret, String endpoint, String digest, Known known) {
+
+  public WorkloadWatchRequest(String kubeconfigSecret, String endpoint, Known known) {
+    this(kubeconfigSecret, endpoint, "", known);
+  }
+
   /**
    * The stored state, which counts until the link is opened, as after a restart of the service.
    *

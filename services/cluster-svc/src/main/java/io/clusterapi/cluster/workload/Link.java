@@ -69,6 +69,7 @@ final class Link {
   private boolean kubeadmConfigPresent;
   private Instant lastSuccess;
   private long kubeconfigReadAt;
+  private int kubeconfigHash;
   private long deferralTimer = NOT_DEFERRED;
   private boolean nodesKnown;
   private boolean closed;
@@ -174,6 +175,32 @@ final class Link {
     }
   }
 
+  /**
+   * Takes up a changed kubeconfig, such as one with a renewed token, without reporting a broken
+   * link. If the Secret cannot be read now, the old one serves until the API server refuses it.
+   */
+  void reload() {
+    secrets
+        .secret(clusterKey.namespace(), secretName)
+        .emitOn(workers)
+        .subscribe()
+        .with(
+            secret -> runGuarded(() -> reconnectIfChanged(secret)),
+            failure -> LOG.debugf("kubeconfig of %s: %s", clusterKey, failure.getMessage()));
+  }
+
+  /** A link without probes is connecting, and reads the Secret again when that fails. */
+  private synchronized void reconnectIfChanged(Optional<Secret> secret) {
+    if (probes != null
+        && secret
+            .map(Secret::getData)
+            .filter(data -> data.hashCode() != kubeconfigHash)
+            .isPresent()) {
+      disconnect();
+      connect(secret);
+    }
+  }
+
   synchronized void close() {
     closed = true;
     vertx.cancelTimer(deferralTimer);
@@ -201,6 +228,7 @@ final class Link {
       return;
     }
     kubeconfigReadAt = System.nanoTime();
+    kubeconfigHash = secret.orElseThrow().getData().hashCode();
     probeUntilConnected(connection);
   }
 

@@ -105,6 +105,10 @@ class Links implements WatchRequestListener {
         (WorkloadWatchRequest) watchRequests.get(ClusterController.WORKLOAD);
     Entry entry = links.get(ownerUid);
     if (entry != null && wanted != null && entry.watchRequest().hasSameTarget(wanted)) {
+      if (!wanted.digest().equals(entry.watchRequest().digest())) {
+        links.put(ownerUid, new Entry(wanted, entry.link()));
+        workers.execute(entry.link()::reload);
+      }
       if (!wanted.known().allowsDelay()) {
         entry.link().openIfDeferred();
       }

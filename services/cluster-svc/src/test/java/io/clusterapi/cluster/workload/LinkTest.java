@@ -80,6 +80,7 @@ class LinkTest {
   private volatile boolean secretOwnerDown;
   private volatile Instant now = NOW;
   private volatile HttpServerResponse nodeWatch;
+  private volatile String lastAuthorization;
   private Link link;
 
   @AfterEach
@@ -122,6 +123,24 @@ class LinkTest {
     nodeWatch.reset();
 
     await().atMost(PATIENCE).until(() -> toldNodes().equals(List.of("n1", "n2")));
+  }
+
+  @Test
+  void anOpenLinkTakesUpARenewedTokenWithoutABreak() throws Exception {
+    listen();
+    link = link(SETTLED);
+    link.open();
+    await().atMost(PATIENCE).until(() -> nodeWatch != null && told.size() >= 2);
+    HttpServerResponse first = nodeWatch;
+
+    kubeconfig = kubeconfig("renewed");
+    link.reload();
+
+    await().atMost(PATIENCE).until(() -> nodeWatch != first);
+    assertThat(lastAuthorization).isEqualTo("Bearer renewed");
+    assertThat(told)
+        .filteredOn(LinkObservation.class::isInstance)
+        .containsExactly(new LinkObservation(true, "", NOW, true));
   }
 
   private List<String> toldNodes() {
@@ -303,6 +322,10 @@ class LinkTest {
   }
 
   private Secret kubeconfig() {
+    return kubeconfig("t");
+  }
+
+  private Secret kubeconfig(String token) {
     String text =
         """
         apiVersion: v1
@@ -310,9 +333,9 @@ class LinkTest {
         current-context: c1
         contexts: [{name: c1, context: {cluster: c1, user: c1-admin}}]
         clusters: [{name: c1, cluster: {server: "http://127.0.0.1:%d"}}]
-        users: [{name: c1-admin, user: {token: t}}]
+        users: [{name: c1-admin, user: {token: %s}}]
         """
-            .formatted(port);
+            .formatted(port, token);
     return new SecretBuilder()
         .withData(
             Map.of(
@@ -335,6 +358,7 @@ class LinkTest {
     if ("true".equals(request.getParam("watch"))) {
       response.setChunked(true).writeHead();
       if (request.path().endsWith("/nodes")) {
+        lastAuthorization = request.getHeader("Authorization");
         nodeWatch = response;
       }
     } else if (request.path().endsWith("/nodes")) {

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.config;
 
 import io.clusterapi.events.ClusterObserved;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Controller;
@@ -76,6 +77,7 @@ public class MachineService implements ServiceDefinition {
         Topics.NODE_OBSERVED,
         // A control plane's Machines follow its template and are deleted with it.
         Topics.CONTROLPLANE_DESIRED,
+        Topics.CONTROLPLANE_OBSERVED,
         Topics.CONTROLPLANE_MACHINES_OBSERVED,
         Topics.BOOTSTRAP_DESIRED,
         Topics.BOOTSTRAP_OBSERVED,
@@ -84,9 +86,18 @@ public class MachineService implements ServiceDefinition {
         Topics.POOLINSTANCES_OBSERVED);
   }
 
+  /** Only a managed control plane must tell its version. The others have Machines. */
+  @Override
+  public boolean usesKind(String topic, String kind) {
+    return !topic.equals(Topics.CONTROLPLANE_OBSERVED.name())
+        || !kind.equals("KubeadmControlPlane");
+  }
+
   @Override
   public Map<Class<? extends SpecificRecord>, Set<String>> unread() {
     return Map.of(
+        ControlPlaneObserved.class,
+        Set.of("conditions"),
         ClusterObserved.class,
         Set.of("phase", "conditions", "controlPlaneEndpoint", "failureDomains"));
   }

@@ -31,7 +31,6 @@ import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.Topic;
-import io.clusterapi.schemas.Topics;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Optional;
@@ -307,7 +306,7 @@ public final class MachineController implements Controller<Machine> {
             || (!scope.summary().bootstrapExists() && isOverdue(scope)))) {
       scope.effect(
           new Effect.Send(
-              Topics.BOOTSTRAP_COMMANDS.name(),
+              Providers.bootstrapCommands(machine.getSpec().bootstrap.configRef.kind).name(),
               prepareBootstrap(machine, bootstrapTemplate.get())));
       scope.because(
           Note.of(

@@ -18,7 +18,6 @@ import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Unanswered;
-import io.clusterapi.schemas.Topics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -247,7 +246,7 @@ public final class MachineDeletion {
     }
     scope.effect(
         new Effect.Send(
-            Topics.BOOTSTRAP_COMMANDS.name(),
+            Providers.bootstrapCommands(machine.getSpec().bootstrap.configRef.kind).name(),
             DiscardBootstrap.newBuilder()
                 .setId(ChildNames.token(machine.getMetadata().getUid(), "discard-bootstrap"))
                 .setAct(Acts.of(MachineReason.Deleting, "the Machine is being deleted"))

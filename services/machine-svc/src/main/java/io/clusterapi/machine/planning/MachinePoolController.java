@@ -4,6 +4,7 @@ import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.ControlPlaneDesired;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -49,6 +50,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || change instanceof ControlPlaneDesired
+        || change instanceof ControlPlaneObserved
         || change instanceof Gone;
   }
 

@@ -3,6 +3,7 @@ package io.clusterapi.machine.planning;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.ControlPlaneDesired;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -49,7 +50,8 @@ public final class MachineSetController implements Controller<MachineSet> {
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || change instanceof Gone
-        || (change instanceof ControlPlaneDesired && mayWaitForControlPlane(set));
+        || ((change instanceof ControlPlaneDesired || change instanceof ControlPlaneObserved)
+            && mayWaitForControlPlane(set));
   }
 
   /** Whether {@link PreflightChecks} may hold back a Machine of the set. */

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.planning;
 
 import io.clusterapi.events.ControlPlaneDesired;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.TopologyVersions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
@@ -74,7 +75,13 @@ final class PreflightChecks {
       // A managed control plane has no Machines to wait for.
       boolean initialized =
           ClusterSummary.of(snapshot).filter(ClusterSummary::controlPlaneInitialized).isPresent();
-      return initialized ? Optional.empty() : Optional.of(name + " is provisioning");
+      return initialized
+          ? findManagedUpgrade(controlPlane, snapshot)
+              .map(
+                  running ->
+                      "%s is upgrading to %s, it runs %s"
+                          .formatted(name, controlPlane.getVersion(), running))
+          : Optional.of(name + " is provisioning");
     }
     List<Machine> machines =
         snapshot.all(Machine.class).stream().filter(MachineController::isControlPlane).toList();
@@ -93,6 +100,25 @@ final class PreflightChecks {
                         controlPlane.getVersion(),
                         machine.getMetadata().getName(),
                         machine.getSpec().version));
+  }
+
+  /**
+   * The version that a managed control plane still runs, if that is older than the declared one.
+   */
+  static Optional<String> findManagedUpgrade(
+      ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
+    Semver declared = Semver.coerce(controlPlane.getVersion());
+    return snapshot
+        .view(
+            ControlPlaneObserved.class,
+            controlPlane.getMeta().getKind(),
+            controlPlane.getMeta().getName())
+        .map(ControlPlaneObserved::getVersion)
+        .filter(
+            running ->
+                declared != null
+                    && Semver.coerce(running) != null
+                    && Semver.coerce(running).getMinor() < declared.getMinor());
   }
 
   /** Kubernetes supports no kubelet that is newer than its API server, or much older. */

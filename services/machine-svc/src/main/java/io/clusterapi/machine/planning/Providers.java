@@ -28,6 +28,13 @@ final class Providers {
     return Optional.ofNullable(BY_KIND.get(kind));
   }
 
+  /** The topic on which the owner of a bootstrap kind takes its commands. */
+  static Topic bootstrapCommands(String kind) {
+    return ProviderCatalog.ofKind(kind)
+        .map(provider -> Topics.provisioning(provider.name()))
+        .orElse(Topics.BOOTSTRAP_COMMANDS);
+  }
+
   /** The kinds that providers serve, for messages. */
   static String servedKinds() {
     return String.join(", ", BY_KIND.keySet());
