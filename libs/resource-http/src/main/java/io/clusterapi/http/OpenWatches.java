@@ -45,6 +45,14 @@ public final class OpenWatches {
    * delay begins: Quarkus has already closed the connections when it sends the ShutdownEvent.
    */
   public void endAllBeforeShutdown() {
+    endAllBeforeShutdown(() -> CompletableFuture.completedFuture(null));
+  }
+
+  /**
+   * @param first keeps new requests away, so that the watchers do not come back to this process. It
+   *     is not called when there is no delay
+   */
+  public void endAllBeforeShutdown(Supplier<CompletableFuture<?>> first) {
     Duration delay =
         ConfigProvider.getConfig()
             .getOptionalValue("capi.http.shutdown-delay", Duration.class)
@@ -53,7 +61,15 @@ public final class OpenWatches {
       endAll();
     } else {
       CompletableFuture.delayedExecutor(delay.minus(PATIENCE).toMillis(), TimeUnit.MILLISECONDS)
-          .execute(this::endAll);
+          .execute(
+              () -> {
+                first
+                    .get()
+                    .handle((done, failure) -> true)
+                    .completeOnTimeout(false, PATIENCE.toMillis() / 2, TimeUnit.MILLISECONDS)
+                    .join();
+                endAll();
+              });
     }
   }
 

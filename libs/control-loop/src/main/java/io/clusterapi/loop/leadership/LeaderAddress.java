@@ -2,6 +2,8 @@ package io.clusterapi.loop.leadership;
 
 import io.clusterapi.loop.database.Sessions;
 import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
@@ -9,11 +11,23 @@ import java.util.Optional;
 @ApplicationScoped
 public class LeaderAddress {
   private final Sessions sessions;
+  private final Pool pool;
   private final OwnAddress own;
 
-  LeaderAddress(Sessions sessions, OwnAddress own) {
+  LeaderAddress(Sessions sessions, Pool pool, OwnAddress own) {
+    this.pool = pool;
     this.sessions = sessions;
     this.own = own;
+  }
+
+  /**
+   * Takes this process's address back before it ends. The others then hold their requests for the
+   * next leader, and none is under way when the connections close.
+   */
+  public Uni<Void> withdraw() {
+    return pool.preparedQuery("update leadership set url = null where url = $1")
+        .execute(Tuple.of(own.url()))
+        .replaceWithVoid();
   }
 
   /** The address of the last leader; empty when it is this process or the database is away. */

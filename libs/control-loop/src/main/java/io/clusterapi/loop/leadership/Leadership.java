@@ -61,6 +61,7 @@ public class Leadership {
   private volatile long term;
   private volatile boolean serving;
   private volatile boolean ended;
+  private volatile boolean leaving;
 
   /** Null while the database answers. */
   private volatile Long awaySince;
@@ -198,6 +199,11 @@ public class Leadership {
     return new Superseded();
   }
 
+  /** This process is about to end, so it takes over from nobody. */
+  public void stopSeeking() {
+    leaving = true;
+  }
+
   /** Stops answering from the own state. */
   public void stopServing() {
     serving = false;
@@ -223,7 +229,7 @@ public class Leadership {
           }
         }
         long asked = System.nanoTime();
-        boolean has = session.ask();
+        boolean has = (!leaving || taken.isDone()) && session.ask();
         if (hasLostTerm()) {
           superseded();
           session.close();

@@ -6,7 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import org.hibernate.annotations.Immutable;
 
-/** The one row that says which process leads. Only {@link LockSession} writes it. */
+/** The one row that says which process leads. */
 @Entity
 @Immutable
 @Table(name = "leadership")

@@ -32,8 +32,8 @@ final class LeaderForwarding {
   /** On requests that were passed on. They are not passed on again. */
   private static final String FORWARDED = "X-Capi-Forwarded";
 
-  /** How long a request waits while nobody leads. */
-  static final Duration PATIENCE = Duration.ofSeconds(5);
+  /** How long a request waits while nobody leads. The next leader may have to migrate first. */
+  static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private static final Pattern WATCH = Pattern.compile("(^|&)watch=(?!0|false)");
 

@@ -87,9 +87,10 @@ public class ResourceRoutes {
   }
 
   /** Called at SIGTERM. The process serves on for {@code capi.http.shutdown-delay}. */
-  void beginToStop(@Observes ShutdownDelayInitiatedEvent event) {
+  void beginToStop(@Observes ShutdownDelayInitiatedEvent event, LeaderAddress leader) {
     stopping = true;
-    watches.endAllBeforeShutdown();
+    leadership.stopSeeking();
+    watches.endAllBeforeShutdown(() -> leader.withdraw().subscribeAsCompletionStage());
   }
 
   void mount(
