@@ -630,6 +630,30 @@ channels:
     parameters:
       provider:
         description: The name of any provider that is not listed above; docker is one.
+  capi.schemas.v1:
+    address: capi.schemas.v1
+    title: The schemas of all writers
+    description: A writer publishes its schemas here before its first record. Only partition 0 is used.
+    messages:
+      Schema:
+        contentType: application/json
+        bindings:
+          kafka:
+            key:
+              type: string
+              description: The schema's fingerprint as 16 hexadecimal digits
+            bindingVersion: 0.5.0
+        payload:
+          type: object
+          description: An Avro schema
+    bindings:
+      kafka:
+        topic: capi.schemas.v1
+        partitions: 1
+        topicConfiguration:
+          cleanup.policy:
+            - compact
+        bindingVersion: 0.5.0
 operations:
   send.capi.cluster.desired.v1:
     action: send

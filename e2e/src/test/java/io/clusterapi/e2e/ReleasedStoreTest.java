@@ -23,6 +23,7 @@ import io.clusterapi.local.deadletter.DeadLetterBox;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.Topics;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -170,7 +171,8 @@ class ReleasedStoreTest {
   private static void assertEveryRecordIsReadable(LocalStack trial) throws SQLException {
     List<byte[]> records =
         TopicContents.read(
-                "127.0.0.1:" + trial.port(Component.KAFKA), topic -> topic.startsWith("capi."))
+                "127.0.0.1:" + trial.port(Component.KAFKA),
+                topic -> topic.startsWith("capi.") && !topic.equals(Topics.SCHEMAS))
             .stream()
             .filter(record -> record.value() != null)
             // A submission may be plain YAML.

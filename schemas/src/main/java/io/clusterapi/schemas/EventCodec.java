@@ -1,16 +1,19 @@
 package io.clusterapi.schemas;
 
 import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.Meta;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 import org.apache.avro.data.TimeConversions;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.io.DatumReader;
 import org.apache.avro.message.BinaryMessageEncoder;
 import org.apache.avro.message.SchemaStore;
@@ -22,8 +25,8 @@ import org.apache.avro.specific.SpecificRecord;
  * Avro single-object encoding: two marker bytes, the 8-byte CRC-64 fingerprint of the writer's
  * schema, the binary body.
  *
- * <p>Reading needs no registry: the codec knows the current and all released schemas by their
- * fingerprints, and converts the body to the current class. Thread-safe.
+ * <p>Reading needs no registry: the codec finds the writer's schema among the {@link KnownSchemas},
+ * and converts the body to the current class. Thread-safe.
  */
 public final class EventCodec {
   private static final int HEADER = 10;
@@ -33,16 +36,13 @@ public final class EventCodec {
           .map(ReleasedSchemas::schemaOf)
           .collect(Collectors.toMap(Schema::getFullName, Function.identity()));
 
-  /** Shared by all codecs of a process, since each start parses thirty files. */
-  private static final SchemaStore KNOWN = new ReleasedSchemas();
-
   private final SchemaStore store;
   private final Map<Long, DatumReader<SpecificRecord>> readers = new ConcurrentHashMap<>();
   private final Map<Class<?>, BinaryMessageEncoder<SpecificRecord>> encoders =
       new ConcurrentHashMap<>();
 
   public EventCodec() {
-    this(KNOWN);
+    this(KnownSchemas.OF_PROCESS);
   }
 
   public EventCodec(SchemaStore store) {
@@ -59,6 +59,10 @@ public final class EventCodec {
     BinaryMessageEncoder<SpecificRecord> encoder =
         encoders.computeIfAbsent(
             event.getClass(), type -> new BinaryMessageEncoder<>(MODEL, event.getSchema(), true));
+    return encode(encoder, event);
+  }
+
+  private static <T> byte[] encode(BinaryMessageEncoder<T> encoder, T event) {
     try {
       ByteBuffer buffer = encoder.encode(event);
       byte[] bytes = new byte[buffer.remaining()];
@@ -75,18 +79,47 @@ public final class EventCodec {
    * @throws UnreadableEvent if the encoding is another, the schema is unknown or the body is broken
    */
   public SpecificRecord decode(byte[] bytes) {
+    Schema writer = findWriter(bytes);
+    return read(
+        readers.computeIfAbsent(KnownSchemas.fingerprint(bytes), unused -> reader(writer)),
+        writer,
+        bytes);
+  }
+
+  /**
+   * The schema with which a record was written. This build may have no class for it.
+   *
+   * @throws UnreadableEvent if the encoding is another or the schema is unknown
+   */
+  public Schema findWriter(byte[] bytes) {
     if (bytes == null || !looksEncoded(bytes)) {
       throw new UnreadableEvent("not Avro single-object encoding (wanted C3 01 and a fingerprint)");
     }
-    long fingerprint = ByteBuffer.wrap(bytes, 2, 8).order(ByteOrder.LITTLE_ENDIAN).getLong();
+    long fingerprint = KnownSchemas.fingerprint(bytes);
     Schema writer = store.findByFingerprint(fingerprint);
     if (writer == null) {
       throw new UnreadableEvent(
-          "unknown schema fingerprint %016x; the writer may be newer than this reader"
-              .formatted(fingerprint));
+          "unknown schema fingerprint %016x; its writer has not published it on %s"
+              .formatted(fingerprint, Topics.SCHEMAS));
     }
-    DatumReader<SpecificRecord> reader =
-        readers.computeIfAbsent(fingerprint, unused -> reader(writer));
+    return writer;
+  }
+
+  /** A state with another resource version. It keeps the fields that only a newer build knows. */
+  public byte[] withResourceVersion(byte[] state, long version) {
+    Schema writer = findWriter(state);
+    if (KnownSchemas.isBuiltIn(KnownSchemas.fingerprint(state))) {
+      SpecificRecord typed = decode(state);
+      ((Meta) typed.get(0)).setResourceVersion(version);
+      return encode(typed);
+    }
+    GenericData plain = new GenericData();
+    GenericRecord record = read(new GenericDatumReader<>(writer, writer, plain), writer, state);
+    ((GenericRecord) record.get(0)).put("resourceVersion", version);
+    return encode(new BinaryMessageEncoder<>(plain, writer), record);
+  }
+
+  private static <T> T read(DatumReader<T> reader, Schema writer, byte[] bytes) {
     try {
       return reader.read(null, new BoundedDecoder(bytes, HEADER));
     } catch (IOException | RuntimeException e) {

@@ -32,6 +32,10 @@ public final class ReleasedSchemas implements SchemaStore {
     return byFingerprint.get(fingerprint);
   }
 
+  Map<Long, Schema> all() {
+    return Map.copyOf(byFingerprint);
+  }
+
   /** The released schemas. */
   public static List<Schema> released() {
     return lines("index")

@@ -72,11 +72,14 @@ public final class TopicCreation {
               "max.message.bytes",
               LARGEST_DEAD_LETTER));
     }
+    wanted.put(Topics.SCHEMAS, settings(Topic.Kind.STATE));
     wanted.keySet().removeAll(existing);
     List<NewTopic> missing = new ArrayList<>();
     wanted.forEach(
         (name, settings) ->
-            missing.add(new NewTopic(name, partitions, replication).configs(settings)));
+            missing.add(
+                new NewTopic(name, name.equals(Topics.SCHEMAS) ? 1 : partitions, replication)
+                    .configs(settings)));
     int created = 0;
     for (var result : admin.createTopics(missing).values().entrySet()) {
       try {
@@ -84,7 +87,7 @@ public final class TopicCreation {
       } catch (ExecutionException e) {
         if (e.getCause() instanceof AuthorizationException) {
           throw new WrongSetting(
-              "Kafka does not let this service create topics, and these are missing: %s. Create them, those for states with cleanup.policy=compact, or grant its user Create on topics capi.*"
+              "Kafka does not let this service create topics, and these are missing: %s. Create them, those for states and schemas with cleanup.policy=compact, or grant its user Create on topics capi.*"
                   .formatted(String.join(", ", wanted.keySet())),
               e);
         }

@@ -192,6 +192,12 @@ public final class Topics {
           List.of(ObjectChanged.class),
           "Every change of a cluster's objects, without values that could hold a secret");
 
+  /**
+   * The compacted topic on which writers publish their schemas. It is not among {@link #ALL}: its
+   * keys are fingerprints in hexadecimal, and its values are schemas as JSON.
+   */
+  public static final String SCHEMAS = "capi.schemas.v1";
+
   private static final List<Topic> CONSTANTS =
       List.of(
           CLUSTER_DESIRED,

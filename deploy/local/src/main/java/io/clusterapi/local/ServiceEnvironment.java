@@ -26,6 +26,8 @@ final class ServiceEnvironment {
     // Enough keys for one cluster. Each takes 70 ms of CPU time, for which all starting processes
     // compete.
     keys.put("capi.pki.key-pool-size", "5");
+    // All services of the stack stop before a new version starts, and a rollback restores a copy.
+    keys.put("capi.feature-level.raise-at-start", "true");
     keys.put("capi.postgres.username", "capi");
     keys.put("capi.postgres.password", ManagementPki.secret(state.postgresPassword()));
     keys.put("capi.http.port", Integer.toString(port(options, service)));

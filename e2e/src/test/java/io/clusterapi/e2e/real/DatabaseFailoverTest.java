@@ -44,7 +44,8 @@ class DatabaseFailoverTest {
    */
   private static final String SERVICE_ADDRESS = "10.214.0.100";
 
-  private static final String LOCKS = "select count(*) from pg_locks where locktype = 'advisory'";
+  private static final String LOCKS =
+      "select count(*) from pg_locks where locktype = 'advisory' and objsubid = 1";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;

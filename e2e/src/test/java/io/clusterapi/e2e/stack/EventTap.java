@@ -1,5 +1,6 @@
 package io.clusterapi.e2e.stack;
 
+import io.clusterapi.schemas.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ public final class EventTap implements AutoCloseable {
     List<TopicPartition> fresh = new ArrayList<>();
     topics.forEach(
         (topic, partitions) -> {
-          if (topic.startsWith("capi.")) {
+          if (topic.startsWith("capi.") && !topic.equals(Topics.SCHEMAS)) {
             partitions.forEach(
                 partition -> {
                   TopicPartition one = new TopicPartition(topic, partition.partition());

@@ -104,6 +104,7 @@ public final class AsyncApi {
       operations.set(operationName(topic), operation(topic));
     }
     channels.set(ANY_PROVIDER, channelOfAnyProvider());
+    channels.set(Topics.SCHEMAS, channelOfSchemas());
     ObjectNode components = document.putObject("components");
     ObjectNode messages = components.putObject("messages");
     Topics.recordClasses().forEach(type -> messages.set(type.getSimpleName(), message(type)));
@@ -146,6 +147,24 @@ public final class AsyncApi {
         .putObject("parameters")
         .putObject("provider")
         .put("description", "The name of any provider that is not listed above; docker is one.");
+    return channel;
+  }
+
+  private static ObjectNode channelOfSchemas() {
+    ObjectNode channel = YAML.createObjectNode();
+    channel.put("address", Topics.SCHEMAS);
+    channel.put("title", "The schemas of all writers");
+    channel.put(
+        "description",
+        "A writer publishes its schemas here before its first record. Only partition 0 is used.");
+    ObjectNode message = channel.putObject("messages").putObject("Schema");
+    message.put("contentType", "application/json");
+    message.set("bindings", key("The schema's fingerprint as 16 hexadecimal digits"));
+    message.putObject("payload").put("type", "object").put("description", "An Avro schema");
+    ObjectNode kafka = channel.putObject("bindings").putObject("kafka");
+    kafka.put("topic", Topics.SCHEMAS).put("partitions", 1);
+    kafka.putObject("topicConfiguration").putArray("cleanup.policy").add("compact");
+    kafka.put("bindingVersion", KAFKA_BINDING);
     return channel;
   }
 

@@ -16,7 +16,8 @@ import org.apache.kafka.common.KafkaException;
 
 /**
  * Prepares the broker before the channels of a process connect: creates missing topics, checks that
- * existing ones keep their records, and removes the consumers of a killed process.
+ * existing ones keep their records, removes the consumers of a killed process, and publishes the
+ * schemas of this build.
  *
  * @param client properties of Kafka clients, see {@link KafkaConnection}
  * @param partitions of each new topic; limits the number of processes of a service
@@ -52,6 +53,7 @@ public record KafkaSetup(
       if (leads.getAsBoolean()) {
         Predecessors.remove(admin, groups, timeout);
       }
+      new SchemaTopic(client).publishCurrent(timeout);
       return created;
     } catch (ExecutionException e) {
       throw explained(e.getCause());

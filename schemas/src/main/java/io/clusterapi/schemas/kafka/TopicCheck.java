@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -34,9 +35,13 @@ final class TopicCheck {
       throws ExecutionException, InterruptedException, TimeoutException {
     Set<String> existing =
         admin.listTopics().names().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    List<Topic> states =
-        Topics.ALL.stream()
-            .filter(topic -> topic.kind() == Topic.Kind.STATE && existing.contains(topic.name()))
+    List<String> states =
+        Stream.concat(
+                Topics.ALL.stream()
+                    .filter(topic -> topic.kind() == Topic.Kind.STATE)
+                    .map(Topic::name),
+                Stream.of(Topics.SCHEMAS))
+            .filter(existing::contains)
             .toList();
     policies(admin, states, timeout);
     if (replication > 0) {
@@ -44,7 +49,7 @@ final class TopicCheck {
     }
   }
 
-  private static void policies(Admin admin, List<Topic> states, Duration timeout)
+  private static void policies(Admin admin, List<String> states, Duration timeout)
       throws ExecutionException, InterruptedException, TimeoutException {
     Map<ConfigResource, Config> settings;
     try {
@@ -61,38 +66,35 @@ final class TopicCheck {
       }
       throw e;
     }
-    for (Topic topic : states) {
+    for (String topic : states) {
       String policy = settings.get(resource(topic)).get(POLICY).value();
-      if (!policy.equals(topic.kind().cleanupPolicy())) {
+      if (!policy.equals(Topic.Kind.STATE.cleanupPolicy())) {
         throw new WrongSetting(
             "Topic %s has %s=%s: Kafka would delete states of objects that still exist. Set it to compact: kafka-configs.sh --alter --topic %s --add-config %s=compact"
-                .formatted(topic.name(), POLICY, policy, topic.name(), POLICY));
+                .formatted(topic, POLICY, policy, topic, POLICY));
       }
     }
   }
 
-  private static void replicas(Admin admin, List<Topic> states, short wanted, Duration timeout)
+  private static void replicas(Admin admin, List<String> states, short wanted, Duration timeout)
       throws ExecutionException, InterruptedException, TimeoutException {
     Map<String, TopicDescription> topics =
-        admin
-            .describeTopics(states.stream().map(Topic::name).toList())
-            .allTopicNames()
-            .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    for (Topic topic : states) {
+        admin.describeTopics(states).allTopicNames().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    for (String topic : states) {
       int fewest =
-          topics.get(topic.name()).partitions().stream()
+          topics.get(topic).partitions().stream()
               .mapToInt(partition -> partition.replicas().size())
               .min()
               .orElse(0);
       if (fewest < wanted) {
         throw new WrongSetting(
             "Topic %s keeps %d copies of each record, but capi.kafka.replication asks for %d. Add replicas with kafka-reassign-partitions.sh, or set capi.kafka.replication to %d."
-                .formatted(topic.name(), fewest, wanted, fewest));
+                .formatted(topic, fewest, wanted, fewest));
       }
     }
   }
 
-  private static ConfigResource resource(Topic topic) {
-    return new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+  private static ConfigResource resource(String topic) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, topic);
   }
 }

@@ -44,7 +44,7 @@ class AsyncApiTest {
 
   @Test
   void containsEveryTopicWithItsMessagesAndPolicy() {
-    assertThat(document.path("channels")).hasSize(Topics.ALL.size() + 1);
+    assertThat(document.path("channels")).hasSize(Topics.ALL.size() + 2);
     assertThat(document.at("/channels/capi.provisioning.commands.v1/address").asText())
         .isEqualTo("capi.provisioning.{provider}.commands.v1");
     for (Topic topic : Topics.ALL) {

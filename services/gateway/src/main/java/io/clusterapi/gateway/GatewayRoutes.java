@@ -7,6 +7,7 @@ import io.clusterapi.gateway.access.Roles;
 import io.clusterapi.gateway.host.HostCluster;
 import io.clusterapi.gateway.host.HostLink;
 import io.clusterapi.gateway.http.EventLists;
+import io.clusterapi.gateway.http.FeatureLevels;
 import io.clusterapi.gateway.http.Gateway;
 import io.clusterapi.gateway.http.MoveSteps;
 import io.clusterapi.gateway.http.OwnerConnections;
@@ -22,6 +23,7 @@ import io.clusterapi.gateway.reference.TopologyWriters;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.feature.Features;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpVersion;
@@ -108,13 +110,20 @@ public class GatewayRoutes {
                 audit,
                 host.host(),
                 maxBody));
-    gateway.servePlans(
+    gateway.serve(
         new Plans(
             vertx,
             new Plans.Services(
                 gateway::tryAsUser,
                 connections.forwarding(),
                 (owner, request) -> connections.client().call(owner, "forecasts", request))));
+    gateway.serve(
+        new FeatureLevels(
+            authorization,
+            audit,
+            connections.owners().present(),
+            (owner, request) -> connections.client().call(owner, "feature-level", request),
+            Features.BUILT_IN.newestLevel()));
     Gateway.PATHS.forEach(
         path ->
             router.route(path).handler(this::closeConnectionIfStopping).handler(gateway::handle));

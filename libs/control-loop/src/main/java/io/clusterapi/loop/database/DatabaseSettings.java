@@ -174,7 +174,7 @@ record DatabaseSettings(
                 .append(" to '")
                 .append(value.replace("'", "''"))
                 .append('\''));
-    return sql + "; " + REQUIRE_PRIMARY;
+    return sql + "; " + REQUIRE_PRIMARY + "; " + BuildMarks.mark(schema);
   }
 
   private static String identifier(String name) {

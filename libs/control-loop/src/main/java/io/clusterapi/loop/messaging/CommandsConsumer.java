@@ -31,10 +31,13 @@ public class CommandsConsumer {
   private final Map<Class<?>, CommandHandler<?>> handlers = new HashMap<>();
   private final Intake queue;
   private final DeadLetters deadLetters;
+  private final SchemaLearning schemas;
   private final EventCodec codec = new EventCodec();
   private final AcknowledgedInOrder acknowledged = new AcknowledgedInOrder(MOST_AT_ONCE);
 
-  public CommandsConsumer(ServiceDefinition definition, Intake queue, DeadLetters deadLetters) {
+  public CommandsConsumer(
+      ServiceDefinition definition, Intake queue, DeadLetters deadLetters, SchemaLearning schemas) {
+    this.schemas = schemas;
     this.queue = queue;
     this.deadLetters = deadLetters;
     definition.commandHandlers().forEach(handler -> handlers.put(handler.command(), handler));
@@ -42,7 +45,12 @@ public class CommandsConsumer {
 
   @Incoming("commands")
   public CompletionStage<Void> consume(Message<ConsumerRecords<String, byte[]>> batch) {
-    return acknowledged.take(batch, batch.getPayload().count(), take(batch.getPayload()));
+    ConsumerRecords<String, byte[]> records = batch.getPayload();
+    // The next batch waits for the schemas too, so that the commands keep their order.
+    return schemas
+        .learn(records)
+        .subscribeAsCompletionStage()
+        .thenCompose(learned -> acknowledged.take(batch, records.count(), take(records)));
   }
 
   private Uni<Void> take(ConsumerRecords<String, byte[]> records) {

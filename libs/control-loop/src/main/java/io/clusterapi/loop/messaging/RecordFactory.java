@@ -51,8 +51,9 @@ final class RecordFactory {
 
   List<Outgoing> records(JournalEntry entry) {
     return switch (entry.change()) {
-      case ADDED, MODIFIED -> state(entry);
-      case DELETED -> tombstones(entry);
+      // Only a newer build can publish an object of a kind that this one does not know.
+      case ADDED, MODIFIED -> entry.isResource() ? state(entry) : List.of();
+      case DELETED -> entry.isResource() ? tombstones(entry) : List.of();
       case PUBLISHED -> List.of(observation(entry));
       case RETRACTED -> List.of(outgoing(entry, entry.topic(), entry.key(), null, "tombstone", 0));
       case COMMAND ->
@@ -64,7 +65,7 @@ final class RecordFactory {
                   entry.revision(),
                   new CloudEvents(
                       entry.id(),
-                      codec.decode(entry.payload()).getSchema().getFullName(),
+                      codec.findWriter(entry.payload()).getFullName(),
                       "/capi/" + service,
                       subject(entry.key()),
                       entry.at(),
@@ -123,10 +124,9 @@ final class RecordFactory {
   }
 
   private Outgoing observation(JournalEntry entry) {
-    SpecificRecord state = codec.decode(entry.payload());
-    ((Meta) state.get(0)).setResourceVersion(entry.revision());
+    byte[] state = codec.withResourceVersion(entry.payload(), entry.revision());
     return outgoing(
-        entry, entry.topic(), entry.key(), codec.encode(state), state.getSchema().getFullName(), 0);
+        entry, entry.topic(), entry.key(), state, codec.findWriter(state).getFullName(), 0);
   }
 
   private static List<Topic> topics(Published<?> row) {

@@ -32,10 +32,16 @@ public class StatesConsumer {
   private final Intake queue;
   private final DeadLetters deadLetters;
   private final ServiceDefinition definition;
+  private final SchemaLearning schemas;
   private final EventCodec codec = new EventCodec();
 
   public StatesConsumer(
-      ReceivedStates states, Intake queue, DeadLetters deadLetters, ServiceDefinition definition) {
+      ReceivedStates states,
+      Intake queue,
+      DeadLetters deadLetters,
+      ServiceDefinition definition,
+      SchemaLearning schemas) {
+    this.schemas = schemas;
     this.states = states;
     this.queue = queue;
     this.deadLetters = deadLetters;
@@ -44,6 +50,10 @@ public class StatesConsumer {
 
   @Incoming(Channels.STATES)
   public Uni<Void> consume(ConsumerRecords<String, byte[]> records) {
+    return schemas.learn(records).chain(() -> take(records));
+  }
+
+  private Uni<Void> take(ConsumerRecords<String, byte[]> records) {
     List<Read> read = new ArrayList<>(records.count());
     List<Uni<Void>> unreadable = new ArrayList<>();
     for (ConsumerRecord<String, byte[]> record : records) {

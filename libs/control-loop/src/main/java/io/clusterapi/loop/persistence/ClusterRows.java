@@ -8,6 +8,7 @@ import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.Topics;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
@@ -78,15 +79,19 @@ public class ClusterRows {
     }
     return pool.preparedQuery(
             "select c.revision as newest, r.* from clock c left join ("
-                + "select * from resource where namespace = $1 and cluster = $2"
+                + "select uid, kind, namespace, name, cluster, revision, object, memory"
+                + " from resource where namespace = $1 and cluster = $2"
                 + (leftOut.isEmpty() ? "" : " and kind <> all ($3)")
                 + ") r on true")
         .execute(values);
   }
 
   private Uni<RowSet<Row>> readViews(ClusterKey key) {
-    return pool.preparedQuery("select * from view where namespace = $1 and cluster = $2")
-        .execute(Tuple.of(key.namespace(), key.cluster()));
+    return pool.preparedQuery(
+            "select topic, namespace, kind, name, source_revision, payload"
+                + " from view where namespace = $1 and cluster = $2")
+        .execute(Tuple.of(key.namespace(), key.cluster()))
+        .call(new SchemaTable(pool)::learnPayloads);
   }
 
   private Uni<List<OperationIntent>> readOperations(ClusterKey key) {
@@ -104,7 +109,7 @@ public class ClusterRows {
     long newest = 0;
     for (Row row : objects) {
       newest = row.getLong("newest");
-      if (row.getString("uid") != null) {
+      if (row.getString("uid") != null && Journal.isKnown(row.getString("kind"))) {
         objectRows.add(object(row));
       }
     }
@@ -150,6 +155,10 @@ public class ClusterRows {
   }
 
   private void view(Row row, List<ViewRow> views) {
+    if (Topics.named(row.getString("topic")) == null) {
+      // The topic is one of a newer build.
+      return;
+    }
     try {
       views.add(
           new ViewRow(

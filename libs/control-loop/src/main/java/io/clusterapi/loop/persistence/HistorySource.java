@@ -42,8 +42,8 @@ public class HistorySource {
             () ->
                 ResourceEntity.<ResourceEntity>find(
                         // A kind without a dot is of the core group.
-                        "cluster <> '' and kind like '%.%' and revision <= ?1 and uid > ?2 order by uid",
-                        revision, afterUid)
+                        "cluster <> '' and kind like '%.%' and revision <= ?1 and uid > ?2 and kind in ?3 order by uid",
+                        revision, afterUid, Journal.knownKinds())
                     .page(0, limit)
                     .list())
         .map(rows -> rows.stream().map(this::toResource).toList());

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -178,8 +179,11 @@ public class Journal {
 
   private Uni<List<JournalEntry>> stored(long revision, int limit) {
     return pool.preparedQuery(
-            "select * from journal where revision > $1 order by revision limit $2")
+            "select revision, change, topic, kind, namespace, name, cluster, former_cluster, uid, object,"
+                + " payload, notes, aspects, committed_at"
+                + " from journal where revision > $1 order by revision limit $2")
         .execute(Tuple.of(revision, limit))
+        .call(new SchemaTable(pool)::learnPayloads)
         .map(
             rows -> {
               List<JournalEntry> entries = new ArrayList<>(rows.size());
@@ -249,7 +253,7 @@ public class Journal {
             row.getString("name"));
     long revision = row.getLong("revision");
     StoredResource resource = null;
-    if (row.getString("object") != null) {
+    if (row.getString("object") != null && isKnown(row.getString("kind"))) {
       Kind kind = kind(row.getString("kind"));
       ObjectNode object = read(kind, row.getString("object"), seal);
       resource =
@@ -284,6 +288,15 @@ public class Journal {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** False for a kind of a newer build. Its rows stay as they are, and nothing reads them. */
+  static boolean isKnown(String kind) {
+    return KINDS_BY_TEXT.containsKey(kind);
+  }
+
+  static Set<String> knownKinds() {
+    return KINDS_BY_TEXT.keySet();
   }
 
   /** Finds a kind by its text in the tables, {@code Kind.group}. */

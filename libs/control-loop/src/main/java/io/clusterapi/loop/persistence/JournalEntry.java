@@ -10,7 +10,7 @@ import java.util.List;
  * One committed step, in order of revision.
  *
  * @param change kind of the step
- * @param resource the object after the step, for changes of own objects
+ * @param resource the object after the step, for changes of own objects of known kinds
  * @param previous the object before it, null when unknown
  * @param formerCluster the cluster the object belonged to before this step, null when it stayed.
  *     Its records had another key there

@@ -71,8 +71,7 @@ public class JournalEventLog implements EventLog {
               .execute(Tuple.of(namespaces.toArray(String[]::new), after))
               .map(
                   rows -> {
-                    List<Event> events = new ArrayList<>(rows.size());
-                    rows.forEach(row -> events.add(event(row)));
+                    List<Event> events = readEvents(rows);
                     // The table may be ahead of memory. Revisions are in the order of commits.
                     long last = events.isEmpty() ? 0 : events.get(events.size() - 1).revision();
                     return new NewEvents(events, Math.max(newest, last));
@@ -102,12 +101,17 @@ public class JournalEventLog implements EventLog {
   public Uni<List<Event>> events(Set<String> namespaces) {
     return pool.preparedQuery(QUERY)
         .execute(Tuple.of(namespaces.toArray(String[]::new)))
-        .map(
-            rows -> {
-              List<Event> events = new ArrayList<>(rows.size());
-              rows.forEach(row -> events.add(event(row)));
-              return events;
-            });
+        .map(JournalEventLog::readEvents);
+  }
+
+  private static List<Event> readEvents(Iterable<Row> rows) {
+    List<Event> events = new ArrayList<>();
+    for (Row row : rows) {
+      if (Journal.isKnown(row.getString("kind"))) {
+        events.add(event(row));
+      }
+    }
+    return events;
   }
 
   private static Event event(Row row) {

@@ -13,7 +13,6 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
-import org.flywaydb.core.api.MigrationVersion;
 
 /**
  * Migrates the service's database schema to the version of this program, before anything uses it.
@@ -24,10 +23,12 @@ public class Migration {
   private static final Duration LONGEST_STATEMENT = Duration.ofMinutes(5);
 
   private final Database database;
+  private final Compatibility compatibility;
 
   @Inject
   public Migration(Database database) {
     this.database = database;
+    this.compatibility = new Compatibility(database);
   }
 
   /** For a database without TLS. */
@@ -62,7 +63,7 @@ public class Migration {
   /**
    * Applies the missing migrations. Blocks.
    *
-   * @throws WrongSetting when a newer build wrote the tables
+   * @throws WrongSetting when the tables rule this build out
    */
   public void apply() {
     Flyway usual = flyway(database.jdbc());
@@ -70,12 +71,22 @@ public class Migration {
     refuseNewer(migrations);
     // Without a pending migration, this call only compares the checksums.
     (migrations.pending().length == 0 ? usual : flyway(database.jdbc(LONGEST_STATEMENT))).migrate();
+    compatibility.recordBuild();
+  }
+
+  /**
+   * Changes nothing. Blocks.
+   *
+   * @throws WrongSetting when services of a build run that cannot read the records of this one
+   */
+  public void refuseUnsafeRoll() {
+    compatibility.refuseUnsafeRoll();
   }
 
   /**
    * Changes nothing, for a process that does not lead. Blocks.
    *
-   * @throws WrongSetting when a newer build wrote the tables
+   * @throws WrongSetting when the tables rule this build out
    */
   public void refuseNewer() {
     refuseNewer(flyway(database.jdbc()).info());
@@ -91,23 +102,22 @@ public class Migration {
         .load();
   }
 
-  /** An older build would write rows that the newer one cannot read, or the reverse. */
+  /** Migrations only add, so this build runs on newer tables until a migration rules it out. */
   private void refuseNewer(MigrationInfoService migrations) {
-    MigrationInfo current = migrations.current();
-    MigrationVersion newest =
+    int newest =
         Arrays.stream(migrations.all())
             .filter(migration -> migration.getState().isResolved())
             .map(MigrationInfo::getVersion)
             // The entry for the creation of the schema has no version.
             .filter(Objects::nonNull)
-            .max(MigrationVersion::compareTo)
+            .mapToInt(version -> version.getMajor().intValue())
+            .max()
             .orElseThrow();
+    MigrationInfo current = migrations.current();
     if (current != null
         && current.getVersion() != null
-        && current.getVersion().compareTo(newest) > 0) {
-      throw new WrongSetting(
-          "The tables in schema %s (capi.postgres.schema) are of version %s; this program knows them up to version %s. Start the newer program again, or restore the backup from before the upgrade."
-              .formatted(database.schema(), current.getVersion(), newest));
+        && current.getVersion().getMajor().intValue() > newest) {
+      compatibility.refuseIfTooOld(current.getVersion().toString(), newest);
     }
   }
 }

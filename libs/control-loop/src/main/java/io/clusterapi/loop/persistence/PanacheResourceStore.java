@@ -35,6 +35,7 @@ public class PanacheResourceStore implements ResourceStore {
   private final SecretSeal seal;
   private final Sessions sessions;
   private final Pool pool;
+  private final FeatureLevel level;
   private final Clock clock;
   private final ServiceDefinition definition;
 
@@ -45,6 +46,7 @@ public class PanacheResourceStore implements ResourceStore {
       SecretSeal seal,
       Sessions sessions,
       Pool pool,
+      FeatureLevel level,
       Clock clock,
       ServiceDefinition definition) {
     this.commits = commits;
@@ -53,6 +55,7 @@ public class PanacheResourceStore implements ResourceStore {
     this.seal = seal;
     this.sessions = sessions;
     this.pool = pool;
+    this.level = level;
     this.clock = clock;
     this.definition = definition;
   }
@@ -240,6 +243,11 @@ public class PanacheResourceStore implements ResourceStore {
     return commit(
         new Transition.ResourceWrite(
             change, expected.kind(), expected.uid(), next, expected, null, notes));
+  }
+
+  @Override
+  public Uni<Integer> readFeatureLevel() {
+    return level.read();
   }
 
   private Uni<StoredResource> commit(Transition.ResourceWrite write) {

@@ -2,6 +2,7 @@ package io.clusterapi.loop.persistence;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.planning.Note;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -70,6 +71,11 @@ public interface ResourceStore {
 
   /** Revision of the latest committed change that watchers have received. */
   long observedRevision();
+
+  /** The stored feature level. No write may begin to use a feature above it. */
+  default Uni<Integer> readFeatureLevel() {
+    return Uni.createFrom().item(Features.FIRST_LEVEL);
+  }
 
   /** An object of this kind, namespace and name already exists. */
   final class AlreadyExists extends RuntimeException {

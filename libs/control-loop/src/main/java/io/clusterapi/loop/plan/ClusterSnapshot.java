@@ -1,5 +1,6 @@
 package io.clusterapi.loop.plan;
 
+import io.clusterapi.model.feature.Features;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,11 @@ public interface ClusterSnapshot {
 
   /** The time of this planning round. Planners read no clock. */
   Instant now();
+
+  /** The stored feature level. A plan that uses a feature above it is held back as a whole. */
+  default int featureLevel() {
+    return Features.BUILT_IN.newestLevel();
+  }
 
   /** Own objects of this kind in this cluster, sorted by name. */
   <T extends HasMetadata> List<T> all(Class<T> type);

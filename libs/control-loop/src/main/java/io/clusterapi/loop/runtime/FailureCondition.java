@@ -7,6 +7,7 @@ import io.clusterapi.model.Column;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Schemas;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.feature.LevelTooLow;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -35,6 +36,9 @@ final class FailureCondition {
    * hold a user's value.
    */
   static String cause(RuntimeException failure) {
+    if (failure instanceof LevelTooLow) {
+      return failure.getMessage();
+    }
     String where =
         Stream.of(failure.getStackTrace())
             .filter(frame -> frame.getClassName().startsWith("io.clusterapi."))

@@ -66,6 +66,9 @@ class Foundation {
         CompletableFuture.runAsync(() -> topics.run(PATIENCE, leads::join));
     try {
       database.retryWhileAway(database::check);
+      if (candidate) {
+        database.retryWhileAway(migration::refuseUnsafeRoll);
+      }
       laid = candidate && leadership.seek(PREDECESSOR_ENDS);
       leads.complete(laid);
       laid = laid && tryToPrepareTables();

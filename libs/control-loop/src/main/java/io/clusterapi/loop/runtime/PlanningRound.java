@@ -12,6 +12,7 @@ import io.clusterapi.loop.runtime.ClusterState.LoadedObject;
 import io.clusterapi.loop.runtime.RoundEffects.Change;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -49,12 +50,22 @@ final class PlanningRound {
   private final WorkingSnapshot snapshot;
   private final RoundFaults faults = new RoundFaults();
   private final RoundEffects effects;
+  private final FeatureGate gate;
   private final List<Change> given = new ArrayList<>();
 
   PlanningRound(
       ServiceDefinition definition,
       Map<Class<?>, Controller<?>> controllers,
       WorkingSnapshot snapshot) {
+    this(definition, controllers, snapshot, Features.BUILT_IN);
+  }
+
+  PlanningRound(
+      ServiceDefinition definition,
+      Map<Class<?>, Controller<?>> controllers,
+      WorkingSnapshot snapshot,
+      Features features) {
+    this.gate = new FeatureGate(features, snapshot.featureLevel());
     this.definition = definition;
     this.controllers = controllers;
     this.snapshot = snapshot;
@@ -187,7 +198,9 @@ final class PlanningRound {
 
   private List<Change> plan(ClusterPlanner planner) {
     try {
-      return effects.applyAll(planner.plan(snapshot), "");
+      List<Effect> planned = planner.plan(snapshot);
+      gate.check(planned, snapshot);
+      return effects.applyAll(planned, "");
     } catch (RuntimeException e) {
       faults.addFailure("", planner.getClass().getSimpleName(), snapshot.key().toString(), e);
       effects.wakeAt(ofCluster(snapshot.key()), Optional.of(snapshot.now().plus(RETRY)));
@@ -250,6 +263,8 @@ final class PlanningRound {
     try {
       T copy = Mapper.fromTree(FailureCondition.without(held.stored().object()), controller.type());
       plan = controller.plan(copy, snapshot);
+      gate.check(plan.next(), snapshot);
+      gate.check(plan.effects(), snapshot);
     } catch (RuntimeException e) {
       faults.addFailure(
           held.stored().kind().kind(),

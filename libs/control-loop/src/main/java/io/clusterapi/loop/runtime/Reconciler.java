@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.FeatureLevel;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.Inbox;
 import io.clusterapi.loop.persistence.JournalEntry;
@@ -57,6 +58,7 @@ class Reconciler {
   private final List<WatchRequestListener> watchRequestListeners;
   private final Clock clock;
   private final Planners planners;
+  private final FeatureLevel level;
   private volatile boolean stopped;
   private final MeterRegistry metrics;
   private final Counter reconciliations;
@@ -78,6 +80,7 @@ class Reconciler {
       OperationRunner operations,
       Wakes wakes,
       Planners planners,
+      FeatureLevel level,
       @All List<WatchRequestListener> watchRequestListeners,
       Clock clock,
       MeterRegistry metrics,
@@ -94,6 +97,7 @@ class Reconciler {
     this.clock = clock;
     this.settle = settle;
     this.planners = planners;
+    this.level = level;
     definition.controllers().forEach(controller -> controllers.put(controller.type(), controller));
     this.metrics = metrics;
     fault("").increment(0);
@@ -306,7 +310,8 @@ class Reconciler {
             readers,
             clock.instant(),
             UUID::randomUUID);
-    PlanningRound round = new PlanningRound(definition, controllers, working);
+    PlanningRound round =
+        new PlanningRound(definition, controllers, working.atLevel(level.lastRead()));
     List<Input.Commanded> commands = new ArrayList<>();
     ReconcileInputs.giveMade(round, working, inputs);
     for (Input.Commanded command : ReconcileInputs.commands(inputs)) {

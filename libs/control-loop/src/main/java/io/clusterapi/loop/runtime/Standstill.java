@@ -131,7 +131,9 @@ public class Standstill {
 
   /** No planner sees an object move away, so none takes its watch requests back. */
   private void stopObserving(JournalEntry entry) {
-    if (entry.change() == JournalEntry.Change.DELETED && !entry.isDeletion()) {
+    if (entry.isResource()
+        && entry.change() == JournalEntry.Change.DELETED
+        && !entry.isDeletion()) {
       listeners.forEach(
           listener -> listener.observe(entry.clusterKey(), entry.resource().uid(), Map.of()));
     }

@@ -13,6 +13,8 @@ import io.clusterapi.loop.runtime.ClusterState.LoadedView;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.schema.UnknownFields;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +48,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
   private final SharedReaders readers;
   private final Instant now;
   private final Supplier<UUID> uids;
+  private int featureLevel = Features.BUILT_IN.newestLevel();
 
   private final Map<String, ObjectChange> touched = new LinkedHashMap<>();
   private final Map<String, Optional<LoadedView>> publishedOver = new LinkedHashMap<>();
@@ -92,6 +95,17 @@ final class WorkingSnapshot implements ClusterSnapshot {
     this.clusterScoped = clusterScoped;
     this.readers = readers;
     this.now = now;
+  }
+
+  /** Sets the feature level, before any planner runs. */
+  WorkingSnapshot atLevel(int level) {
+    featureLevel = level;
+    return this;
+  }
+
+  @Override
+  public int featureLevel() {
+    return featureLevel;
   }
 
   @Override
@@ -322,6 +336,8 @@ final class WorkingSnapshot implements ClusterSnapshot {
     if (ObjectShape.sameContent(stored, tree)) {
       return Optional.empty();
     }
+    UnknownFields.keep(
+        stored, () -> Mapper.toTree(Mapper.fromTree(stored, resource.getClass())), tree);
     ObjectNode next = SystemMetadata.successor(stored, tree);
     if (ObjectShape.sameContent(stored, next)) {
       return Optional.empty();
@@ -369,12 +385,24 @@ final class WorkingSnapshot implements ClusterSnapshot {
     }
     JsonNode next = memory == null ? null : Mapper.json().valueToTree(memory);
     JsonNode old = before.memory();
+    if (old != null && next != null) {
+      UnknownFields.keep(old, () -> readAsKnown(old, memory.getClass()), next);
+    }
     if (next == null ? old == null || old.isNull() : next.equals(old)) {
       return false;
     }
     LoadedObject now = before.withMemory(next);
     touched.put(uid, new ObjectChange(original(uid, before), now));
     return true;
+  }
+
+  /** A memory without the fields that its type lacks; all of it, if it is of another type. */
+  private static JsonNode readAsKnown(JsonNode memory, Class<?> type) {
+    try {
+      return memory.isObject() ? Mapper.json().valueToTree(Mapper.value(memory, type)) : memory;
+    } catch (IllegalArgumentException anotherType) {
+      return memory;
+    }
   }
 
   void publish(LoadedView seen) {

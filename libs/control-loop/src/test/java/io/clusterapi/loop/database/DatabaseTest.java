@@ -150,19 +150,45 @@ class DatabaseTest {
   }
 
   @Test
-  void tablesOfANewerProgramAreLeftAlone() throws Exception {
+  void aProgramRunsOnNewerTablesUntilAMigrationRulesItOut() throws Exception {
     Database database = database(Map.of("schema", "newer"));
     new Migration(database).run();
     try (Connection connection = database.jdbc().getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(
           "insert into newer.flyway_schema_history select 1000, '999', 'later', type, 'V999__later.sql', 1, installed_by, installed_on, 1, true from newer.flyway_schema_history where version = '1'");
+      assertThatCode(() -> new Migration(database).run()).doesNotThrowAnyException();
+
+      statement.execute("update newer.compatibility set oldest_build = 998");
     }
 
     assertThatThrownBy(() -> new Migration(database).run())
         .isInstanceOf(WrongSetting.class)
         .hasMessageContaining("schema newer (capi.postgres.schema) are of version 999")
         .hasMessageContaining("Start the newer program again");
+  }
+
+  @Test
+  void noServiceStartsBesideOneThatCannotLearnSchemas() throws Exception {
+    Database database = database(Map.of("schema", "beside"));
+    try (Connection released = database.jdbc().getConnection();
+        Statement statement = released.createStatement()) {
+      statement.execute("create schema released; create table released.inbox (id text)");
+      assertThatCode(new Migration(database)::refuseUnsafeRoll).doesNotThrowAnyException();
+
+      for (String sign :
+          new String[] {
+            "select pg_advisory_lock(hashtextextended('capi leader of released', 0))",
+            "select pg_advisory_unlock_all(); set application_name = 'vertx-pg-client'"
+          }) {
+        statement.execute(sign);
+        assertThatThrownBy(new Migration(database)::refuseUnsafeRoll)
+            .isInstanceOf(WrongSetting.class)
+            .hasMessageContaining("still run (schemas released)")
+            .hasMessageContaining("scale the Deployments in capi-system to 0");
+      }
+      statement.execute("drop schema released cascade");
+    }
   }
 
   private static void refused(Map<String, String> wrong, String message) {

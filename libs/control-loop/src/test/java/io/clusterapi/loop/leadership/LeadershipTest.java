@@ -150,7 +150,7 @@ class LeadershipTest {
   /** Ends the session that holds the lock, as a restart of the server would. */
   private void cutTheLock() throws Exception {
     run(
-        "select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory' and granted"
+        "select pg_terminate_backend(pid) from pg_locks where locktype = 'advisory' and objsubid = 1 and granted"
             + " and (classid::bigint << 32 | objid::bigint) = hashtextextended('capi leader of "
             + schema
             + "', 0)");

@@ -3,6 +3,7 @@ package io.clusterapi.loop.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Act;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DiscardBootstrap;
@@ -10,11 +11,17 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.Broker;
 import io.clusterapi.loop.ConfigMapService;
+import io.clusterapi.loop.persistence.ClusterRows;
+import io.clusterapi.loop.persistence.EventLog;
+import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.Topics;
+import io.clusterapi.schemas.kafka.SchemaTopic;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,6 +30,9 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +42,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaNormalization;
+import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -62,6 +76,9 @@ class PoisonTest {
 
   @Inject ResourceStore store;
   @Inject Pool pool;
+  @Inject ClusterRows rows;
+  @Inject Journal journal;
+  @Inject EventLog events;
   @Inject MeterRegistry metrics;
 
   private final EventCodec codec = new EventCodec();
@@ -127,6 +144,93 @@ class PoisonTest {
                     .await()
                     .atMost(PATIENCE)
                     .isPresent());
+  }
+
+  @Test
+  void recordsOfANewerBuildAreNoPoisonOnceItHasPublishedTheirSchemas() throws Exception {
+    List<Schema> schemas = new ArrayList<>();
+    byte[] state = encodeWithAnotherField(desired("newer", 1), schemas);
+    byte[] command = encodeWithAnotherField(command("newer", "newer"), schemas);
+    new SchemaTopic(Map.of("bootstrap.servers", servers())).publish(schemas, PATIENCE);
+
+    assertAllDead(FACTS, Map.of(), record(FACTS, key("newer"), state));
+    assertAllDead(COMMANDS, Map.of(), record(COMMANDS, key("newer"), command));
+
+    await().atMost(PATIENCE).until(() -> views("newer") == 1);
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                store
+                    .find(Kinds.of(ConfigMap.class), "default", "newer." + cluster)
+                    .await()
+                    .atMost(PATIENCE)
+                    .isPresent());
+    assertThat(
+            pool.query("select from event_schema where definition like '%colour%'")
+                .executeAndAwait()
+                .size())
+        .isGreaterThanOrEqualTo(2);
+    byte[] restamped = codec.withResourceVersion(state, 9);
+    assertThat(((ClusterDesired) codec.decode(restamped)).getMeta().getResourceVersion())
+        .isEqualTo(9);
+    assertThat(new String(restamped, StandardCharsets.ISO_8859_1)).endsWith("blue");
+  }
+
+  /** As after a rollback: the tables have rows that only the newer build could have written. */
+  @Test
+  void storedKindsAndViewsOfANewerBuildDoNotStopTheReading() throws Exception {
+    List<Schema> schemas = new ArrayList<>();
+    byte[] view = encodeWithAnotherField(changed("stored"), schemas);
+    pool.preparedQuery("insert into event_schema values ($1, $2)")
+        .executeAndAwait(
+            Tuple.of(
+                SchemaNormalization.parsingFingerprint64(schemas.get(0)),
+                schemas.get(0).toString()));
+    pool.preparedQuery("insert into view values ($1, 'default', $2, 'Secret', 'stored', 1, $3)")
+        .executeAndAwait(
+            Tuple.of(
+                Topics.RESOURCE_CHANGED.name(), cluster, io.vertx.core.buffer.Buffer.buffer(view)));
+    pool.preparedQuery(
+            "insert into resource values ($1, 'Note.cluster.x-k8s.io', 'default', 'n', $1, 1, '{}')")
+        .executeAndAwait(Tuple.of(cluster));
+    pool.query(
+            "insert into journal (revision, change, kind, namespace, name, cluster, object, notes)"
+                + " values (-1, 'ADDED', 'Note.cluster.x-k8s.io', 'default', 'n', '', '{}',"
+                + " '[{\"reason\": \"Created\", \"message\": \"\"}]')")
+        .executeAndAwait();
+
+    ClusterRows.Rows read =
+        rows.read(new ClusterKey("default", cluster), Set.of()).await().atMost(PATIENCE);
+
+    assertThat(read.objects()).isEmpty();
+    assertThat(read.views())
+        .extracting(ClusterRows.ViewRow::state)
+        .containsExactly(changed("stored"));
+    assertThat(journal.after(-2, 1).await().atMost(PATIENCE))
+        .singleElement()
+        .matches(entry -> entry.revision() == -1 && !entry.isResource());
+    assertThat(events.events(Set.of()).await().atMost(PATIENCE))
+        .noneMatch(event -> event.name().equals("n"));
+    pool.query(
+            "delete from journal where revision < 0; delete from resource where kind like 'Note.%'")
+        .executeAndAwait();
+  }
+
+  /** The record as a build would write it whose schema has one more field. */
+  private byte[] encodeWithAnotherField(SpecificRecord record, List<Schema> schemas)
+      throws IOException {
+    ObjectNode text = (ObjectNode) Mapper.json().readTree(record.getSchema().toString());
+    text.withArray("fields").addObject().put("name", "colour").put("type", "string");
+    Schema newer = new Schema.Parser().parse(text.toString());
+    schemas.add(newer);
+    byte[] known = codec.encode(record);
+    return ByteBuffer.allocate(known.length + 5)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .put(known)
+        .put("\bblue".getBytes(StandardCharsets.UTF_8))
+        .putLong(2, SchemaNormalization.parsingFingerprint64(newer))
+        .array();
   }
 
   /** Nobody sent it: a planner made it of what was there. It is no database that is away. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedTablesTest {
   private static final Path STATE =
       Path.of(System.getProperty("capi.root", "../.."))
-          .resolve("../shared/released/68afe62/state.tar.xz");
+          .resolve(System.getProperty("capi.e2e.released", "../shared/released"))
+          .resolve("68afe62/state.tar.xz");
 
   @Test
   void migrationsKeepEveryRow(@TempDir Path folder) throws Exception {
@@ -56,6 +57,9 @@ class ReleasedTablesTest {
         assertThat(rows(connection, schema)).as(schema).isEqualTo(before);
         assertThat(texts(connection, "select term::text from %s.leadership".formatted(schema)))
             .containsExactly("0");
+        assertThat(
+                texts(connection, "select feature_level from %s.compatibility".formatted(schema)))
+            .containsExactly("1");
       }
     } finally {
       postgres.kill();

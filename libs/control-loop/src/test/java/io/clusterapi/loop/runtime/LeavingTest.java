@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.FeatureLevel;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -55,6 +56,7 @@ class LeavingTest {
               null,
               new Wakes(null, Clock.systemUTC()),
               planners,
+              new FeatureLevel(null, null),
               List.of(),
               Clock.systemUTC(),
               metrics,

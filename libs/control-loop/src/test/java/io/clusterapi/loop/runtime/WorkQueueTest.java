@@ -71,6 +71,7 @@ class WorkQueueTest {
           null,
           null,
           null,
+          null,
           List.of(),
           Clock.systemUTC(),
           metrics,

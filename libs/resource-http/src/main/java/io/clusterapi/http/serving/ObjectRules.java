@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.apply.TypeShape;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.admission.Admitted;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.schema.FieldValidation;
 import io.smallrye.mutiny.Uni;
 import java.util.Optional;
@@ -46,6 +47,11 @@ public interface ObjectRules {
    */
   Admitted admit(
       Kind kind, ObjectNode object, Optional<ObjectNode> existing, FieldValidation validation);
+
+  /** The kinds and fields that wait for a feature level. */
+  default Features features() {
+    return Features.BUILT_IN;
+  }
 
   /** How the fields of a kind are merged. */
   TypeShape shape(Kind kind);

@@ -13,6 +13,8 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.admission.Admitted;
+import io.clusterapi.model.feature.Feature;
+import io.clusterapi.model.feature.LevelTooLow;
 import io.clusterapi.planning.Note;
 import io.smallrye.mutiny.Uni;
 import java.time.Clock;
@@ -267,6 +269,7 @@ public final class Writing {
     }
     return completed(call, object, Optional.empty())
         .map(complete -> admit(call, complete, Optional.empty()))
+        .call(admitted -> checkLevel(kind, admitted.object(), Optional.empty()))
         .chain(
             admitted ->
                 withinQuota(
@@ -307,6 +310,7 @@ public final class Writing {
     Optional<ObjectNode> existing = Optional.of(found.object());
     return completed(call, next, existing)
         .map(complete -> admit(call, complete, existing))
+        .call(admitted -> checkLevel(kind, admitted.object(), existing))
         .chain(
             admitted ->
                 withinQuota(
@@ -344,6 +348,26 @@ public final class Writing {
     } catch (AdmissionRefused refused) {
       throw refused.in(call.path().version(), object);
     }
+  }
+
+  /** Only a write that begins to use a feature reads the level. */
+  private Uni<?> checkLevel(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    Feature feature = rules.features().findAdded(kind.kind(), object, existing).orElse(null);
+    if (feature == null) {
+      return Uni.createFrom().voidItem();
+    }
+    return store
+        .readFeatureLevel()
+        .invoke(
+            level -> {
+              if (level < feature.level()) {
+                throw ApiFailure.forbidden(
+                    kind.group(),
+                    kind.plural(),
+                    Metadata.text(object, "name"),
+                    new LevelTooLow(feature, level).getMessage());
+              }
+            });
   }
 
   private Answer answer(Call call, int code, ObjectNode stored, List<String> warnings) {

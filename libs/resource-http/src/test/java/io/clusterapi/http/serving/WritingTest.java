@@ -7,13 +7,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Representation;
+import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.feature.Feature;
+import io.clusterapi.model.feature.Features;
 import io.smallrye.mutiny.Uni;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -151,6 +156,77 @@ class WritingTest {
     assertThatThrownBy(() -> apply(CONFIG_MAPS + "/a", "kubectl", configMap("2", "")))
         .isInstanceOf(ApiFailure.class)
         .hasMessageContaining("conflict with \"editor\"");
+  }
+
+  private static final String DEPLOYMENT =
+      """
+      {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineDeployment","metadata":{"name":"md"},
+       "spec":{"clusterName":"demo","replicas":%d,%s
+         "template":{"spec":{"clusterName":"demo","bootstrap":{"dataSecretName":"data"},
+           "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io",
+             "kind":"AWSMachineTemplate","name":"t"}}}}}
+      """;
+
+  @Test
+  void everyKindOfWriteKeepsTheFieldsOfANewerBuild() {
+    create(DEPLOYMENTS, "one", DEPLOYMENT.formatted(1, ""));
+    Kind kind = call(DEPLOYMENTS, "", "").kind();
+    StoredResource stored = store.find(kind, "default", "md").await().indefinitely().orElseThrow();
+    ObjectNode newer = stored.object().deepCopy();
+    newer.withObject("/spec/template/spec").put("colour", "blue");
+    newer.withObject("/spec/deletion").put("speed", 3);
+    newer = store.replace(stored, newer, List.of()).await().indefinitely().object().deepCopy();
+    String md = DEPLOYMENTS + "/md";
+
+    newer.withObject("/spec").put("replicas", 2);
+    Answer sentBack =
+        writing
+            .replace(call(md, "one", "application/json"), Mapper.toBytes(newer))
+            .await()
+            .indefinitely();
+    ObjectNode applied = apply(md, "one", DEPLOYMENT.formatted(2, "\"paused\":true,"));
+    String inOlderVersion = md.replace("v1beta2", "v1beta1");
+    done(
+        writing.patch(
+            call(inOlderVersion, "two", Writing.MERGE_PATCH),
+            bytes("{\"spec\":{\"replicas\":4}}")));
+    ObjectNode patched = store.find(kind, "default", "md").await().indefinitely().get().object();
+    ObjectNode leftOut = patched.deepCopy();
+    leftOut.withObject("/spec/template/spec").remove("colour");
+    leftOut.withObject("/spec").put("replicas", 5).remove("deletion");
+    ObjectNode replaced = replace(md, leftOut.toString());
+
+    assertThat(sentBack.warnings()).isEmpty();
+    assertThat(List.of(sentBack.body(), applied, patched, replaced))
+        .extracting(
+            object ->
+                "%s %s %s"
+                    .formatted(
+                        object.at("/spec/replicas"),
+                        object.at("/spec/template/spec/colour").asText(),
+                        object.at("/spec/deletion/speed")))
+        .containsExactly("2 blue 3", "2 blue 3", "4 blue 3", "5 blue 3");
+  }
+
+  @Test
+  void aFieldAboveTheStoredLevelIsRefusedWithTheCommandThatRaisesIt() {
+    ModelRules newer =
+        new ModelRules() {
+          @Override
+          public Features features() {
+            return new Features(List.of(Feature.field(2, "MachineDeployment", "spec.paused")));
+          }
+        };
+    Writing gated = new Writing(store, newer, Clock.systemUTC());
+    Call apply = call(DEPLOYMENTS + "/md", "one", Writing.APPLY_PATCH);
+    done(gated.patch(apply, bytes(DEPLOYMENT.formatted(1, ""))));
+
+    assertThatThrownBy(
+            () -> done(gated.patch(apply, bytes(DEPLOYMENT.formatted(1, "\"paused\":true,")))))
+        .isInstanceOf(ApiFailure.class)
+        .hasMessageStartingWith("machinedeployments.cluster.x-k8s.io \"md\" is forbidden: ")
+        .hasMessageContaining("the field spec.paused needs feature level 2")
+        .hasMessageEndingWith("clusterctl upgrade level 2");
   }
 
   private ObjectNode create(String path, String manager, String body) {

@@ -8,6 +8,7 @@ import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.Schemas;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.model.schema.UnknownFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,23 @@ public final class Admission {
    */
   public static Admitted admit(
       Kind kind, ObjectNode object, Optional<ObjectNode> existing, FieldValidation mode) {
-    ObjectNode result = object.deepCopy();
+    Optional<ObjectNode> pruned = existing.map(ObjectNode::deepCopy);
+    if (pruned.isEmpty() || Schemas.of(kind).prune(pruned.get()).isEmpty()) {
+      return admitKnown(kind, object.deepCopy(), existing, mode);
+    }
+    // A newer build stored fields that this one does not know. They stay as they are.
+    ObjectNode stored = existing.get();
+    ObjectNode known = stored.deepCopy();
+    ObjectNode sent = object.deepCopy();
+    UnknownFields.removeUnchanged(stored, pruned.get(), known);
+    UnknownFields.removeUnchanged(stored, pruned.get(), sent);
+    Admitted admitted = admitKnown(kind, sent, Optional.of(known), mode);
+    UnknownFields.keep(stored, () -> known, admitted.object());
+    return admitted;
+  }
+
+  private static Admitted admitKnown(
+      Kind kind, ObjectNode result, Optional<ObjectNode> existing, FieldValidation mode) {
     Rules rules = RULES.getOrDefault(kind.kind(), NONE);
     Problems problems = new Problems();
 

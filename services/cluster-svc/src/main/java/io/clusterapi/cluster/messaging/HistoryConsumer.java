@@ -6,6 +6,7 @@ import io.clusterapi.cluster.history.store.HistoryWriter;
 import io.clusterapi.events.ObjectChanged;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.messaging.DeadLetters;
+import io.clusterapi.loop.messaging.SchemaLearning;
 import io.clusterapi.loop.persistence.Refusals;
 import io.clusterapi.schemas.EventCodec;
 import io.quarkus.runtime.StartupEvent;
@@ -48,6 +49,7 @@ public class HistoryConsumer {
   private final Retention retention;
   private final DeadLetters deadLetters;
   private final Leadership leadership;
+  private final SchemaLearning schemas;
   private final Clock clock;
   private final EventCodec codec = new EventCodec();
   private final ScheduledExecutorService thread =
@@ -63,7 +65,9 @@ public class HistoryConsumer {
       Retention retention,
       DeadLetters deadLetters,
       Leadership leadership,
+      SchemaLearning schemas,
       Clock clock) {
+    this.schemas = schemas;
     this.writer = writer;
     this.retention = retention;
     this.deadLetters = deadLetters;
@@ -87,7 +91,7 @@ public class HistoryConsumer {
 
   @Incoming("history")
   public Uni<Void> consume(ConsumerRecords<String, byte[]> records) {
-    return Uni.createFrom().item(records).emitOn(thread).chain(this::readAndStore);
+    return schemas.learn(records).replaceWith(records).emitOn(thread).chain(this::readAndStore);
   }
 
   private Uni<Void> readAndStore(ConsumerRecords<String, byte[]> records) {

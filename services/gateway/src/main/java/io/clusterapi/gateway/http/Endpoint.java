@@ -4,7 +4,10 @@ import io.clusterapi.gateway.access.User;
 import io.clusterapi.http.protocol.ApiPath;
 import io.vertx.core.Future;
 
-/** A resource of the API that takes a POST, stores nothing, and checks the user's rights itself. */
+/**
+ * A resource of the API that takes a POST, is no stored object, and checks the user's rights
+ * itself.
+ */
 public interface Endpoint {
   boolean serves(ApiPath path);
 

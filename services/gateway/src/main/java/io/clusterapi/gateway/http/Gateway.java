@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -79,7 +80,7 @@ public final class Gateway {
   private final AccessLog accessLog;
   private final Host host;
   private final long maxBody;
-  private Optional<Endpoint> plans = Optional.empty();
+  private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
 
   /** Records each write and each read of a Secret, after the answer. */
   public interface AccessLog {
@@ -134,9 +135,9 @@ public final class Gateway {
     this.maxBody = parts.maxBody();
   }
 
-  /** Serves plans too. They need {@link #tryAsUser}, so they are added afterwards. */
-  public void servePlans(Endpoint endpoint) {
-    plans = Optional.of(endpoint);
+  /** Serves an endpoint too. Plans need {@link #tryAsUser}, so endpoints are added afterwards. */
+  public void serve(Endpoint endpoint) {
+    endpoints.add(endpoint);
   }
 
   /** Sends a read, or a write as a dry run, after all checks of a real request. */
@@ -197,8 +198,8 @@ public final class Gateway {
       answerDocument(context, user);
     } else if (isSelfReview(path.get())) {
       answerSelfReview(context.request(), user, path.get());
-    } else if (plans.isPresent() && plans.get().serves(path.get())) {
-      answerPlan(context.request(), user, path.get());
+    } else if (findEndpoint(path.get()).isPresent()) {
+      callEndpoint(context.request(), user, path.get());
     } else if (MoveSteps.isStep(path.get())) {
       forwardMoveStep(context, user, path.get());
     } else {
@@ -275,15 +276,19 @@ public final class Gateway {
         agent == null ? "" : agent);
   }
 
-  private void answerPlan(HttpServerRequest request, User user, ApiPath path) {
+  private Optional<Endpoint> findEndpoint(ApiPath path) {
+    return endpoints.stream().filter(endpoint -> endpoint.serves(path)).findFirst();
+  }
+
+  private void callEndpoint(HttpServerRequest request, User user, ApiPath path) {
     if (!request.method().name().equals("POST")) {
-      throw ApiFailure.methodNotAllowed("plans are created, not read");
+      throw ApiFailure.methodNotAllowed(path.resource() + " are created, not read");
     }
     respond(
         request,
         Representation.JSON,
         RequestBody.read(request, maxBody)
-            .compose(body -> plans.orElseThrow().answer(user, path, body)));
+            .compose(body -> findEndpoint(path).orElseThrow().answer(user, path, body)));
   }
 
   private void forwardMoveStep(RoutingContext context, User user, ApiPath path) {

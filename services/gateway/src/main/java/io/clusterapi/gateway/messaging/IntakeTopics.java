@@ -5,6 +5,7 @@ import io.clusterapi.schemas.kafka.KafkaSetup;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.common.annotation.Identifier;
+import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -12,11 +13,16 @@ import jakarta.interceptor.Interceptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
-/** Creates the topics for manifests and their results before the channels connect. */
+/**
+ * Creates the topics for manifests and their results, and publishes the schemas, before the
+ * channels connect.
+ */
 @ApplicationScoped
 class IntakeTopics {
   private static final Logger LOG = Logger.getLogger(IntakeTopics.class);
@@ -25,6 +31,7 @@ class IntakeTopics {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final KafkaSetup setup;
+  private volatile boolean stopped;
 
   IntakeTopics(
       @Identifier("default-kafka-broker") Map<String, Object> client,
@@ -42,8 +49,33 @@ class IntakeTopics {
       throw new ConfigurationException(e.getMessage());
     } catch (TimeoutException e) {
       LOG.warnf("Kafka does not answer; until it does, only the HTTP API takes manifests");
+      tryAgain();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Takes no predecessor's place: the gateway's own consumer may have joined by now. */
+  private void tryAgain() {
+    CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(
+            () -> {
+              try {
+                if (!stopped) {
+                  setup.run(TIMEOUT, () -> false);
+                }
+              } catch (WrongSetting e) {
+                LOG.error(e.getMessage());
+              } catch (TimeoutException e) {
+                tryAgain();
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            });
+  }
+
+  @PreDestroy
+  void stop() {
+    stopped = true;
   }
 }

@@ -238,9 +238,8 @@ final class GatewayServer implements AutoCloseable {
   /**
    * @param forecasts stands for the planners of the owners
    */
-  void servePlans(BiFunction<Owner, ObjectNode, Future<ObjectNode>> forecasts) {
-    gateway.servePlans(
-        new Plans(vertx, new Plans.Services(gateway::tryAsUser, forwarding, forecasts)));
+  void serve(BiFunction<Owner, ObjectNode, Future<ObjectNode>> forecasts) {
+    gateway.serve(new Plans(vertx, new Plans.Services(gateway::tryAsUser, forwarding, forecasts)));
   }
 
   private void audit(User user, Right right, int code) {

@@ -1,0 +1,73 @@
+package io.clusterapi.model.feature;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A kind, a field, a value of a field or a command that builds below a feature level do not know.
+ *
+ * @param name of the kind, or of the command's record
+ * @param path of the field in the storage version, such as {@code spec.files.owner}; it goes
+ *     through lists without an index. Empty for a kind or a command
+ * @param value the new value of an older field; empty when the field itself is new
+ */
+public record Feature(int level, Type type, String name, String path, Optional<String> value) {
+
+  /** The part of the API that is new. */
+  public enum Type {
+    KIND,
+    FIELD,
+    COMMAND
+  }
+
+  public static Feature kind(int level, String kind) {
+    return new Feature(level, Type.KIND, kind, "", Optional.empty());
+  }
+
+  public static Feature field(int level, String kind, String path) {
+    return new Feature(level, Type.FIELD, kind, path, Optional.empty());
+  }
+
+  public static Feature value(int level, String kind, String path, String value) {
+    return new Feature(level, Type.FIELD, kind, path, Optional.of(value));
+  }
+
+  public static Feature command(int level, String record) {
+    return new Feature(level, Type.COMMAND, record, "", Optional.empty());
+  }
+
+  /** Whether an object of the feature's kind uses it in a way that its stored state does not. */
+  boolean isAddedBy(JsonNode object, Optional<? extends JsonNode> stored) {
+    if (type == Type.KIND) {
+      return stored.isEmpty();
+    }
+    return !stored.map(this::findValues).orElse(List.of()).containsAll(findValues(object));
+  }
+
+  private List<JsonNode> findValues(JsonNode object) {
+    Stream<JsonNode> found = Stream.of(object);
+    for (String step : path.split("\\.", -1)) {
+      found = found.flatMap(Feature::spread).map(parent -> parent.path(step));
+    }
+    return found
+        .flatMap(Feature::spread)
+        .filter(node -> !node.isMissingNode() && !node.isNull())
+        .filter(node -> value.map(node.asText()::equals).orElse(true))
+        .toList();
+  }
+
+  private static Stream<JsonNode> spread(JsonNode node) {
+    return node.isArray() ? node.valueStream() : Stream.of(node);
+  }
+
+  @Override
+  public String toString() {
+    return switch (type) {
+      case KIND -> "the kind " + name;
+      case COMMAND -> "the command " + name;
+      case FIELD -> "the field " + path + value.map(text -> " with the value " + text).orElse("");
+    };
+  }
+}
