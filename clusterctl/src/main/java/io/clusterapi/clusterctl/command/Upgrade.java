@@ -12,6 +12,7 @@ import picocli.CommandLine.Spec;
       UpgradeStack.Plan.class,
       UpgradeStack.Apply.class,
       UpgradeStack.Rollback.class,
+      UpgradeStack.Level.class,
       UpgradeCluster.class
     },
     synopsisSubcommandLabel = "COMMAND")

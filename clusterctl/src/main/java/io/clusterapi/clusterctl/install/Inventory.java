@@ -21,7 +21,7 @@ record Inventory(
     TRYING,
     /** The previous services are stopping, and no new one has started. */
     STOPPING,
-    /** The services of either release run, or none. */
+    /** The services of either release run, or of both, or none. */
     SWITCHING,
     /** Deleted while it had no clusters. */
     DELETED,
@@ -41,6 +41,13 @@ record Inventory(
 
   Inventory upgradingTo(Release next) {
     return new Inventory(upgrading() ? phase : Phase.TRYING, next, settled(), data, and(next));
+  }
+
+  /** Whether all services that may run at this moment can run beside those of the release. */
+  boolean rollsTo(Release next) {
+    return phase != Phase.STOPPING
+        && settled().format().runsBeside(next.format())
+        && data.runsBeside(next.format());
   }
 
   Inventory stopping() {

@@ -1,13 +1,14 @@
 package io.clusterapi.clusterctl.install;
 
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.feature.Features;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Replaces the services by those of another release. All old services stop before a new one leads,
- * because an old service sets aside events of a newer schema.
+ * Replaces the services by those of another release. They roll Pod by Pod where both releases can
+ * run side by side. Otherwise all old services stop before a new one leads.
  */
 public final class Upgrader {
   private static final String TRY =
@@ -16,17 +17,23 @@ public final class Upgrader {
       "2. Stop all services; clusters keep running, the management API pauses";
   private static final String START = "3. Start the new services, which migrate their tables";
   private static final String PRUNE = "4. Remove the objects that only the old version needs";
+  private static final String ROLL =
+      "2. Replace the services Pod by Pod; the management API keeps answering";
+  private static final String PRUNE_ROLLED =
+      "3. Remove the objects that only the old version needs";
   private static final String RESTORE =
       "To go back, scale the Deployments in capi-system to 0, restore PostgreSQL and Kafka from before the upgrade, and run:\n  clusterctl upgrade rollback --data-restored";
 
   private final Host host;
   private final InventoryStore store;
   private final Workloads workloads;
+  private final PlaneLevel level;
 
   public Upgrader(Host host) {
     this.host = host;
     this.store = new InventoryStore(host);
     this.workloads = new Workloads(host);
+    this.level = new PlaneLevel(host.api());
   }
 
   /** Says what {@link #apply} would do. */
@@ -35,22 +42,40 @@ public final class Upgrader {
         .ifPresent(
             next -> {
               host.say("Steps:");
-              Stream.of(TRY, STOP, START, PRUNE).forEach(step -> host.say("  " + step));
+              boolean rolls = store.current().rollsTo(next);
+              (rolls ? Stream.of(TRY, ROLL, PRUNE_ROLLED) : Stream.of(TRY, STOP, START, PRUNE))
+                  .forEach(step -> host.say("  " + step));
+              int level = next.format().featureLevel();
+              if (level
+                  > Math.max(
+                      Features.FIRST_LEVEL, store.current().settled().format().featureLevel())) {
+                host.say(
+                    "Then the feature level rises to %d, unless you add --keep-feature-level."
+                        .formatted(level));
+              }
               host.say(
-                  store.current().settled().format().equals(next.format())
+                  rolls
                       ? "\nIf a step fails, the old version comes back."
                       : "\nIf step 1 or 2 fails, the old version comes back. From step 3 on it cannot read the data: back up PostgreSQL and Kafka first.");
               host.say("To upgrade, run clusterctl upgrade apply with the same options.");
             });
   }
 
-  /** Upgrades, or finishes an upgrade. After a failure it goes back where the data allows it. */
-  public void apply(String version, UnaryOperator<Choices> options) {
-    Optional<Release> target = target(version, options);
-    if (target.isEmpty()) {
-      return;
+  /**
+   * Upgrades, or finishes an upgrade. After a failure it goes back where the data allows it.
+   *
+   * @param keepLevel whether the feature level stays, so that nothing can stand in a rollback's way
+   */
+  public void apply(String version, UnaryOperator<Choices> options, boolean keepLevel) {
+    target(version, options).ifPresent(this::upgradeTo);
+    int newest = store.current().release().format().featureLevel();
+    if (!keepLevel && newest > Features.FIRST_LEVEL) {
+      host.say("The feature level is %d.".formatted(level.set(newest, false).level()));
     }
-    Release next = target.get();
+  }
+
+  private void upgradeTo(Release next) {
+    boolean rolls = store.current().rollsTo(next);
     store.save(store.current().upgradingTo(next));
     host.say("\n" + TRY);
     orGoBack(
@@ -58,13 +83,15 @@ public final class Upgrader {
           prepare(next);
           next.ofKind("Deployment").forEach(workloads::trial);
         });
-    store.save(store.current().stopping());
-    host.say(STOP);
-    orGoBack(() -> workloads.stop(store.current().objects()));
+    if (!rolls) {
+      store.save(store.current().stopping());
+      host.say(STOP);
+      orGoBack(() -> workloads.stop(store.current().objects()));
+    }
     store.save(store.current().in(Inventory.Phase.SWITCHING).writtenBy(next));
-    host.say(START);
-    orGoBack(() -> start(next));
-    host.say(PRUNE);
+    host.say(rolls ? ROLL : START);
+    orGoBack(rolls ? () -> workloads.roll(next, false) : () -> start(next));
+    host.say(rolls ? PRUNE_ROLLED : PRUNE);
     store.prune(id -> true);
     store.save(store.current().in(Inventory.Phase.INSTALLED));
     host.say("The management plane runs " + next.title() + ".");
@@ -74,8 +101,9 @@ public final class Upgrader {
    * Goes back to the release before the last upgrade, finished or not.
    *
    * @param dataRestored whether the user has restored the data from before the upgrade
+   * @param force whether to go back although objects use the newer feature level
    */
-  public void rollBack(boolean dataRestored) {
+  public void rollBack(boolean dataRestored, boolean force) {
     Inventory known = installed();
     if (known.previous() == null) {
       throw Text.failure(
@@ -85,7 +113,25 @@ public final class Upgrader {
     if (!dataRestored && !canGoBack()) {
       throw Text.failure(unreadable(), RESTORE);
     }
-    goBack();
+    int older = known.previous().format().featureLevel();
+    if (!dataRestored && !known.upgrading() && older < known.release().format().featureLevel()) {
+      lowerLevel(older, force);
+    }
+    goBack(dataRestored);
+  }
+
+  /** The older services start at any level, so a broken management API does not block the way. */
+  private void lowerLevel(int older, boolean force) {
+    try {
+      host.say("The feature level is %d.".formatted(level.set(older, force).level()));
+    } catch (Failure failure) {
+      if (!force) {
+        throw Text.failure(
+            failure.getMessage(),
+            "Nothing was rolled back. Remove the cause, or run clusterctl upgrade rollback --force.");
+      }
+      host.say("The feature level stays as it is: " + failure.getMessage());
+    }
   }
 
   private Inventory installed() {
@@ -137,7 +183,7 @@ public final class Upgrader {
           + RESTORE;
     }
     try {
-      goBack();
+      goBack(false);
       return "The upgrade is undone. Remove the cause and run it again.";
     } catch (Failure failure) {
       return "Going back failed too: "
@@ -147,7 +193,8 @@ public final class Upgrader {
   }
 
   private boolean canGoBack() {
-    return store.current().data().equals(store.current().previous().format());
+    DataFormat old = store.current().previous().format();
+    return store.current().data().equals(old) || store.current().data().runsBeside(old);
   }
 
   private String unreadable() {
@@ -155,17 +202,20 @@ public final class Upgrader {
         .formatted(store.current().release().title(), store.current().previous().title());
   }
 
-  private void goBack() {
+  private void goBack(boolean dataRestored) {
     Release old = store.current().previous();
+    boolean rolls = !dataRestored && store.current().release().format().runsBeside(old.format());
     host.say("Going back to " + old.title());
     store.save(store.current().goingBack().writtenBy(old));
     Inventory.Phase reached = store.current().phase();
     workloads.endTrial();
-    if (reached == Inventory.Phase.SWITCHING) {
+    if (reached == Inventory.Phase.SWITCHING && !rolls) {
       workloads.stop(store.current().objects());
     }
     prepare(old);
-    if (reached != Inventory.Phase.TRYING) {
+    if (reached == Inventory.Phase.SWITCHING && rolls) {
+      workloads.roll(old, true);
+    } else if (reached != Inventory.Phase.TRYING) {
       start(old);
     }
     store.save(store.current().installing(old));

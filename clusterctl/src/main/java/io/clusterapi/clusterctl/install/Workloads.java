@@ -3,8 +3,10 @@ package io.clusterapi.clusterctl.install;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tries, stops and awaits the Pods of an installation. */
@@ -35,12 +37,38 @@ record Workloads(Host host) {
     List<ObjectId> servers = release.ofKind("StatefulSet").stream().map(ObjectId::of).toList();
     host.apply(release, servers::contains);
     // A StatefulSet does not replace a Pod that never started, even when its template is mended.
-    servers.stream()
-        .flatMap(server -> host.pods(NAME + "=" + server.name()).stream())
-        .filter(Readiness::failed)
-        .map(ObjectId::of)
-        .forEach(host::delete);
+    host.await(
+        servers,
+        () -> {
+          servers.stream()
+              .flatMap(server -> host.pods(NAME + "=" + server.name()).stream())
+              .filter(Readiness::failed)
+              .map(ObjectId::of)
+              .forEach(host::delete);
+          return List.of();
+        });
     awaitRollout(servers);
+  }
+
+  /**
+   * Replaces the Pods of one service after the other, and waits until the old ones have ended. The
+   * newer gateway routes kinds that only the newer services have, so it comes last and goes first.
+   */
+  void roll(Release release, boolean back) {
+    endTrial();
+    startServers(release);
+    List<ObjectId> services =
+        release.ofKind("Deployment").stream()
+            .map(ObjectId::of)
+            .sorted(Comparator.comparing(id -> id.name().equals("gateway") != back))
+            .toList();
+    for (ObjectId service : services) {
+      host.apply(release, service::equals);
+      awaitRollout(List.of(service));
+      host.say("   " + service.name() + " is replaced");
+    }
+    awaitReady(release);
+    awaitEnd(pod -> pod.path("metadata").has("deletionTimestamp"));
   }
 
   /** Whether all Pods of the release are ready at this moment. */
@@ -99,12 +127,16 @@ record Workloads(Host host) {
             .filter(id -> host.patch(id, none).isPresent())
             .toList();
     awaitRollout(services);
-    // A Deployment does not count Pods that are shutting down.
+    awaitEnd(pod -> true);
+  }
+
+  /** A Deployment does not count Pods that are shutting down. */
+  private void awaitEnd(Predicate<ObjectNode> leaving) {
     host.await(
         List.of(TRIAL_POD),
         () ->
             host.pods(SERVICES).stream()
-                .filter(pod -> !Readiness.ended(pod))
+                .filter(pod -> leaving.test(pod) && !Readiness.ended(pod))
                 .map(pod -> ObjectId.of(pod) + " still runs")
                 .toList());
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.install.DataFormat;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -11,6 +12,9 @@ import org.junit.jupiter.api.Test;
 
 @Tag("ci")
 class UpgradeStackTest extends HostClusterTest {
+  /** The inventories of the first releases lack these fields. */
+  private static final String LEVELS = ",\"featureLevel\":\\d+,\"oldestBuild\":\\d+";
+
   private static final String FAILING =
       "upgrade apply --wait-provider-timeout 1 --image-tag " + FAULTY;
 
@@ -45,6 +49,7 @@ class UpgradeStackTest extends HostClusterTest {
         text ->
             text.replace(Version.read(), "0.0.9")
                 .replace(",\"V3 leadership\"", "")
+                .replaceAll(LEVELS, "")
                 .replace(DataFormat.builtIn().events(), "older"));
     showUnchanging("init", "upgrade plan");
     ObjectNode untouched = server.object(DEPLOYMENTS + "gateway");
@@ -73,6 +78,7 @@ class UpgradeStackTest extends HostClusterTest {
   @Test
   void noNewServiceStartsWhileAnOldPodShutsDown() {
     ok("init");
+    editInventory(text -> text.replaceAll(LEVELS, ""));
     ObjectNode pod = object("v1", "Pod", "slow");
     pod.withObjectProperty("metadata")
         .put("namespace", "capi-system")
@@ -85,14 +91,16 @@ class UpgradeStackTest extends HostClusterTest {
   }
 
   @Test
-  void anInterruptedUpgradeGoesOnOrBackAndNeverMixesVersions() {
+  void anInterruptedUpgradeGoesOnOrBackAndStopsNoService() {
     ok("init");
     Set<String> objects = server.all().keySet();
-    AtomicInteger versionsAtOnce = new AtomicInteger();
+    Set<Integer> replicas = new HashSet<>();
     server.controller =
         object -> {
           giveStatus(object);
-          versionsAtOnce.accumulateAndGet(runningTags().size(), Math::max);
+          if (object.path("kind").asText().equals("Deployment")) {
+            replicas.add(object.at("/spec/replicas").asInt());
+          }
         };
     String upgrade = "upgrade apply --image-tag next --set capi.log.level=WARN";
     int stride = Integer.getInteger("capi.test.stride", 11);
@@ -105,6 +113,27 @@ class UpgradeStackTest extends HostClusterTest {
       assertThat(runningTags()).containsExactly(Version.read());
       assertThat(server.all().keySet()).as("after write %d", write).isEqualTo(objects);
     }
+    assertThat(replicas).containsExactly(1);
+  }
+
+  @Test
+  void aReleaseThatCannotLearnOrThatAMigrationRulesOutNeverRunsBesideTheNewOne() {
+    ok("init");
+    AtomicInteger versionsAtOnce = new AtomicInteger();
+    server.controller =
+        object -> {
+          giveStatus(object);
+          versionsAtOnce.accumulateAndGet(runningTags().size(), Math::max);
+        };
+
+    editInventory(text -> text.replaceAll(LEVELS, ""));
+    ok("upgrade apply --image-tag second");
+    editInventory(text -> text.replaceAll("(\"V7 addresses\")[^]]*", "$1"));
+    ok("upgrade apply --image-tag third");
+
+    assertThat(runningTags()).containsExactly("third");
     assertThat(versionsAtOnce).hasValue(1);
+    assertThat(run("upgrade", "rollback")).isOne();
+    assertThat(err.toString()).contains("--data-restored");
   }
 }

@@ -85,7 +85,7 @@ class OverlayTest {
   private static void upgradeAndGoBack(SimulatedHost host, Kubectl kubectl) throws Exception {
     assertThat(clusterctl(host, 1, "upgrade apply --set capi.postgres.username=nobody"))
         .contains("The new cluster-svc does not start", "The upgrade is undone")
-        .doesNotContain("2. Stop");
+        .doesNotContain("2. Replace");
     clusterctl(host, 0, "upgrade apply --image-tag next");
     assertThat(images(kubectl)).hasSize(5).allMatch(image -> image.endsWith(":next"));
     if (Settings.thorough()) {
@@ -116,7 +116,7 @@ class OverlayTest {
         + kubectl.ok("get", SYSTEM, "deployments,statefulsets", "--output=jsonpath={..generation}");
   }
 
-  private static String clusterctl(SimulatedHost host, int exitCode, String line) {
+  static String clusterctl(SimulatedHost host, int exitCode, String line) {
     StringWriter output = new StringWriter();
     PrintWriter both = new PrintWriter(output, true);
     Terminal terminal =
@@ -137,7 +137,7 @@ class OverlayTest {
   }
 
   /** Several JVMs start at once on what may be a small machine. */
-  private static Duration patience() {
+  static Duration patience() {
     return Settings.patience().multipliedBy(5);
   }
 
@@ -148,8 +148,7 @@ class OverlayTest {
   }
 
   /** They answer on the machine's own loopback address, which no Pod has. */
-  private static void pointToTheSimulatedClouds(Kubectl kubectl)
-      throws IOException, InterruptedException {
+  static void pointToTheSimulatedClouds(Kubectl kubectl) throws IOException, InterruptedException {
     kubectl.file(
         "clouds.yaml",
         """
@@ -171,7 +170,7 @@ class OverlayTest {
         "--from-literal=AWS_EC2_METADATA_DISABLED=true");
   }
 
-  private static void awaitRollout(Kubectl kubectl) throws IOException, InterruptedException {
+  static void awaitRollout(Kubectl kubectl) throws IOException, InterruptedException {
     String workloads = kubectl.ok("get", "deployments,statefulsets", SYSTEM, "--output=name");
     for (String workload : workloads.split("\\s+")) {
       awaitSuccess(kubectl, "rollout", "status", SYSTEM, workload, "--timeout=30s");

@@ -2,6 +2,7 @@ package io.clusterapi.e2e.kubectl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.embedded.ChildProcess;
 import io.clusterapi.embedded.ChildSettings;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,15 +46,24 @@ final class SimulatedHost implements AutoCloseable {
   }
 
   static SimulatedHost start(Path folder) throws IOException {
+    return start(folder, UnaryOperator.identity());
+  }
+
+  /**
+   * @param moreImages adds to the images of this build
+   */
+  static SimulatedHost start(Path folder, UnaryOperator<ObjectNode> moreImages) throws IOException {
     Path kubeconfig = folder.resolve("host.kubeconfig");
     Path images = folder.resolve("images.yaml");
     JSON.writeValue(
         images.toFile(),
-        SimulatedImages.of(Options.onFreePorts(Settings.root(), folder).withHeapMegabytes(192)));
+        moreImages.apply(
+            SimulatedImages.of(
+                Options.onFreePorts(Settings.root(), folder).withHeapMegabytes(192))));
     Random random = new Random();
     List<String> command = new ArrayList<>(List.of(JavaCommand.program()));
     command.addAll(JvmOptions.SERVICE);
-    command.add("-Xmx192m");
+    command.add("-Xmx384m");
     command.addAll(
         List.of(
             "-Dcapi.simulator.port=0",

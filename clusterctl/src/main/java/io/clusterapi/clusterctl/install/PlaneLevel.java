@@ -1,0 +1,46 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
+import io.clusterapi.model.feature.Features;
+
+/** The feature level of a management plane, however it was installed. */
+public record PlaneLevel(ApiClient api) {
+
+  /**
+   * The stored level and its limit.
+   *
+   * @param highest the highest level that all running processes know
+   */
+  public record State(int level, int highest) {}
+
+  public State read() {
+    return call(JsonNodeFactory.instance.objectNode(), "read the feature level");
+  }
+
+  /**
+   * @param force whether to lower the level although objects use its kinds or fields
+   */
+  public State set(int level, boolean force) {
+    return call(
+        JsonNodeFactory.instance.objectNode().put("level", level).put("force", force),
+        "set the feature level");
+  }
+
+  private State call(ObjectNode request, String action) {
+    try {
+      JsonNode answer = api.post(Features.PATH, request, action);
+      return new State(answer.path("level").asInt(), answer.path("highest").asInt());
+    } catch (ApiFailure refusal) {
+      if (refusal.code() == 404) {
+        throw Text.failure(
+            "This management plane has no feature level.",
+            "Its version is older than feature levels. See clusterctl upgrade plan.");
+      }
+      throw refusal;
+    }
+  }
+}
