@@ -45,7 +45,7 @@ rules:
   resources: [
     awsmanagedclusters, awsmanagedclustertemplates,
     awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools,
-    azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates,
+    azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates, azuremachinepools,
     devclusters, devclustertemplates, devmachines, devmachinetemplates, devmachinepools, devmachinepooltemplates,
     maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,
     vsphereclusters, vsphereclustertemplates, vspheremachines, vspheremachinetemplates, vspherevms]

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ class MachinePoolTest {
   @Test
   void aPoolScalesRollsAndGoesWithItsCluster() throws Exception {
     TestCluster cluster = new TestCluster(stack, "pooled", "pooled").apply(1, 0);
-    for (ManifestObject object : Manifests.read(example(), Limits.DEFAULT)) {
+    for (ManifestObject object : Manifests.read(example("aws", "pooled"), Limits.DEFAULT)) {
       ObjectNode tree = object.tree();
       tree.withObject("/metadata").put("namespace", cluster.namespace());
       stack.api().apply(tree);
@@ -66,10 +67,20 @@ class MachinePoolTest {
         .toList();
   }
 
-  private static String example() throws IOException {
+  /** The manual's pool for a cloud and a cluster. */
+  static String example(String cloud, String cluster) throws IOException {
     String page = Files.readString(Path.of(System.getProperty("capi.root"), "docs/guide/pools.md"));
-    return page.split("```(yaml)?\n", -1)[1]
-        .replace("demo", "pooled")
-        .replace("v1.35.3", Recipe.KUBERNETES);
+    String[] blocks = page.split("```(yaml)?\n", -1);
+    String pool = blocks[1];
+    if (cloud.equals("azure")) {
+      pool =
+          pool.substring(0, pool.indexOf("---")).replace("AWSMachinePool", "AzureMachinePool")
+              + "---\n"
+              + Stream.of(blocks)
+                  .filter(block -> block.contains("kind: AzureMachinePool"))
+                  .findFirst()
+                  .orElseThrow();
+    }
+    return pool.replace("demo", cluster).replace("v1.35.3", Recipe.KUBERNETES);
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 /** The simulated clouds' record of every create and delete: the witness the tests judge by. */
 public final class CloudLedger {
   private static final String CLUSTER_TAG = "sigs.k8s.io/cluster-api-provider-aws/cluster/";
+  private static final String AZURE_CLUSTER_TAG = "sigs.k8s.io_cluster-api-provider-azure_cluster_";
 
   private final int port;
 
@@ -93,6 +94,8 @@ public final class CloudLedger {
   }
 
   private static boolean belongsTo(JsonNode tags, String cluster) {
-    return tags.has(CLUSTER_TAG + cluster) || tags.path("cluster").asText().equals(cluster);
+    return tags.has(CLUSTER_TAG + cluster)
+        || tags.has(AZURE_CLUSTER_TAG + cluster)
+        || tags.path("cluster").asText().equals(cluster);
   }
 }

@@ -3,6 +3,9 @@ package io.clusterapi.azure;
 import io.clusterapi.azure.lifecycle.AzureClusterController;
 import io.clusterapi.azure.lifecycle.AzureMachineCloning;
 import io.clusterapi.azure.lifecycle.AzureMachineController;
+import io.clusterapi.azure.lifecycle.AzurePoolController;
+import io.clusterapi.azure.lifecycle.PoolMachineViews;
+import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
@@ -10,11 +13,14 @@ import io.clusterapi.model.infrastructure.azure.AzureMachineSpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
+import io.clusterapi.provider.lifecycle.InfraPoolController;
 import io.clusterapi.provider.lifecycle.InfraPublishing.HostDetails;
 import io.clusterapi.provider.lifecycle.MachineCloning;
 import io.clusterapi.provider.service.ProviderService;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The Azure provider as the control loop sees it. */
 @Singleton
@@ -39,6 +45,17 @@ public class AzureService
   protected InfraMachineController<AzureMachine, AzureMachineTemplate, AzureCluster>
       machineController() {
     return new AzureMachineController();
+  }
+
+  @Override
+  protected List<InfraPoolController<?, ?>> poolControllers() {
+    return List.of(new AzurePoolController());
+  }
+
+  @Override
+  public List<ClusterPlanner> clusterPlanners() {
+    return Stream.concat(super.clusterPlanners().stream(), Stream.of(new PoolMachineViews()))
+        .toList();
   }
 
   @Override

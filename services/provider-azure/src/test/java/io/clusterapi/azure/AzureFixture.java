@@ -17,10 +17,11 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.provider.contract.BrokenProvider;
-import io.clusterapi.provider.contract.ProviderFixture;
+import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.PartDriver;
@@ -42,7 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Azure for the contract suite. */
-class AzureFixture implements ProviderFixture {
+class AzureFixture implements PoolFixture {
   static final String SUBSCRIPTION = "00000000-0000-0000-0000-000000000001";
   static final Account ACCOUNT = new Account("AzurePublicCloud/" + SUBSCRIPTION, "default/id");
 
@@ -72,6 +73,16 @@ class AzureFixture implements ProviderFixture {
        "spec":{"template":{"spec":{"vmSize":"Standard_D2s_v3","sshPublicKey":"",
         "osDisk":{"osType":"Linux"}}}}}
       """;
+
+  private static final String POOL =
+      """
+      {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"AzureMachinePool",
+       "metadata":{"name":"%s","namespace":"default"},
+       "spec":{"location":"westeurope",
+        "template":{"vmSize":"Standard_D2s_v3","sshPublicKey":"","osDisk":{"osType":"Linux"}}}}
+      """;
+
+  private static final String SETS = "virtualMachineScaleSets";
 
   private final Vertx vertx = Vertx.vertx();
   private final AzureHttp http =
@@ -178,6 +189,40 @@ class AzureFixture implements ProviderFixture {
   }
 
   @Override
+  public AzureMachinePool declarePool(String name) {
+    return pool(name);
+  }
+
+  static AzureMachinePool pool(String name) {
+    return object(AzureMachinePool.class, POOL.replace("%s", name));
+  }
+
+  @Override
+  public List<String> changingCalls() {
+    return List.of(resizingCall(), releasingCall(), "compute:DELETE " + SETS);
+  }
+
+  @Override
+  public List<String> creatingCalls() {
+    return List.of(resizingCall());
+  }
+
+  @Override
+  public List<String> readingCalls() {
+    return List.of("compute:GET " + SETS, "compute:GET " + SETS + "/virtualMachines");
+  }
+
+  @Override
+  public String resizingCall() {
+    return "compute:PUT " + SETS;
+  }
+
+  @Override
+  public String releasingCall() {
+    return "compute:DELETE " + SETS + "/virtualMachines";
+  }
+
+  @Override
   public boolean changes(String call) {
     return call.contains(":PUT ") || call.contains(":DELETE ");
   }
@@ -187,11 +232,11 @@ class AzureFixture implements ProviderFixture {
     return entry.type().endsWith("/virtualMachines");
   }
 
-  /** Disks have the tags of their machine; subnets have none. */
+  /** Disks and instances have the tags of their machine or scale set; subnets have none. */
   @Override
   public Optional<String> mark(LedgerEntry entry) {
     String owner = entry.tags().get(AzureTags.OWNER_UID);
-    return owner == null || entry.type().endsWith("/disks")
+    return owner == null || entry.type().endsWith("/disks") || entry.type().contains(SETS + "/")
         ? Optional.of(entry.id())
         : Optional.of(entry.type() + " " + owner + " " + entry.tags().get(AzureTags.PART));
   }

@@ -1,6 +1,7 @@
 package io.clusterapi.azure;
 
 import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolMachine;
 import io.clusterapi.provider.contract.OptionalFieldsContract;
 import io.clusterapi.provider.part.PartRequest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -24,6 +25,12 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
         "identityRef":{"kind":"AzureClusterIdentity","name":"id"}}}}}
       """;
 
+  private static final String POOL_MACHINE =
+      """
+      {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"AzureMachinePoolMachine",
+       "metadata":{"name":"demo","namespace":"default"},"spec":{"providerID":"azure:///one"}}
+      """;
+
   AzureOptionalFieldsTest() {
     super(new AzureService(), declared());
   }
@@ -31,6 +38,8 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
   private static List<HasMetadata> declared() {
     List<HasMetadata> all = new ArrayList<>(new AzureFixture().declared());
     all.add(AzureFixture.object(AzureClusterTemplate.class, CLUSTER_TEMPLATE));
+    all.add(AzureFixture.pool("pool"));
+    all.add(AzureFixture.object(AzureMachinePoolMachine.class, POOL_MACHINE));
     return all;
   }
 
@@ -41,7 +50,11 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
   @Override
   protected Set<String> never() {
     Set<String> never = new HashSet<>();
-    for (String spec : List.of("AzureMachine spec", "AzureMachineTemplate spec.template.spec")) {
+    for (String spec :
+        List.of(
+            "AzureMachine spec",
+            "AzureMachineTemplate spec.template.spec",
+            "AzureMachinePool spec.template")) {
       for (String field :
           List.of(
               "id",

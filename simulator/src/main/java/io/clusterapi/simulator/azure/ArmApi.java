@@ -197,6 +197,12 @@ public final class ArmApi implements CloudApi {
       case "GET" -> {
         Instant now = world.clock().instant();
         Instant moment = verdict.moment(now);
+        if (id.isList() && id.is(AzureType.SCALE_SET_MACHINE.arm())) {
+          boolean expanded =
+              "instanceView".equals(TokenEndpoint.form(request.query()).get("$expand"));
+          yield world.readAsOf(
+              moment, view -> ScaleSets.list(call(request, id, body, view), expanded));
+        }
         yield world.readAsOf(moment, view -> store.get(call(request, id, body, view)));
       }
       case "PUT" -> world.write(view -> store.put(call(request, id, body, view)));

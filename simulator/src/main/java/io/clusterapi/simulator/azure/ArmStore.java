@@ -19,6 +19,7 @@ final class ArmStore {
   private final Operations operations;
   private final AzureMachines machines;
   private final Faults faults;
+  private final ScaleSets scaleSets;
 
   ArmStore(NetworkShapes network, Operations operations, AzureMachines machines, Faults faults) {
     this.faults = faults;
@@ -38,6 +39,9 @@ final class ArmStore {
     shapes.put(AzureType.INTERFACE, BalancerShapes::networkInterface);
     shapes.put(AzureType.AVAILABILITY_SET, ComputeShapes::availabilitySet);
     shapes.put(AzureType.DISK, ComputeShapes::disk);
+    scaleSets = new ScaleSets(operations, faults);
+    shapes.put(AzureType.SCALE_SET, scaleSets::scaleSet);
+    shapes.put(AzureType.SCALE_SET_MACHINE, ScaleSets::refuseChange);
     shapes.put(AzureType.MACHINE, ComputeShapes::machine);
   }
 
@@ -175,8 +179,11 @@ final class ArmStore {
                           before.get().key(),
                           before.get().sequence(),
                           document,
-                          before.get().hidden())
+                          hidden == null ? before.get().hidden() : hidden)
                       .withHidden(inside -> inside.put("operation", operation)));
+    }
+    if (type == AzureType.SCALE_SET) {
+      scaleSets.scale(call, kept);
     }
     return new ArmAnswer(before.isEmpty() ? 201 : 200, shown(call, kept), operation);
   }
@@ -308,15 +315,10 @@ final class ArmStore {
     if (Operations.state(resource).equals(Operations.DELETING)) {
       return new ArmAnswer(202, null, resource.secret("operation"));
     }
-    String operation = operations.begin(call, resource.key());
-    call.transaction()
-        .put(
-            resource
-                .with(
-                    shown ->
-                        NetworkShapes.properties(shown)
-                            .put("provisioningState", Operations.DELETING))
-                .withHidden(inside -> inside.put("operation", operation)));
+    if (call.id().is(AzureType.SCALE_SET_MACHINE.arm())) {
+      ScaleSets.shrink(call);
+    }
+    String operation = operations.beginDeletion(call, resource);
     return new ArmAnswer(202, null, operation);
   }
 

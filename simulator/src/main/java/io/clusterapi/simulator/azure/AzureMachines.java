@@ -69,7 +69,9 @@ final class AzureMachines {
         shown.at("/properties/osProfile/computerName").asText(),
         machine.text("location"),
         shown.path("zones").path(0).asText(""),
-        address.map(one -> one.at("/properties/privateIPAddress").asText()).orElse(""),
+        address
+            .map(one -> one.at("/properties/privateIPAddress").asText())
+            .orElse(machine.secret("privateIp")),
         publicIp,
         machine.secret("kubernetesVersion"),
         shown.at("/properties/hardwareProfile/vmSize").asText(),
@@ -78,6 +80,9 @@ final class AzureMachines {
 
   private Optional<JsonNode> address(Resource machine) {
     String nic = machine.shown().at("/properties/networkProfile/networkInterfaces/0/id").asText();
+    if (nic.isEmpty()) {
+      return Optional.empty(); // The interfaces of a scale set are no resources of their own.
+    }
     return world
         .read(view -> view.find(ArmCall.key(ArmId.parse(nic))))
         .map(found -> found.shown().at("/properties/ipConfigurations/0"));
@@ -100,11 +105,18 @@ final class AzureMachines {
           Map.of(
               "compute",
               Map.of(
-                  "name", vm.text("name"),
-                  "location", vm.text("location"),
-                  "zone", described.zone(),
-                  "vmId", described.id(),
-                  "vmSize", described.instanceType())));
+                  "name",
+                  vm.text("name"),
+                  "resourceId",
+                  vm.text("id"),
+                  "location",
+                  vm.text("location"),
+                  "zone",
+                  described.zone(),
+                  "vmId",
+                  described.id(),
+                  "vmSize",
+                  described.instanceType())));
       return metadata;
     }
 

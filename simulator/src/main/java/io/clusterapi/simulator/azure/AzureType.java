@@ -21,6 +21,9 @@ enum AzureType {
   INTERFACE("Microsoft.Network/networkInterfaces", "NicInUse"),
   AVAILABILITY_SET("Microsoft.Compute/availabilitySets", "OperationNotAllowed"),
   DISK("Microsoft.Compute/disks", "OperationNotAllowed"),
+  SCALE_SET("Microsoft.Compute/virtualMachineScaleSets", "OperationNotAllowed"),
+  SCALE_SET_MACHINE(
+      "Microsoft.Compute/virtualMachineScaleSets/virtualMachines", "OperationNotAllowed"),
   MACHINE("Microsoft.Compute/virtualMachines", "OperationNotAllowed");
 
   private final String arm;
@@ -48,6 +51,11 @@ enum AzureType {
 
   boolean network() {
     return arm.startsWith("Microsoft.Network/");
+  }
+
+  /** Whether resources of the type boot: single virtual machines and those of scale sets. */
+  static boolean boots(String arm) {
+    return MACHINE.arm.equalsIgnoreCase(arm) || SCALE_SET_MACHINE.arm.equalsIgnoreCase(arm);
   }
 
   static Optional<AzureType> of(String arm) {

@@ -181,7 +181,7 @@ final class BalancerShapes {
 
   /** The addresses in a subnet that other resources than the called one have. */
   static Set<String> addressesOfOthers(ArmCall call, Resource subnet) {
-    Set<String> taken = new HashSet<>();
+    Set<String> taken = new HashSet<>(ScaleSets.addresses(call, subnet));
     String own = call.id().key();
     for (AzureType type : List.of(AzureType.INTERFACE, AzureType.LOAD_BALANCER)) {
       String list = type == AzureType.INTERFACE ? "ipConfigurations" : "frontendIPConfigurations";

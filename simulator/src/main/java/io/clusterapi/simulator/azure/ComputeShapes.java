@@ -81,7 +81,7 @@ final class ComputeShapes {
     return null;
   }
 
-  private static String image(ObjectNode properties) {
+  static String image(ObjectNode properties) {
     JsonNode image = properties.at("/storageProfile/imageReference");
     return Images.kubernetesVersion(image, properties.at("/osProfile/customData").asText())
         .orElseThrow(
@@ -94,7 +94,7 @@ final class ComputeShapes {
                             image.path("communityGalleryImageId").asText(image.toString()))));
   }
 
-  private static ObjectNode os(ObjectNode properties) {
+  static ObjectNode os(ObjectNode properties) {
     if (!(properties.get("osProfile") instanceof ObjectNode os)
         || os.path("computerName").asText().isEmpty()
         || os.path("adminUsername").asText().isEmpty()) {
@@ -133,7 +133,7 @@ final class ComputeShapes {
     }
   }
 
-  private static void identities(ObjectNode document) {
+  static void identities(ObjectNode document) {
     document
         .at("/identity/userAssignedIdentities")
         .fieldNames()

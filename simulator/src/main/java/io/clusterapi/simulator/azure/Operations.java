@@ -8,6 +8,7 @@ import io.clusterapi.simulator.cloud.ResourceKey;
 import io.clusterapi.simulator.cloud.Scheduler;
 import io.clusterapi.simulator.cloud.World;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -50,8 +51,23 @@ final class Operations {
     return id;
   }
 
+  /** Begins the deletion of the resource and answers the operation's identifier. */
+  String beginDeletion(ArmCall call, Resource resource) {
+    String operation = begin(call, resource.key());
+    call.transaction()
+        .put(
+            resource
+                .with(shown -> NetworkShapes.properties(shown).put("provisioningState", DELETING))
+                .withHidden(inside -> inside.put("operation", operation)));
+    return operation;
+  }
+
+  Instant now() {
+    return world.clock().instant();
+  }
+
   private void later(ResourceKey resource, String operation) {
-    boolean machine = resource.type().equalsIgnoreCase(AzureType.MACHINE.arm());
+    boolean machine = AzureType.boots(resource.type());
     Duration delay = machine ? settings.machineDelay() : settings.networkDelay();
     scheduler.after(delay, () -> finish(resource, operation));
   }
@@ -115,7 +131,7 @@ final class Operations {
                         ((ObjectNode) shown.get("properties"))
                             .put("provisioningState", SUCCEEDED)));
     boolean on = resource.secret("power").equals("on");
-    if (call.id().is(AzureType.MACHINE.arm()) && on) {
+    if (AzureType.boots(call.id().type()) && on) {
       call.transaction().afterCommit(() -> machines.powerOn(done));
     }
   }
@@ -141,6 +157,12 @@ final class Operations {
   private void remove(ArmCall call, Resource resource) {
     if (resource.key().type().equalsIgnoreCase(AzureType.MACHINE.arm())) {
       ComputeShapes.removed(call, resource);
+    }
+    if (resource.key().type().equalsIgnoreCase(AzureType.SCALE_SET.arm())) {
+      call.children(ArmId.parse(resource.text("id")), AzureType.SCALE_SET_MACHINE)
+          .forEach(instance -> remove(call, instance));
+    }
+    if (AzureType.boots(resource.key().type())) {
       call.transaction().afterCommit(() -> machines.destroy(resource));
     }
     if (call.find(ArmId.parse(resource.text("id"))).isPresent()) {
@@ -163,7 +185,7 @@ final class Operations {
       if (!atRest(resource)) {
         later(resource.key(), resource.secret("operation"));
       }
-      if (type.equals(AzureType.MACHINE.arm())) {
+      if (AzureType.boots(type)) {
         if (resource.secret("power").equals("on") && !state(resource).equals("Creating")) {
           machines.powerOn(resource);
         } else {

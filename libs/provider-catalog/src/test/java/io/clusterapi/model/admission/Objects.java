@@ -310,6 +310,16 @@ final class Objects {
               spec: {vmSize: Standard_D2s_v3, sshPublicKey: '', osDisk: {osType: Linux, diskSizeGB: 128}}
               ---
               apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+              kind: AzureMachinePool
+              metadata: {name: mp1, namespace: default}
+              spec: {location: westeurope, template: {vmSize: Standard_D2s_v3, osDisk: {osType: Linux}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+              kind: AzureMachinePoolMachine
+              metadata: {name: mp1-0, namespace: default}
+              spec: {providerID: 'azure:///one'}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
               kind: AzureMachineTemplate
               metadata: {name: mt1, namespace: default}
               spec: {template: {spec: {vmSize: Standard_D2s_v3, sshPublicKey: '', osDisk: {osType: Linux}}}}

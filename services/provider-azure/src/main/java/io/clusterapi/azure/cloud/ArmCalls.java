@@ -90,6 +90,12 @@ public final class ArmCalls {
     return pages(account, path(path, type), new ArrayList<>());
   }
 
+  /** The instances of a scale set, with their power and their failures. */
+  Uni<List<ObjectNode>> instances(Account account, String scaleSet) {
+    String list = path(scaleSet + "/virtualMachines", ArmType.SCALE_SET);
+    return pages(account, list + "&$expand=instanceView", new ArrayList<>());
+  }
+
   /** The virtual machine sizes of a region. */
   Uni<List<ObjectNode>> sizes(Account account, String location) {
     String filter = URLEncoder.encode("location eq '" + location + "'", StandardCharsets.UTF_8);

@@ -29,6 +29,7 @@ public final class AzureDrivers {
     for (ArmType type : ArmType.values()) {
       switch (type) {
         case MACHINE -> all.add(new MachineDriver(calls, bootstrap));
+        case SCALE_SET -> all.add(new ScaleSetDriver(calls, bootstrap));
         case NAT_RULE -> all.add(new SshRuleDriver(calls));
         case PEERING -> all.add(new PeeringDriver(calls, absences));
         case DNS_RECORD -> all.add(new DnsRecordDriver(calls, absences));

@@ -41,24 +41,28 @@ final class MachineDriver extends ArmDriver {
         .read(machine.namespace(), machine.secret())
         .map(
             data -> {
-              if (data.length > MOST_CUSTOM_DATA) {
-                throw AzureFailures.exception(
-                    Category.INVALID,
-                    "",
-                    "The bootstrap data has %d bytes, Azure takes at most %d as custom data"
-                        .formatted(data.length, MOST_CUSTOM_DATA));
-              }
               ObjectNode body = machine.body();
-              ObjectNode os = (ObjectNode) body.path("properties").path("osProfile");
-              os.put("customData", Base64.getEncoder().encodeToString(data));
-              ((ObjectNode) os.path("linuxConfiguration"))
-                  .putObject("ssh")
-                  .putArray("publicKeys")
-                  .addObject()
-                  .put("path", "/home/capi/.ssh/authorized_keys")
-                  .put("keyData", key(machine.sshKey()));
+              addDataAndKey(body.withObject("/properties/osProfile"), data, machine.sshKey());
               return body;
             });
+  }
+
+  /** Completes the osProfile of a virtual machine or a scale set. */
+  static void addDataAndKey(ObjectNode os, byte[] data, String sshKey) {
+    if (data.length > MOST_CUSTOM_DATA) {
+      throw AzureFailures.exception(
+          Category.INVALID,
+          "",
+          "The bootstrap data has %d bytes, Azure takes at most %d as custom data"
+              .formatted(data.length, MOST_CUSTOM_DATA));
+    }
+    os.put("customData", Base64.getEncoder().encodeToString(data));
+    ((ObjectNode) os.path("linuxConfiguration"))
+        .putObject("ssh")
+        .putArray("publicKeys")
+        .addObject()
+        .put("path", "/home/capi/.ssh/authorized_keys")
+        .put("keyData", key(sshKey));
   }
 
   private static String key(String encoded) {

@@ -106,14 +106,14 @@ final class SizeDriver extends LookedUpDriver {
       throw AzureFailures.exception(
           Category.NO_CAPACITY,
           "NotAvailableForSubscription",
-          ("spec.vmSize %s: the subscription may not use it in %s: choose another size or place, or"
+          ("%s: the subscription may not use it in %s: choose another size or place, or"
                   + " ask Azure's support for it")
-              .formatted(wanted.size(), where));
+              .formatted(wanted.describe(), where));
     }
   }
 
   private static RuntimeException refused(Params.Size wanted, String why) {
     return AzureFailures.exception(
-        Category.INVALID, "", "spec.vmSize %s: %s".formatted(wanted.size(), why));
+        Category.INVALID, "", "%s: %s".formatted(wanted.describe(), why));
   }
 }

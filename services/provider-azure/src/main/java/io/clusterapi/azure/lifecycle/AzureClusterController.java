@@ -5,6 +5,7 @@ import io.clusterapi.azure.planning.CloudConfig;
 import io.clusterapi.azure.planning.ClusterParts;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.azure.planning.Place;
+import io.clusterapi.azure.planning.PoolParts;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -12,6 +13,7 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.model.infrastructure.azure.ObjectReference;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
@@ -55,6 +57,11 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
   @Override
   protected Class<? extends HasMetadata> machineType() {
     return AzureMachine.class;
+  }
+
+  @Override
+  protected List<Class<? extends HasMetadata>> poolTypes() {
+    return List.of(AzureMachinePool.class);
   }
 
   @Override
@@ -131,7 +138,7 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
         .desired(configs);
   }
 
-  /** The azure.json for every template that machines of this cluster use. */
+  /** The azure.json for every pool, and every template that machines of this cluster use. */
   private static Map<String, ObjectNode> configs(
       AzureCluster object, Parts parts, ClusterSnapshot snapshot) {
     Optional<AzureClusterIdentity> identity =
@@ -148,6 +155,11 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
       configs.putIfAbsent(
           template.getMetadata().getName(),
           CloudConfig.of(object, identity, template.getSpec().template.spec, parts));
+    }
+    for (AzureMachinePool pool : snapshot.all(AzureMachinePool.class)) {
+      configs.putIfAbsent(
+          pool.getMetadata().getName(),
+          CloudConfig.of(object, identity, PoolParts.asMachine(pool.getSpec()), parts));
     }
     return configs;
   }

@@ -24,6 +24,7 @@ public enum ArmType {
   DNS_RECORD("azure/private-dns-record", "Microsoft.Network/privateDnsZones/A", "2020-06-01"),
   INTERFACE("azure/network-interface", "Microsoft.Network/networkInterfaces", "2024-05-01"),
   AVAILABILITY_SET("azure/availability-set", "Microsoft.Compute/availabilitySets", "2024-07-01"),
+  SCALE_SET("azure/scale-set", "Microsoft.Compute/virtualMachineScaleSets", "2024-07-01"),
   MACHINE("azure/virtual-machine", "Microsoft.Compute/virtualMachines", "2024-07-01");
 
   private final String part;

@@ -30,8 +30,6 @@ public final class CloudConfig {
       Optional<AzureClusterIdentity> identity,
       AzureMachineSpec machine,
       Parts known) {
-    boolean zones =
-        known.part(PartKeys.KEY_ZONES).map(part -> !part.attribute("zones").isEmpty()).orElse(true);
     boolean managed = "UserAssigned".equals(machine.identity);
     Place place = new Place(cluster);
     Optional<SubnetSpec> node = place.subnet(false);
@@ -56,7 +54,8 @@ public final class CloudConfig {
             "location",
             place.location(),
             "vmType",
-            zones ? "vmss" : "standard",
+            // With "standard" the cloud controller would know no instance of a pool.
+            "vmss",
             "vnetName",
             place.networkName(),
             "vnetResourceGroup",

@@ -1,5 +1,6 @@
 package io.clusterapi.azure.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
@@ -44,8 +45,23 @@ public final class Params {
    *
    * @param zone the machine's zone; empty to let Azure choose
    * @param needs the needed capabilities, each with the field that requires it
+   * @param field the user's field with the size; null for that of an AzureMachine
    */
-  public record Size(String location, String size, String zone, Map<Capability, String> needs) {
+  public record Size(
+      String location,
+      String size,
+      String zone,
+      Map<Capability, String> needs,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String field) {
+    public Size(String location, String size, String zone, Map<Capability, String> needs) {
+      this(location, size, zone, needs, null);
+    }
+
+    /** Field and size, for messages. */
+    public String describe() {
+      return (field == null ? "spec.vmSize" : field) + " " + size;
+    }
+
     public Size {
       zone = zone == null ? "" : zone;
       needs = needs == null ? Map.of() : needs;

@@ -2,6 +2,7 @@ package io.clusterapi.azure.lifecycle;
 
 import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.provider.contract.FieldsContract;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,11 +32,20 @@ class AzureFieldsTest extends FieldsContract {
         {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"AzureMachine",
          "metadata":{"name":"demo","namespace":"default"},
          "spec":{"vmSize":"Standard_D2s_v3","sshPublicKey":"","osDisk":{"osType":"Linux"}}}
+        """,
+        """
+        {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"AzureMachinePool",
+         "metadata":{"name":"demo","namespace":"default"},
+         "spec":{"location":"westeurope",
+          "template":{"vmSize":"Standard_D2s_v3","osDisk":{"osType":"Linux"}}}}
         """);
   }
 
   @Override
   protected Optional<String> refusal(HasMetadata object) {
+    if (object instanceof AzureMachinePool) {
+      return Optional.empty();
+    }
     return object instanceof AzureMachine machine
         ? Unsupported.in(machine.getSpec())
         : Unsupported.in(((AzureCluster) object).getSpec()).map(Refusal::message);

@@ -51,8 +51,16 @@ public final class AzureDescriptor implements ProviderDescriptor, ProviderRules 
         new AzureMachineRules(),
         "AzureMachineTemplate",
         new AzureMachineTemplateRules(),
+        "AzureMachinePool",
+        new AzureMachinePoolRules(),
         "AzureClusterIdentity",
         new AzureClusterIdentityRules());
+  }
+
+  /** An AzureMachinePoolMachine only shows an instance, so no Machine names one. */
+  @Override
+  public List<String> machineKinds() {
+    return List.of("AzureMachine");
   }
 
   @Override

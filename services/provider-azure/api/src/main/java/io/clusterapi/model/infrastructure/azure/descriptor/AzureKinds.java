@@ -13,6 +13,8 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import java.util.List;
 
@@ -68,6 +70,32 @@ final class AzureKinds {
               .onlyV1Beta1()
               .status()
               .columns(AGE)
+              .build(),
+          entry(AzureMachinePool.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azuremachinepools")
+              .shortNames("amp")
+              .onlyV1Beta1()
+              .specRequired()
+              .status()
+              .columns(
+                  column("Replicas", "string", ".status.replicas"),
+                  column("Ready", "string", ".status.ready"),
+                  column("State", "string", ".status.provisioningState"),
+                  new Column("VMSS ID", "string", ".spec.providerID", 1),
+                  new Column("VM Size", "string", ".spec.template.vmSize", 1),
+                  AGE)
+              .build(),
+          entry(AzureMachinePoolMachine.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azuremachinepoolmachines")
+              .shortNames("ampm")
+              .onlyV1Beta1()
+              .status()
+              .columns(
+                  column("Version", "string", ".status.version"),
+                  column("Ready", "string", ".status.ready"),
+                  column("State", "string", ".status.provisioningState"),
+                  new Column("VMSS VM ID", "string", ".spec.providerID", 1),
+                  AGE)
               .build(),
           entry(AzureClusterIdentity.class, Groups.INFRASTRUCTURE, OWNER)
               .plural("azureclusteridentities")

@@ -25,6 +25,11 @@ final class AzureMachineSpecRules {
       return;
     }
     Trees.setDefault(spec, "identity", "None");
+    applyHostDefaults(spec);
+  }
+
+  /** The defaults that the template of a pool has too. */
+  static void applyHostDefaults(ObjectNode spec) {
     if (spec.path("osDisk") instanceof ObjectNode disk) {
       Trees.setDefault(disk, "cachingType", "None");
     }
@@ -124,7 +129,7 @@ final class AzureMachineSpecRules {
     }
   }
 
-  private static void identity(JsonNode spec, String path, Problems problems) {
+  static void identity(JsonNode spec, String path, Problems problems) {
     String kind = spec.path("identity").asText();
     boolean named = !spec.path("userAssignedIdentities").isEmpty();
     if (kind.equals("UserAssigned") && !named) {

@@ -1,0 +1,34 @@
+package io.clusterapi.model.infrastructure.azure;
+
+import io.clusterapi.model.Groups;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Categories;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.ShortNames;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+
+/** The scale set of a MachinePool. */
+@Group(Groups.INFRASTRUCTURE)
+@Version(Groups.V1BETA1)
+@Kind("AzureMachinePool")
+@Plural("azuremachinepools")
+@Singular("azuremachinepool")
+@ShortNames("amp")
+@Categories(Groups.CATEGORY)
+public class AzureMachinePool extends CustomResource<AzureMachinePoolSpec, AzureMachinePoolStatus>
+    implements Namespaced {
+  /** Keeps an absent spec absent. A new empty one would be returned to clients as if declared. */
+  @Override
+  protected AzureMachinePoolSpec initSpec() {
+    return null;
+  }
+
+  @Override
+  protected AzureMachinePoolStatus initStatus() {
+    return null;
+  }
+}

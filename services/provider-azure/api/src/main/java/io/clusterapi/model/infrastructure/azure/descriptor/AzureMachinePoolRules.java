@@ -1,0 +1,96 @@
+package io.clusterapi.model.infrastructure.azure.descriptor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.admission.ChangedPaths;
+import io.clusterapi.model.admission.Problems;
+import io.clusterapi.model.admission.Rules;
+import io.clusterapi.model.admission.Trees;
+import java.util.List;
+import java.util.Optional;
+
+/** Upstream's webhook for AzureMachinePool, and the fields that this provider does not support. */
+final class AzureMachinePoolRules implements Rules {
+  private static final String TEMPLATE = "spec.template";
+  private static final String ROLLING = "spec.strategy.rollingUpdate";
+
+  private static final List<String> UNSUPPORTED =
+      List.of(
+          "spec.roleAssignmentName",
+          "spec.systemAssignedIdentityRole",
+          TEMPLATE + ".vmExtensions",
+          TEMPLATE + ".osDisk.managedDisk.securityProfile");
+
+  /** A scale set keeps these for life, so a change would block all others. */
+  private static final List<String> IMMUTABLE =
+      List.of(
+          "spec.platformFaultDomainCount",
+          "spec.zoneBalance",
+          TEMPLATE + ".osDisk.managedDisk",
+          TEMPLATE + ".osDisk.diffDiskSettings",
+          TEMPLATE + ".spotVMOptions",
+          TEMPLATE + ".subnetName",
+          TEMPLATE + ".networkInterfaces");
+
+  @Override
+  public void refuseUnsupported(ObjectNode object, Problems problems) {
+    refuse(object, TEMPLATE + ".osDisk.osType", "Windows", "Linux", problems);
+    refuse(object, "spec.orchestrationMode", "Flexible", "Uniform", problems);
+    refuse(object, "spec.identity", "SystemAssigned", "UserAssigned", problems);
+    refuse(object, ROLLING + ".deletePolicy", "Newest", "Oldest", problems);
+    refuse(object, ROLLING + ".deletePolicy", "Random", "Oldest", problems);
+    UNSUPPORTED.forEach(path -> refuseAny(Trees.at(object, path), path, problems));
+    JsonNode disks = Trees.at(object, TEMPLATE + ".dataDisks");
+    for (int i = 0; disks.isArray() && i < disks.size(); i++) {
+      refuseAny(
+          disks.get(i).at("/managedDisk/securityProfile"),
+          "%s.dataDisks[%d].managedDisk.securityProfile".formatted(TEMPLATE, i),
+          problems);
+    }
+  }
+
+  private static void refuse(
+      ObjectNode object, String path, String value, String instead, Problems problems) {
+    if (Trees.text(object, path).equals(value)) {
+      problems.forbidden(path, value + " is not supported: use " + instead);
+    }
+  }
+
+  private static void refuseAny(JsonNode value, String path, Problems problems) {
+    if (!value.isMissingNode() && !value.isNull()) {
+      problems.forbidden(path, "not supported in a pool; leave it out");
+    }
+  }
+
+  @Override
+  public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
+    if (Trees.at(object, TEMPLATE) instanceof ObjectNode template) {
+      AzureMachineSpecRules.applyHostDefaults(template);
+    }
+  }
+
+  @Override
+  public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    JsonNode spec = object.path("spec");
+    AzureFieldRules.tags(spec.path("additionalTags"), "spec.additionalTags", problems);
+    AzureMachineSpecRules.identity(spec, "spec", problems);
+    AzureMachineSpecRules.check(spec.path("template"), TEMPLATE, problems);
+    boolean noSurge = isZero(object, ROLLING + ".maxSurge", "1", problems);
+    if (isZero(object, ROLLING + ".maxUnavailable", "0", problems) && noSurge) {
+      problems.forbidden(
+          ROLLING, "maxSurge and maxUnavailable cannot both be 0: nothing could ever be replaced");
+    }
+    existing.ifPresent(
+        old -> IMMUTABLE.forEach(path -> ChangedPaths.refuse(object, old, path, problems)));
+  }
+
+  /** Also refuses a limit that is neither a number nor a percentage. */
+  private static boolean isZero(ObjectNode object, String path, String usual, Problems problems) {
+    String limit = Trees.at(object, path).asText(usual);
+    if (!limit.matches("[0-9]{1,4}%?")) {
+      problems.invalid(
+          path, Trees.at(object, path), "must be a number from 0 to 9999, or a percentage: 25%");
+    }
+    return limit.matches("0+%?");
+  }
+}

@@ -1,0 +1,12 @@
+package io.clusterapi.azure;
+
+import io.clusterapi.provider.contract.PoolFaultsContract;
+import org.junit.jupiter.api.Tag;
+
+@Tag("long")
+@Tag("turn-3")
+class AzurePoolFaultsTest extends PoolFaultsContract<AzureFixture> {
+  AzurePoolFaultsTest() {
+    super(new AzureFixture());
+  }
+}
