@@ -43,7 +43,7 @@ rules:
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: [
-    awsmanagedclusters, awsmanagedclustertemplates,
+    awsmanagedclusters, awsmanagedclustertemplates, awsmanagedmachinepools, awsfargateprofiles,
     awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools,
     azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates, azuremachinepools,
     devclusters, devclustertemplates, devmachines, devmachinetemplates, devmachinepools, devmachinepooltemplates,

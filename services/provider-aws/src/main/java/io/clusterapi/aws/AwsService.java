@@ -7,6 +7,8 @@ import io.clusterapi.aws.lifecycle.AwsPoolController;
 import io.clusterapi.aws.lifecycle.EksClusterController;
 import io.clusterapi.aws.lifecycle.EksControlPlaneController;
 import io.clusterapi.aws.lifecycle.EksPublishing;
+import io.clusterapi.aws.lifecycle.FargateProfileController;
+import io.clusterapi.aws.lifecycle.NodeGroupController;
 import io.clusterapi.aws.lifecycle.NodeadmAdoption;
 import io.clusterapi.aws.lifecycle.NodeadmCommands;
 import io.clusterapi.aws.lifecycle.NodeadmController;
@@ -79,13 +81,16 @@ public class AwsService extends ProviderService<AWSCluster, AWSMachine, AWSMachi
 
   @Override
   protected List<InfraPoolController<?, ?>> poolControllers() {
-    return List.of(new AwsPoolController());
+    return List.of(new AwsPoolController(), new NodeGroupController());
   }
 
   @Override
   protected List<Controller<?>> furtherControllers() {
     return List.of(
-        new EksControlPlaneController(), new EksClusterController(), new NodeadmController());
+        new EksControlPlaneController(),
+        new EksClusterController(),
+        new NodeadmController(),
+        new FargateProfileController());
   }
 
   @Override

@@ -23,6 +23,7 @@ import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.service.ProviderService;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.cloud.LedgerEntry;
@@ -64,15 +65,28 @@ class AwsFixture implements PoolFixture {
   public List<PartDriver> drivers(Surroundings around) {
     return AwsDrivers.all(
         new AwsCalls(clients(around.simulator()), around.limiter()),
-        around.bootstrapData(),
+        bootstrapData(around),
         around.blocking(),
         SteadyClock.with(around.clock()));
   }
 
+  BootstrapData bootstrapData(Surroundings around) {
+    return around.bootstrapData();
+  }
+
+  Duration callTimeout() {
+    return Duration.ofSeconds(10);
+  }
+
+  /** The address of all AWS services. */
+  URI address(Simulator simulator) {
+    return simulator.uri();
+  }
+
   AwsClients clients(Simulator simulator) {
-    if (!simulator.uri().equals(endpoint)) {
+    if (!address(simulator).equals(endpoint)) {
       close();
-      endpoint = simulator.uri();
+      endpoint = address(simulator);
       clients =
           new AwsClients(
               new AwsSettings(
@@ -82,7 +96,7 @@ class AwsFixture implements PoolFixture {
                   Optional.empty(),
                   Optional.empty(),
                   Optional.empty(),
-                  Duration.ofSeconds(10)),
+                  callTimeout()),
               this::resolve,
               identities,
               ProxyEnvironment.NONE,

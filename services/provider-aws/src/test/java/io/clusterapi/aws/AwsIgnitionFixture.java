@@ -1,15 +1,13 @@
 package io.clusterapi.aws;
 
-import io.clusterapi.aws.cloud.AwsCalls;
-import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.provider.contract.Surroundings;
-import io.clusterapi.provider.driver.PartDriver;
-import io.clusterapi.provider.limit.SteadyClock;
+import io.clusterapi.provider.secret.BootstrapData;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /** AWS with a bucket, where every machine boots by Ignition. */
 final class AwsIgnitionFixture extends AwsFixture {
@@ -43,15 +41,18 @@ final class AwsIgnitionFixture extends AwsFixture {
   }
 
   @Override
-  public List<PartDriver> drivers(Surroundings around) {
-    return AwsDrivers.all(
-        new AwsCalls(clients(around.simulator()), around.limiter()),
-        (namespace, secret) ->
-            around
-                .bootstrapData()
-                .read(namespace, secret)
-                .map(usual -> data.getBytes(StandardCharsets.UTF_8)),
-        around.blocking(),
-        SteadyClock.with(around.clock()));
+  public Optional<List<HasMetadata>> overFailureDomains() {
+    AWSCluster cluster = withBucket();
+    cluster.getSpec().network = null;
+    return Optional.of(List.of(cluster, template()));
+  }
+
+  @Override
+  BootstrapData bootstrapData(Surroundings around) {
+    return (namespace, secret) ->
+        around
+            .bootstrapData()
+            .read(namespace, secret)
+            .map(usual -> data.getBytes(StandardCharsets.UTF_8));
   }
 }

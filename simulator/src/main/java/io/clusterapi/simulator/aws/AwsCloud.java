@@ -29,6 +29,8 @@ public final class AwsCloud implements SimulatedCloud {
   private final Actions iam = new Actions();
   private final EksClusters clusters;
   private final EksUpdates updates;
+  private final EksNodes nodes;
+  private final EksFargateProfiles profiles;
   private final NatGateways natGateways;
   private final InstanceStates states;
   private final LoadBalancers loadBalancers;
@@ -72,7 +74,12 @@ public final class AwsCloud implements SimulatedCloud {
 
     new LaunchTemplates().addTo(ec2);
     activities = new ScalingActivities(new InstanceLaunch(quotas), states, later);
-    states.onChange(activities::instanceChanged);
+    nodes = new EksNodes(scaling, activities, later);
+    states.onChange(
+        (call, instance) -> {
+          activities.instanceChanged(call, instance);
+          nodes.instanceChanged(call, instance);
+        });
     new ScalingGroups(activities).addTo(scaling);
 
     loadBalancers.addTo(balancing);
@@ -88,13 +95,16 @@ public final class AwsCloud implements SimulatedCloud {
     new SecurityTokens().addTo(tokens);
     new Iam().addTo(iam);
     EksHosting hosting = new EksHosting(world, registry);
-    updates = new EksUpdates(later, settings);
+    updates = new EksUpdates(later, settings, nodes::updated);
     updates.addTo(eks);
     clusters = new EksClusters(quotas, later, settings, addresses, hosting);
     clusters.addTo(eks);
     new EksSettings(updates).addTo(eks);
     new EksAddons(updates).addTo(eks);
     new EksAccessEntries().addTo(eks);
+    new EksNodeGroups(updates, nodes).addTo(eks);
+    profiles = new EksFargateProfiles(later, settings);
+    profiles.addTo(eks);
     api = new AwsApi(world, faults, scheduler, this::actions);
   }
 
@@ -130,6 +140,8 @@ public final class AwsCloud implements SimulatedCloud {
   public void resume() {
     clusters.resume(world);
     updates.resume(world);
+    nodes.resume(world);
+    profiles.resume(world);
     natGateways.resume(world);
     loadBalancers.resume(world);
     states.resume(world);

@@ -10,14 +10,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** The updates of EKS: one at a time for each resource, in force after a delay. */
 final class EksUpdates {
   private final Later later;
   private final AwsSettings settings;
+  private final BiConsumer<Call, Resource> updated;
 
-  EksUpdates(Later later, AwsSettings settings) {
+  /**
+   * @param updated hears of each target after its update
+   */
+  EksUpdates(Later later, AwsSettings settings, BiConsumer<Call, Resource> updated) {
+    this.updated = updated;
     this.later = later;
     this.settings = settings;
   }
@@ -76,7 +82,7 @@ final class EksUpdates {
     return object("update", shown);
   }
 
-  private static void finish(Call call, String id) {
+  private void finish(Call call, String id) {
     call.find(ResourceType.EKS_UPDATE, id)
         .filter(EksUpdates::isOpen)
         .ifPresent(
@@ -85,7 +91,7 @@ final class EksUpdates {
               call.view()
                   .find(call.scope(), update.secret("type"), update.secret("id"))
                   .filter(target -> target.text("status").equals("UPDATING"))
-                  .ifPresent(
+                  .map(
                       target ->
                           call.transaction()
                               .put(
@@ -93,8 +99,8 @@ final class EksUpdates {
                                       shown ->
                                           shown
                                               .put("status", "ACTIVE")
-                                              .setAll(
-                                                  (ObjectNode) update.hidden().get("change")))));
+                                              .setAll((ObjectNode) update.hidden().get("change")))))
+                  .ifPresent(target -> updated.accept(call, target));
             });
   }
 

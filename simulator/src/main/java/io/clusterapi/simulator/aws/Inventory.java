@@ -308,6 +308,7 @@ final class Inventory {
     return List.of(
         "control-plane.cluster-api-provider-aws.sigs.k8s.io",
         "controllers.cluster-api-provider-aws.sigs.k8s.io",
+        "eks-nodegroup.cluster-api-provider-aws.sigs.k8s.io",
         "nodes.cluster-api-provider-aws.sigs.k8s.io");
   }
 }

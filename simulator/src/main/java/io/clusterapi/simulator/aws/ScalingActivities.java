@@ -180,6 +180,10 @@ final class ScalingActivities {
                         hidden
                             .put("group", name)
                             .put(
+                                "templateVersion",
+                                LaunchTemplates.number(
+                                    template, reference.path("Version").asText()))
+                            .put(
                                 "protectedFromScaleIn",
                                 group
                                     .shown()

@@ -215,6 +215,12 @@ final class ScalingGroups {
               instance.shown().at("/placement/availabilityZone"),
               "LifecycleState",
               state,
+              "LaunchTemplate",
+              object(
+                  "LaunchTemplateId",
+                  group.shown().at("/LaunchTemplate/LaunchTemplateId"),
+                  "Version",
+                  instance.secret("templateVersion")),
               "HealthStatus",
               "Healthy",
               "ProtectedFromScaleIn",

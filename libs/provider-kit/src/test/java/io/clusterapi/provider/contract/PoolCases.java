@@ -32,6 +32,11 @@ abstract class PoolCases<F extends PoolFixture> extends OnSimulator<F> {
     pool.untilRunning(2);
     List<String> first = pool.ids();
 
+    if (fixture.cloudReplaces()) {
+      letCloudReplace(run, pool, first);
+      return;
+    }
+
     pool.bootstrap("data-1", "first");
     pool.untilApplied();
     pool.bootstrap("data-2", "first");
@@ -55,6 +60,21 @@ abstract class PoolCases<F extends PoolFixture> extends OnSimulator<F> {
 
     pool.delete();
     assertThat(pool.started()).isEqualTo(4);
+  }
+
+  private static void letCloudReplace(ProviderRun run, PoolRun pool, List<String> first) {
+    pool.bootstrap("data-1", "second");
+    run.until("both are replaced", () -> pool.ids().stream().noneMatch(first::contains));
+    pool.untilRunning(2);
+    assertThat(pool.outdated()).isEmpty();
+    pool.change(request -> request.setCapacity(3));
+    pool.untilRunning(3);
+    pool.release(pool.ids().get(0));
+    pool.untilRunning(3);
+    pool.change(request -> request.setCapacity(2));
+    pool.untilRunning(2);
+    pool.delete();
+    assertThat(pool.started()).isEqualTo(6);
   }
 
   final void each(

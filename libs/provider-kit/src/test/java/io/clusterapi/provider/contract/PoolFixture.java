@@ -22,4 +22,9 @@ public interface PoolFixture extends ProviderFixture {
 
   /** The call that ends a released instance. */
   String releasingCall();
+
+  /** Whether the cloud itself ends surplus and outdated instances. */
+  default boolean cloudReplaces() {
+    return false;
+  }
 }

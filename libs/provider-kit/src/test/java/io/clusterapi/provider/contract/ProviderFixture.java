@@ -6,6 +6,7 @@ import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,4 +136,9 @@ public interface ProviderFixture extends AutoCloseable {
 
   @Override
   void close();
+
+  /** How much real time a run may take to reach a state. */
+  default Duration patience() {
+    return ProviderProcess.PATIENCE;
+  }
 }

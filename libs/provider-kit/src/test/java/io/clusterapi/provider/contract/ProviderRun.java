@@ -251,7 +251,7 @@ public final class ProviderRun {
 
   /** Runs until the condition holds. Fails with the known state if it does not. */
   public void until(String what, BooleanSupplier reached) {
-    Instant end = Instant.now().plus(PATIENCE);
+    Instant end = Instant.now().plus(fixture.patience());
     int most = variant.broken() ? MOST_TICKS_WHEN_BROKEN : MOST_TICKS;
     for (int ticks = 0; !reached.getAsBoolean(); ticks++) {
       if (ticks == most || Instant.now().isAfter(end)) {

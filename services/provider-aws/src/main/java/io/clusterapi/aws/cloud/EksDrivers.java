@@ -32,6 +32,8 @@ public final class EksDrivers {
         new EksNodeRoleDriver(calls, system),
         new EksWorkloadDriver(system),
         new OidcProviderDriver(calls),
+        new NodeGroupDriver(calls),
+        new FargateProfileDriver(calls),
         new NodeadmDriver(secrets));
   }
 }

@@ -4,6 +4,7 @@ import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PoolParams;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
@@ -33,6 +34,8 @@ import software.amazon.awssdk.services.ec2.model.ResourceType;
 final class LaunchTemplateDriver implements PartDriver {
   /** The most versions that one call deletes. */
   private static final int MOST_DELETED = 200;
+
+  private static final String EKS_ROOT_DEVICE = "/dev/xvda";
 
   private final AwsCalls calls;
   private final BootstrapData bootstrap;
@@ -124,7 +127,10 @@ final class LaunchTemplateDriver implements PartDriver {
                   .map(number -> Uni.createFrom().item(number))
                   .orElseGet(
                       () ->
-                          deleteOld(attempt.account(), id, versions)
+                          deleteOld(
+                                  attempt.account(),
+                                  id,
+                                  wanted.pinned() == null ? versions : List.of())
                               .flatMap(done -> addVersion(attempt, id, wanted)));
             })
         .map(
@@ -140,7 +146,7 @@ final class LaunchTemplateDriver implements PartDriver {
 
   /**
    * Each join token is a version. AWS does not delete the default version, and the latest is in
-   * use.
+   * use. A failure must not hold back the new token: the next update deletes them.
    */
   private Uni<Void> deleteOld(Account account, String id, List<LaunchTemplateVersion> versions) {
     List<String> old =
@@ -159,7 +165,9 @@ final class LaunchTemplateDriver implements PartDriver {
                 AwsCalls.WRITE,
                 "DeleteLaunchTemplateVersions of " + id,
                 ec2 -> ec2.deleteLaunchTemplateVersions(r -> r.launchTemplateId(id).versions(old)))
-            .replaceWithVoid();
+            .replaceWithVoid()
+            .onFailure(CloudException.class)
+            .recoverWithNull();
   }
 
   private Uni<Long> addVersion(PartTry attempt, String id, PoolParams.LaunchTemplate wanted) {
@@ -184,10 +192,11 @@ final class LaunchTemplateDriver implements PartDriver {
   }
 
   private Uni<RequestLaunchTemplateData> data(PartTry attempt, PoolParams.LaunchTemplate wanted) {
-    String image = attempt.input(wanted.settings().image());
+    String image =
+        wanted.settings().image() == null ? null : attempt.input(wanted.settings().image());
     Uni<String> rootDevice =
-        wanted.settings().rootDisk() == null
-            ? Uni.createFrom().item("")
+        wanted.settings().rootDisk() == null || image == null
+            ? Uni.createFrom().item(EKS_ROOT_DEVICE)
             : rootDevices.of(attempt.account(), image);
     return rootDevice.flatMap(
         device ->

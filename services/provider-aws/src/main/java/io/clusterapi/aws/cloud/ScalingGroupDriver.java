@@ -75,7 +75,7 @@ final class ScalingGroupDriver implements PartDriver {
                     .findFirst());
   }
 
-  private Uni<List<AutoScalingGroup>> describe(Account account, List<String> names) {
+  Uni<List<AutoScalingGroup>> describe(Account account, List<String> names) {
     return calls
         .autoScaling(
             account,
@@ -137,7 +137,7 @@ final class ScalingGroupDriver implements PartDriver {
                 update(attempt, wanted)
                     .flatMap(done -> suspendRebalancing(account, group))
                     .flatMap(done -> tag(account, group, wanted))
-                    .flatMap(done -> terminate(account, released(group, wanted))))
+                    .flatMap(done -> terminate(account, released(group, wanted.released()))))
         .replaceWith(PartOutcome.pending(name, Map.of()));
   }
 
@@ -194,8 +194,8 @@ final class ScalingGroupDriver implements PartDriver {
   }
 
   /** Only members of this group: a user can write any providerID into a Machine. */
-  private static List<String> released(AutoScalingGroup group, PoolParams.ScalingGroup wanted) {
-    Set<String> released = Set.copyOf(wanted.released());
+  static List<String> released(AutoScalingGroup group, List<String> providerIds) {
+    Set<String> released = Set.copyOf(providerIds);
     return group.instances().stream()
         .filter(
             member ->
@@ -206,7 +206,7 @@ final class ScalingGroupDriver implements PartDriver {
         .toList();
   }
 
-  private Uni<Void> terminate(Account account, List<String> ids) {
+  Uni<Void> terminate(Account account, List<String> ids) {
     return Multi.createFrom()
         .iterable(ids)
         .onItem()
@@ -296,7 +296,7 @@ final class ScalingGroupDriver implements PartDriver {
         || group.maxSize() != wanted.maxSize()
         || (!wanted.autoscaled() && group.desiredCapacity() != wanted.capacity())
         || !Boolean.TRUE.equals(group.newInstancesProtectedFromScaleIn())
-        || !released(group, wanted).isEmpty();
+        || !released(group, wanted.released()).isEmpty();
   }
 
   private static LaunchTemplateSpecification template(PartTry attempt) {

@@ -8,6 +8,7 @@ import io.clusterapi.events.Address;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.core.V1Beta1Condition;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
@@ -148,7 +149,7 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
   /**
    * @param current the revisions that are up to date; empty without a launch template
    */
-  private static PoolInstance instance(PoolParams.Member member, Set<String> current) {
+  static PoolInstance instance(PoolParams.Member member, Set<String> current) {
     return PoolInstance.newBuilder()
         .setProviderId(AwsNames.providerId(member.zone(), member.id()))
         .setVersion(member.version())
@@ -198,16 +199,22 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
               status.replicas = state.members().size();
               status.instances = state.members().stream().map(AwsPoolController::status).toList();
             });
-    V1Beta1Conditions conditions = new V1Beta1Conditions(status.conditions, now);
+    status.conditions = conditions(status.conditions, GROUP_READY, obstacle, now);
+  }
+
+  /** Shows the obstacle in the condition of this type, and in Ready. */
+  static List<V1Beta1Condition> conditions(
+      List<V1Beta1Condition> before, String type, Optional<Obstacle> obstacle, Instant now) {
+    V1Beta1Conditions conditions = new V1Beta1Conditions(before, now);
     obstacle.ifPresentOrElse(
         found ->
             conditions.isFalse(
-                GROUP_READY,
+                type,
                 found.failure() ? Severity.Warning : Severity.Info,
                 found.reason(),
                 found.message()),
-        () -> conditions.isTrue(GROUP_READY));
-    status.conditions = conditions.summarize(List.of(GROUP_READY)).list();
+        () -> conditions.isTrue(type));
+    return conditions.summarize(List.of(type)).list();
   }
 
   private static AWSMachinePoolStatus.InstanceStatus status(PoolParams.Member member) {

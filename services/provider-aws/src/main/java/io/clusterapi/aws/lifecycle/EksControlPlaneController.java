@@ -6,9 +6,11 @@ import io.clusterapi.aws.planning.EksParts;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.infrastructure.aws.AWSFargateProfile;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
@@ -49,7 +51,7 @@ public final class EksControlPlaneController
 
   @Override
   protected List<Class<? extends HasMetadata>> poolTypes() {
-    return List.of(AWSMachinePool.class);
+    return List.of(AWSMachinePool.class, AWSManagedMachinePool.class, AWSFargateProfile.class);
   }
 
   @Override

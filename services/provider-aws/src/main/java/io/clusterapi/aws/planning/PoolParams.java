@@ -23,6 +23,7 @@ public final class PoolParams {
    * @param revision a hash of the settings and of the bootstrap data without its token
    * @param secret has the bootstrap data; empty for none
    * @param instanceTags tags of instances and their volumes
+   * @param pinned whether a node group names a version, so that old ones must stay; null for no
    */
   public record LaunchTemplate(
       String name,
@@ -30,13 +31,14 @@ public final class PoolParams {
       Settings settings,
       String secret,
       Map<String, String> tags,
-      Map<String, String> instanceTags) {}
+      Map<String, String> instanceTags,
+      Boolean pinned) {}
 
   /**
    * A change of these settings replaces the instances. So a new component must be null unless the
    * user sets it.
    *
-   * @param image key of the image's part
+   * @param image key of the image's part; null if EKS chooses the image
    * @param primaryIpv6 whether instances get an IPv6 address that never changes; null for no
    */
   public record Settings(

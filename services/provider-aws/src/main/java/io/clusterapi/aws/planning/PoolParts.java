@@ -58,7 +58,9 @@ public final class PoolParts {
         List.of(
             image,
             PartSpec.of(
-                    PartKinds.KEY_LAUNCH_TEMPLATE, PartKinds.LAUNCH_TEMPLATE, template(image.key()))
+                    PartKinds.KEY_LAUNCH_TEMPLATE,
+                    PartKinds.LAUNCH_TEMPLATE,
+                    template(image.key(), null))
                 .after(image.key())
                 .watched(),
             PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group())
@@ -84,7 +86,24 @@ public final class PoolParts {
         .lookedUp();
   }
 
-  private PoolParams.LaunchTemplate template(String image) {
+  /**
+   * The launch template of a node group, after the part of its image.
+   *
+   * @param ownImage false if EKS chooses the image
+   */
+  List<PartSpec> ofNodeGroup(boolean ownImage) {
+    String image = ownImage ? image().key() : null;
+    PartSpec template =
+        PartSpec.of(PartKinds.KEY_LAUNCH_TEMPLATE, PartKinds.LAUNCH_TEMPLATE, template(image, true))
+            .watched();
+    return ownImage ? List.of(image(), template.after(image)) : List.of(template);
+  }
+
+  Map<String, String> tagsOf(String part) {
+    return tags.of(part, ROLE, name, tags.kubernetesCluster());
+  }
+
+  private PoolParams.LaunchTemplate template(String image, Boolean pinned) {
     AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
     List<String> groups =
         Stream.of(
@@ -128,7 +147,8 @@ public final class PoolParts {
         settings,
         launch.getDataSecretName(),
         tags.of(PartKinds.KEY_LAUNCH_TEMPLATE, ROLE, name),
-        instanceTags);
+        instanceTags,
+        pinned);
   }
 
   /**
@@ -149,7 +169,7 @@ public final class PoolParts {
         seconds(spec.defaultCoolDown),
         seconds(spec.defaultInstanceWarmup),
         request.getReleased(),
-        tags.of(PartKinds.KEY_SCALING_GROUP, ROLE, name, tags.kubernetesCluster()));
+        tagsOf(PartKinds.KEY_SCALING_GROUP));
   }
 
   public static int minSize(AWSMachinePoolSpec spec) {
@@ -193,7 +213,7 @@ public final class PoolParts {
     return declaresZones() ? spec.availabilityZones : request.getFailureDomains();
   }
 
-  private List<String> subnets() {
+  List<String> subnets() {
     List<String> ids =
         !ids(spec.subnets).isEmpty()
             ? ids(spec.subnets)

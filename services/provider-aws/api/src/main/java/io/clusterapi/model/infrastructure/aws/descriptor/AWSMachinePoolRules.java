@@ -40,14 +40,17 @@ final class AWSMachinePoolRules implements Rules {
           "spec.capacityRebalance",
           "not supported, because AWS would end instances without a drain; leave it out");
     }
-    for (String path : List.of("spec.subnets", TEMPLATE + ".additionalSecurityGroups")) {
-      JsonNode references = Trees.at(object, path);
-      for (int i = 0; references.isArray() && i < references.size(); i++) {
-        if (references.get(i).path("id").asText("").isEmpty()
-            || !references.get(i).path("filters").isEmpty()) {
-          problems.forbidden(
-              path + "[" + i + "]", "filters are not supported in a pool; set only id");
-        }
+    refuseFilters(object, "spec.subnets", problems);
+    refuseFilters(object, TEMPLATE + ".additionalSecurityGroups", problems);
+  }
+
+  static void refuseFilters(ObjectNode object, String path, Problems problems) {
+    JsonNode references = Trees.at(object, path);
+    for (int i = 0; references.isArray() && i < references.size(); i++) {
+      if (references.get(i).path("id").asText("").isEmpty()
+          || !references.get(i).path("filters").isEmpty()) {
+        problems.forbidden(
+            path + "[" + i + "]", "filters are not supported in a pool; set only id");
       }
     }
   }

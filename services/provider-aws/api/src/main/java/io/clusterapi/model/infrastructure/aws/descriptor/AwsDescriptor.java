@@ -50,6 +50,8 @@ public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, P
         Map.entry("AWSMachine", new AWSMachineRules()),
         Map.entry("AWSMachineTemplate", new AWSMachineTemplateRules()),
         Map.entry("AWSMachinePool", new AWSMachinePoolRules()),
+        Map.entry("AWSManagedMachinePool", new AWSManagedMachinePoolRules()),
+        Map.entry("AWSFargateProfile", new AWSFargateProfileRules()),
         Map.entry("AWSClusterControllerIdentity", new AWSClusterControllerIdentityRules()),
         Map.entry("AWSClusterRoleIdentity", new AWSClusterRoleIdentityRules()),
         Map.entry("AWSClusterStaticIdentity", new AWSClusterStaticIdentityRules()),

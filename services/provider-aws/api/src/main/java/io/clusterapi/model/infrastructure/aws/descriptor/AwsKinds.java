@@ -13,6 +13,7 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterTemplate;
+import io.clusterapi.model.infrastructure.aws.AWSFargateProfile;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
@@ -20,6 +21,7 @@ import io.clusterapi.model.infrastructure.aws.AWSManagedCluster;
 import io.clusterapi.model.infrastructure.aws.AWSManagedClusterTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneTemplate;
+import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
 import java.util.List;
@@ -112,6 +114,24 @@ final class AwsKinds {
               .plural("awsmanagedclustertemplates")
               .shortNames("awsmct")
               .onlyV1Beta2()
+              .build(),
+          entry(AWSManagedMachinePool.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsmanagedmachinepools")
+              .shortNames("awsmmp")
+              .onlyV1Beta2()
+              .status()
+              .columns(
+                  column("Ready", "string", ".status.ready"),
+                  column("Replicas", "integer", ".status.replicas"))
+              .build(),
+          entry(AWSFargateProfile.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsfargateprofiles")
+              .shortNames("awsfp")
+              .onlyV1Beta2()
+              .status()
+              .columns(
+                  column("Ready", "string", ".status.ready"),
+                  column("ProfileName", "string", ".spec.profileName"))
               .build(),
           entry(NodeadmConfig.class, Groups.BOOTSTRAP, OWNER)
               .plural("nodeadmconfigs")

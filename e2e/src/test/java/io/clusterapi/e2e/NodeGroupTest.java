@@ -1,0 +1,145 @@
+package io.clusterapi.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.local.cluster.ClusterProgress;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * An EKS cluster with IPv6, a node group and a Fargate profile moves through an archive, and goes
+ * on.
+ */
+@OnTheStack
+@Tag("long")
+class NodeGroupTest {
+  private static final String NAME = "groups";
+  private static final String MANIFEST =
+      """
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: groups, namespace: groups}
+      spec:
+        infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSManagedCluster, name: groups}
+        controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: AWSManagedControlPlane, name: groups}
+      ---
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+      kind: AWSManagedCluster
+      metadata: {name: groups, namespace: groups}
+      spec: {}
+      ---
+      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: AWSManagedControlPlane
+      metadata: {name: groups, namespace: groups}
+      spec:
+        region: eu-central-1
+        version: v1.35.3
+        network: {vpc: {availabilityZoneUsageLimit: 2, ipv6: {}}}
+        addons: [{name: vpc-cni, version: v1.19.2-eksbuild.1}]
+      ---
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachinePool
+      metadata: {name: groups, namespace: groups}
+      spec:
+        clusterName: groups
+        replicas: 2
+        template:
+          spec:
+            clusterName: groups
+            version: v1.35.3
+            bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: NodeadmConfig, name: groups}}
+            infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSManagedMachinePool, name: groups}
+      ---
+      apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+      kind: NodeadmConfig
+      metadata: {name: groups, namespace: groups}
+      spec: {}
+      ---
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+      kind: AWSManagedMachinePool
+      metadata: {name: groups, namespace: groups}
+      spec: {awsLaunchTemplate: {instanceType: m5.large, sshKeyName: ""}}
+      ---
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+      kind: AWSFargateProfile
+      metadata: {name: groups, namespace: groups}
+      spec: {clusterName: groups, selectors: [{namespace: jobs}]}
+      """;
+
+  private final Stack stack;
+  private final TestCluster cluster;
+
+  @TempDir private Path folder;
+
+  NodeGroupTest(Stack stack) {
+    this.stack = stack;
+    this.cluster = new TestCluster(stack, NAME, NAME);
+  }
+
+  @Test
+  void itMovesUnchangedThenShrinksAndLeavesNothing() throws InterruptedException {
+    Bundle bundle = Bundle.read(MANIFEST, variable -> Optional.empty());
+    bundle.apply(stack.api(), line -> {});
+    try {
+      awaitWorkers(2);
+      cluster.await(
+          "a ready profile",
+          () -> profile().filter(found -> found.at("/status/ready").asBoolean()).isPresent());
+      var before = stack.ledger().live(NAME);
+      assertThat(before.toString())
+          .contains("eks-node-group", "eks-fargate-profile", "egress-only-internet-gateway");
+
+      move("--to-directory=" + folder.resolve("archive"), "--remove-from-source");
+      assertThat(profile()).isEmpty();
+      move("--from-directory=" + folder.resolve("archive"));
+      awaitWorkers(2);
+      assertThat(stack.ledger().live(NAME)).isEqualTo(before);
+
+      cluster.scale(TestCluster.CORE, "MachinePool", NAME, 1);
+      awaitWorkers(1);
+    } finally {
+      cluster.delete();
+      cluster.awaitGone();
+    }
+    assertThat(profile()).isEmpty();
+    assertThat(stack.ledger().live(NAME)).isEmpty();
+  }
+
+  private Optional<ObjectNode> profile() {
+    return stack.api().get(TestCluster.AWS, "AWSFargateProfile", NAME, NAME);
+  }
+
+  private void awaitWorkers(int count) throws InterruptedException {
+    cluster.await(
+        count + " ready workers",
+        () ->
+            cluster.machines().size() == count
+                && cluster
+                    .cluster()
+                    .map(ClusterProgress::of)
+                    .filter(progress -> progress.available() && progress.workers() == count)
+                    .isPresent());
+  }
+
+  private void move(String... options) {
+    var printed =
+        new ClassCluster(stack, cluster)
+            .clusterctl(
+                Map.of("CLUSTERCTL_PASSPHRASE", "a passphrase for the test"),
+                "",
+                Stream.concat(Stream.of("move", "-n", NAME), Stream.of(options))
+                    .toArray(String[]::new));
+    assertThat(printed.code()).as(printed.err()).isZero();
+  }
+}

@@ -1,0 +1,35 @@
+package io.clusterapi.model.infrastructure.aws;
+
+import io.clusterapi.model.Groups;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Categories;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.ShortNames;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+
+/** The EKS node group of a MachinePool. */
+@Group(Groups.INFRASTRUCTURE)
+@Version(Groups.V1BETA2)
+@Kind("AWSManagedMachinePool")
+@Plural("awsmanagedmachinepools")
+@Singular("awsmanagedmachinepool")
+@ShortNames("awsmmp")
+@Categories(Groups.CATEGORY)
+public class AWSManagedMachinePool
+    extends CustomResource<AWSManagedMachinePoolSpec, AWSManagedMachinePoolStatus>
+    implements Namespaced {
+  /** Keeps an absent spec absent. A new empty one would be returned to clients as if declared. */
+  @Override
+  protected AWSManagedMachinePoolSpec initSpec() {
+    return null;
+  }
+
+  @Override
+  protected AWSManagedMachinePoolStatus initStatus() {
+    return null;
+  }
+}

@@ -1,0 +1,197 @@
+package io.clusterapi.aws.planning;
+
+import io.clusterapi.aws.planning.NodeGroupParams.Release;
+import io.clusterapi.events.PoolInstancesDesired;
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
+import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
+import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolSpec;
+import io.clusterapi.model.infrastructure.aws.EksVersion;
+import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
+import io.clusterapi.provider.part.DesiredParts;
+import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.Parts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The parts of an AWSManagedMachinePool: role, node group, and on request a launch template. */
+public final class NodeGroupParts {
+  private static final String DEFAULT_ROLE = "eks-nodegroup.cluster-api-provider-aws.sigs.k8s.io";
+  private static final String KEY_ROLE = "role";
+
+  private final AWSManagedMachinePoolSpec spec;
+  private final EksNetwork cluster;
+  private final Parts clusterParts;
+  private final PoolInstancesDesired request;
+
+  /** Subnets, tags and launch template are those of an AWSMachinePool with the same fields. */
+  private final PoolParts common;
+
+  /**
+   * @param context its cluster is an {@link EksNetwork}
+   */
+  public NodeGroupParts(AWSManagedMachinePool pool, PoolContext<AWSCluster> context) {
+    this.spec = pool.getSpec();
+    this.cluster = (EksNetwork) context.cluster();
+    this.clusterParts = context.clusterParts();
+    this.request = context.request();
+    AWSMachinePool same = new AWSMachinePool();
+    same.setMetadata(pool.getMetadata());
+    same.setSpec(new AWSMachinePoolSpec());
+    same.getSpec().availabilityZones = spec.availabilityZones;
+    same.getSpec().availabilityZoneSubnetType = spec.availabilityZoneSubnetType;
+    same.getSpec().additionalTags = spec.additionalTags;
+    same.getSpec().awsLaunchTemplate = spec.awsLaunchTemplate;
+    this.common = new PoolParts(same, context);
+  }
+
+  /** Why the node group cannot be created; empty if it can. */
+  public Optional<String> obstacle() {
+    if (spec.remoteAccess != null && sshKey().isEmpty()) {
+      return Optional.of(
+          "spec.remoteAccess.sshKeyName: wanted the name of an SSH key here or in the control plane, found none");
+    }
+    return hasSubnets() ? Optional.empty() : common.unknownZone();
+  }
+
+  public DesiredParts desired(Parts known) {
+    List<PartSpec> specs = new ArrayList<>();
+    String role = spec.roleName == null || spec.roleName.isEmpty() ? DEFAULT_ROLE : spec.roleName;
+    specs.add(PartSpec.of(KEY_ROLE, EksKinds.ROLE, new EksParams.Role(role)).lookedUp());
+    Optional<Release> release = Optional.of(release(null, null));
+    if (spec.awsLaunchTemplate != null) {
+      specs.addAll(common.ofNodeGroup(hasOwnImage()));
+      String wanted = specs.get(specs.size() - 1).parameters();
+      // Until the template has its new version, the release stays. So two changes roll once.
+      release =
+          known
+              .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
+              .filter(
+                  part ->
+                      part.operation() == null
+                          && part.failures() == 0
+                          && part.parameters().equals(wanted))
+              .map(part -> release(part.id(), part.attribute(PoolParams.VERSION)))
+              .or(() -> applied(known).map(NodeGroupParams::release));
+    }
+    if (release.isEmpty()) {
+      return DesiredParts.soFar(specs);
+    }
+    // The zones of the MachinePool may change, and those of the node group cannot.
+    NodeGroupParams.Fixed fixed =
+        known
+            .id(NodeGroupParams.KEY)
+            .flatMap(id -> applied(known))
+            .map(NodeGroupParams::fixed)
+            .orElseGet(this::fixed);
+    PartSpec group =
+        PartSpec.of(
+                NodeGroupParams.KEY,
+                NodeGroupParams.KIND,
+                new NodeGroupParams(
+                    cluster.eksName(),
+                    spec.eksNodegroupName,
+                    KEY_ROLE,
+                    fixed,
+                    config(),
+                    release.get(),
+                    request.getReleased(),
+                    common.tagsOf(NodeGroupParams.KEY)))
+            .after(KEY_ROLE)
+            .watched();
+    specs.add(
+        spec.awsLaunchTemplate == null ? group : group.dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE));
+    return DesiredParts.all(specs);
+  }
+
+  private static Optional<NodeGroupParams> applied(Parts known) {
+    return known
+        .part(NodeGroupParams.KEY)
+        .flatMap(part -> PoolParams.read(part.parameters(), NodeGroupParams.class));
+  }
+
+  private boolean hasSubnets() {
+    return spec.subnetIDs != null && !spec.subnetIDs.isEmpty();
+  }
+
+  private boolean hasOwnImage() {
+    AWSMachineSpec.AMIReference ami =
+        spec.awsLaunchTemplate == null ? null : spec.awsLaunchTemplate.ami;
+    return ami != null && ami.id != null && !ami.id.isEmpty();
+  }
+
+  /** EKS takes no version for an image of the user. */
+  private Release release(String template, String templateVersion) {
+    String version =
+        EksVersion.parse(request.getLaunch().getVersion())
+            .filter(any -> !hasOwnImage())
+            .map(EksVersion::toString)
+            .orElse(null);
+    return new Release(version, spec.amiVersion, template, templateVersion);
+  }
+
+  private NodeGroupParams.Fixed fixed() {
+    return new NodeGroupParams.Fixed(
+        hasSubnets() ? spec.subnetIDs : common.subnets(),
+        hasOwnImage() ? null : spec.amiType,
+        spec.instanceType == null || spec.instanceType.isEmpty() ? null : spec.instanceType,
+        spec.diskSize,
+        "spot".equals(spec.capacityType),
+        spec.remoteAccess == null ? null : ssh());
+  }
+
+  private String sshKey() {
+    return Stream.of(spec.remoteAccess.sshKeyName, cluster.getSpec().sshKeyName)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse("");
+  }
+
+  private NodeGroupParams.Ssh ssh() {
+    List<String> sources = new ArrayList<>();
+    if (!Boolean.TRUE.equals(spec.remoteAccess.isPublic)) {
+      sources.addAll(Objects.requireNonNullElse(spec.remoteAccess.sourceSecurityGroups, List.of()));
+      sources.addAll(EksParts.nodeGroups(clusterParts));
+      clusterParts.id(PartKinds.group(SecurityRules.BASTION)).ifPresent(sources::add);
+    }
+    return new NodeGroupParams.Ssh(sshKey(), sources);
+  }
+
+  /** A first batch or a deletion may leave the declared limits. */
+  private NodeGroupParams.Config config() {
+    AWSManagedMachinePoolSpec.Scaling scaling =
+        Objects.requireNonNullElseGet(spec.scaling, AWSManagedMachinePoolSpec.Scaling::new);
+    int capacity = request.getCapacity();
+    int min = Objects.requireNonNullElse(scaling.minSize, 0);
+    int max = Objects.requireNonNullElse(scaling.maxSize, Math.max(1, Math.max(min, capacity)));
+    boolean autoscaled = request.getAutoscaled();
+    Integer percent = spec.updateConfig == null ? null : spec.updateConfig.maxUnavailablePercentage;
+    Integer number = spec.updateConfig == null ? null : spec.updateConfig.maxUnavailable;
+    return new NodeGroupParams.Config(
+        autoscaled ? min : Math.min(min, capacity),
+        autoscaled ? max : Math.max(max, capacity),
+        autoscaled ? Math.max(min, Math.min(max, capacity)) : capacity,
+        autoscaled,
+        new TreeMap<>(Objects.requireNonNullElse(spec.labels, Map.of())),
+        Stream.ofNullable(spec.taints)
+            .flatMap(List::stream)
+            .map(
+                taint ->
+                    new NodeGroupParams.Taint(
+                        taint.key,
+                        taint.value,
+                        taint.effect.toUpperCase(Locale.ROOT).replace('-', '_')))
+            .toList(),
+        percent == null ? Objects.requireNonNullElse(number, 1) : null,
+        percent,
+        spec.nodeRepairConfig != null && Boolean.TRUE.equals(spec.nodeRepairConfig.enabled));
+  }
+}

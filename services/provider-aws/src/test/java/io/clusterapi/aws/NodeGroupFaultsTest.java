@@ -1,0 +1,11 @@
+package io.clusterapi.aws;
+
+import io.clusterapi.provider.contract.PoolFaultsContract;
+import org.junit.jupiter.api.Tag;
+
+@Tag("long")
+class NodeGroupFaultsTest extends PoolFaultsContract<NodeGroupFixture> {
+  NodeGroupFaultsTest() {
+    super(new NodeGroupFixture());
+  }
+}
