@@ -7,9 +7,12 @@ import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.provider.contract.PoolContract;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.part.Parts;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class DockerPoolTest extends PoolContract<DockerFixture> {
   DockerPoolTest() {
     super(new DockerFixture());
@@ -24,6 +27,11 @@ class DockerPoolTest extends PoolContract<DockerFixture> {
     String id = pool.ids().get(0);
     String name = id.substring("docker:////".length());
     run.until("the Node has its providerID", () -> id.equals(fixture.nodes().get(name)));
+    pool.untilApplied();
+    Parts booted = pool.parts();
+    pool.bootstrap("data-1", "first");
+    pool.untilApplied();
+    assertThat(pool.parts()).as("the parts after a new join token").isEqualTo(booted);
 
     fixture.call(run, engine -> engine.signalContainer(name, "SIGKILL"));
     pool.untilSaid("Container " + name + " is exited");

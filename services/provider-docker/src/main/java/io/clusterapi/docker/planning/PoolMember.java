@@ -37,14 +37,14 @@ public record PoolMember(int number, Params.Container container, Parts parts) {
     Params.Container container =
         parts
             .part(PartKinds.key(PartKinds.CONTAINER, number))
-            .flatMap(PoolMember::read)
+            .flatMap(part -> read(part, Params.Container.class))
             .orElse(new Params.Container("", "", "", "", false, "", List.of(), ""));
     return new PoolMember(number, container, parts);
   }
 
-  private static Optional<Params.Container> read(PartState part) {
+  private static <T> Optional<T> read(PartState part, Class<T> type) {
     try {
-      return Optional.of(Mapper.json().readValue(part.parameters(), Params.Container.class));
+      return Optional.of(Mapper.json().readValue(part.parameters(), type));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
@@ -52,6 +52,14 @@ public record PoolMember(int number, Params.Container container, Parts parts) {
 
   public String providerId() {
     return DockerNames.providerId(container.name());
+  }
+
+  /** The Secret that it has booted with; empty before its start. */
+  Optional<String> dataSecret() {
+    return part(PartKinds.BOOT)
+        .filter(boot -> boot.id() != null)
+        .flatMap(boot -> read(boot, Params.Boot.class))
+        .map(Params.Boot::secret);
   }
 
   /** Whether its container exists. */

@@ -54,23 +54,26 @@ public final class PoolParts {
         .limit(Math.max(0, request.getCapacity() - kept.size()))
         .forEach(kept::add);
     List<PartSpec> parts = new ArrayList<>();
-    kept.forEach(
-        member -> parts.addAll(parts(member.number(), member.container(), member.isListed())));
+    String secret = request.getLaunch().getDataSecretName();
+    for (PoolMember member : kept) {
+      String own = member.dataSecret().orElse(secret);
+      parts.addAll(parts(member.number(), member.container(), own, member.isListed()));
+    }
     if (mayStart && network.isPresent()) {
       int number = all.isEmpty() ? 0 : all.get(all.size() - 1).number() + 1;
       for (int count = kept.size(); count < request.getCapacity(); count++, number++) {
-        parts.addAll(parts(number, container(number, network.get()), false));
+        parts.addAll(parts(number, container(number, network.get()), secret, false));
       }
     }
     return DesiredParts.all(parts);
   }
 
-  private List<PartSpec> parts(int number, Params.Container wanted, boolean made) {
+  private List<PartSpec> parts(int number, Params.Container wanted, String secret, boolean made) {
     String volume = PartKinds.key(PartKinds.VOLUME, number);
     String container = PartKinds.key(PartKinds.CONTAINER, number);
     String boot = PartKinds.key(PartKinds.BOOT, number);
     PartSpec host = PartSpec.of(container, PartKinds.CONTAINER, wanted).dependsOn(volume).watched();
-    Params.Boot data = new Params.Boot(request.getLaunch().getDataSecretName(), wanted.hostname());
+    Params.Boot data = new Params.Boot(secret, wanted.hostname());
     Params.Node node = new Params.Node(wanted.hostname(), DockerNames.providerId(wanted.name()));
     return List.of(
         PartSpec.of(volume, PartKinds.VOLUME, new Params.Named(wanted.name())),
