@@ -12,6 +12,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.planning.MachineChange;
+import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.CurrentTopology;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,6 +47,18 @@ final class MachineEffects {
   void expect(ObjectNode object) {
     if (MACHINE_OWNERS.contains(kindOf(object))) {
       changed.put(keyOf(object), object);
+    }
+  }
+
+  /** Only the provider knows which of a pool's settings outdate its instances. */
+  void warnOfPoolRollout(TopologyChange change, ObjectNode object) {
+    JsonNode pool = findController(object);
+    if (kindOf(pool).equals("MachinePool")
+        && !kindOf(object).equals("Machine")
+        && change.fields().stream().anyMatch(field -> field.path().startsWith("spec"))) {
+      plan.markIncomplete(
+          "The change of %s %s may replace all Machines of MachinePool %s."
+              .formatted(kindOf(object), nameOf(object), nameOf(pool)));
     }
   }
 

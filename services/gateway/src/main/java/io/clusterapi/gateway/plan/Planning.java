@@ -109,6 +109,7 @@ final class Planning {
     if (!change.fields().isEmpty()) {
       plan.add(change, REQUESTED);
       machines.expect(after);
+      machines.warnOfPoolRollout(change, after);
       runIfReadable(() -> warnOfPinnedImage(before, after));
     }
   }
@@ -236,6 +237,7 @@ final class Planning {
         change.among(planned.before()).ifPresent(machines::expectDeletion);
       } else {
         change.among(after).ifPresent(machines::expect);
+        change.among(after).ifPresent(object -> machines.warnOfPoolRollout(change, object));
       }
     }
   }

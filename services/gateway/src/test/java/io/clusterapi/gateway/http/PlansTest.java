@@ -130,6 +130,25 @@ class PlansTest {
   }
 
   @Test
+  void aChangedConfigOfAPoolWarnsOfItsRollout() throws IOException {
+    store(
+        """
+        {"apiVersion":"bootstrap.cluster.x-k8s.io/v1beta2","kind":"KubeadmConfig","metadata":{"name":"mp",
+          "ownerReferences":[{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachinePool","name":"mp","uid":"2","controller":true}]},
+         "spec":{"preKubeadmCommands":["a"]}}
+        """);
+    String change =
+        patch("KubeadmConfig", "mp", "'preKubeadmCommands':['b']")
+            .replace("cluster.x-k8s.io", "bootstrap.cluster.x-k8s.io");
+
+    JsonNode plan = plan(ADMIN, "demo", change).body();
+
+    assertThat(plan.path("notes").toString())
+        .contains("The change of KubeadmConfig mp may replace all Machines of MachinePool mp.");
+    assertThat(plan.path("complete").asBoolean()).isFalse();
+  }
+
+  @Test
   void aResumedClusterShowsTheWorkThatWaited() {
     JsonNode plan = plan(EDITOR, "demo", patch("Cluster", "demo", "'paused':false")).body();
 
