@@ -3,6 +3,7 @@ package io.clusterapi.aws;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.Kind;
 import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterControllerIdentitySpec;
 import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
@@ -86,7 +87,16 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   @Override
+  protected boolean covers(Kind kind) {
+    return !EksOptionalFieldsTest.isOfEks(kind);
+  }
+
+  @Override
   protected Map<String, String> attributes(PartRequest request) {
+    return describe(request);
+  }
+
+  static Map<String, String> describe(PartRequest request) {
     return switch (request.kind()) {
       case PartKinds.ZONES -> Map.of("zones", AwsFixture.ZONE);
       case PartKinds.VPC ->

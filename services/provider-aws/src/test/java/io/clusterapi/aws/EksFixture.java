@@ -123,6 +123,11 @@ class EksFixture extends AwsFixture {
   }
 
   @Override
+  public boolean covers(String call) {
+    return call.startsWith("eks:") || call.startsWith("iam:");
+  }
+
+  @Override
   public Set<String> constants() {
     return Set.of(
         "iam:GetRole", "iam:GetInstanceProfile", "ssm:GetParameter", "sts:GetCallerIdentity");

@@ -107,6 +107,36 @@ final class Objects {
               metadata: {name: mp1, namespace: default}
               spec: {awsLaunchTemplate: {instanceType: m5.large}}
               ---
+              apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+              kind: AWSManagedControlPlane
+              metadata: {name: eks.1, namespace: default}
+              spec: {region: eu-west-1, version: v1.34.1, endpointAccess: {public: true}}
+              ---
+              apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+              kind: AWSManagedControlPlaneTemplate
+              metadata: {name: eks.1, namespace: default}
+              spec: {template: {spec: {region: eu-west-1}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: AWSManagedCluster
+              metadata: {name: eks.1, namespace: default}
+              spec: {}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: AWSManagedClusterTemplate
+              metadata: {name: eks.1, namespace: default}
+              spec: {template: {spec: {}}}
+              ---
+              apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+              kind: NodeadmConfig
+              metadata: {name: eks.1, namespace: default}
+              spec: {kubelet: {config: {maxPods: 58}}}
+              ---
+              apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+              kind: NodeadmConfigTemplate
+              metadata: {name: eks.1, namespace: default}
+              spec: {template: {}}
+              ---
               apiVersion: cluster.x-k8s.io/v1beta2
               kind: MachineHealthCheck
               metadata: {name: mhc1, namespace: default}

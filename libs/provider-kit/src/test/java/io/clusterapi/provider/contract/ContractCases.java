@@ -66,7 +66,9 @@ final class ContractCases {
 
   private List<DynamicTest> each(List<String> of, String name, Consumer2 act) {
     List<DynamicTest> all = new ArrayList<>();
-    of.forEach(call -> all.add(named(name.formatted(call), run -> act.accept(run, call))));
+    of.stream()
+        .filter(fixture::covers)
+        .forEach(call -> all.add(named(name.formatted(call), run -> act.accept(run, call))));
     return all;
   }
 

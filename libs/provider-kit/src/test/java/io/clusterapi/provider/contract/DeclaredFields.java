@@ -48,7 +48,7 @@ final class DeclaredFields {
     }
     for (Kind kind : kinds) {
       // cluster-svc reads these as a whole, and makes the objects that a provider then judges
-      if (!kind.kind().endsWith("ClusterTemplate") && !kind.kind().endsWith("PoolTemplate")) {
+      if (!kind.kind().matches(".*(Cluster|Pool|ControlPlane)Template")) {
         collect(kind.kind() + " spec", spec(kind.type()));
       }
     }

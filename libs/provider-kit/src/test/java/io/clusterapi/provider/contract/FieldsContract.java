@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -53,6 +54,16 @@ public abstract class FieldsContract {
     return "{}";
   }
 
+  /** The path under which the guide lists a field that two kinds share. */
+  protected String listedAs(String path) {
+    return path;
+  }
+
+  private boolean isListed(String path, BiPredicate<FieldsPage.Line, String> lists) {
+    return lines.stream()
+        .anyMatch(line -> lists.test(line, path) || lists.test(line, listedAs(path)));
+  }
+
   /** Fields whose objects are passed on as a whole, so no code names their contents. */
   protected Set<String> handedOn() {
     return Set.of();
@@ -62,7 +73,8 @@ public abstract class FieldsContract {
   void everyFieldIsReadOrListedInTheGuide() {
     assertThat(fields.paths()).hasSizeGreaterThan(30);
     Set<String> silent = new TreeSet<>(fields.unread());
-    silent.removeIf(path -> lines.stream().anyMatch(line -> line.covers(path) || line.names(path)));
+    silent.removeIf(
+        path -> isListed(path, FieldsPage.Line::covers) || isListed(path, FieldsPage.Line::names));
     silent.removeIf(path -> handedOn().stream().anyMatch(whole -> path.contains(whole + ".")));
     assertThat(silent).as("fields that are stored and never read").isEmpty();
   }
@@ -76,7 +88,7 @@ public abstract class FieldsContract {
   @Test
   void everyRefusedFieldIsListedInTheGuide() {
     Set<String> silent = new TreeSet<>(fields.onlyRefused());
-    silent.removeIf(path -> lines.stream().anyMatch(line -> line.names(path)));
+    silent.removeIf(path -> isListed(path, FieldsPage.Line::names));
     assertThat(silent).as("refused fields that the guide does not name").isEmpty();
   }
 

@@ -85,6 +85,11 @@ public abstract class OptionalFieldsContract {
     return true;
   }
 
+  /** The path under which the guide lists a field that two kinds share. */
+  protected String listedAs(String path) {
+    return path;
+  }
+
   @TestFactory
   Stream<DynamicTest> planWithoutEachOptionalField() {
     return kinds.stream()
@@ -114,7 +119,10 @@ public abstract class OptionalFieldsContract {
     String declared = path.replace("Template spec.template.", " ");
     return guide.stream()
         .filter(FieldsPage.Line::refused)
-        .anyMatch(line -> (declared + ".").startsWith(line.path().replace("[]", "") + "."));
+        .anyMatch(
+            line ->
+                Stream.of(declared, listedAs(declared))
+                    .anyMatch(one -> (one + ".").startsWith(line.path().replace("[]", "") + ".")));
   }
 
   /** A value for a template also applies to the objects made from it. */

@@ -56,6 +56,11 @@ public interface ProviderFixture extends AutoCloseable {
   /** Whether a call, {@code service:Action}, changes the cloud. */
   boolean changes(String call);
 
+  /** Whether a call gets cases. A second fixture of a cloud leaves out the calls of the first. */
+  default boolean covers(String call) {
+    return true;
+  }
+
   /** Whether the ledger entry is a host, which is a machine that costs money. */
   boolean host(LedgerEntry entry);
 

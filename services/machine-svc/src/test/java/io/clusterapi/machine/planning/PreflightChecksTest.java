@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.ControlPlaneDesired;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Meta;
+import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
@@ -141,6 +143,26 @@ class PreflightChecksTest {
     assertThat(scalingUp()).contains("ManagedControlPlane cp is provisioning");
 
     world.cluster(null, DeletionStage.NONE, true);
+    world.react();
+
+    assertThat(world.machines()).hasSize(2);
+  }
+
+  @Test
+  void workersWaitWhileAManagedControlPlaneUpgrades() {
+    var plane = World.meta("ManagedControlPlane", "cp", "uid-cp", null);
+    world.cluster.publish(
+        ControlPlaneDesired.newBuilder()
+            .setMeta(plane)
+            .setReplicas(0)
+            .setVersion("v1.34.0")
+            .build());
+    var observed = ControlPlaneObserved.newBuilder().setMeta(plane).setCounts(new ReplicaCounts());
+    world.cluster.publish(observed.setVersion("v1.33.0").build());
+    workers(null);
+    assertThat(scalingUp()).contains("is upgrading to v1.34.0, it runs v1.33.0");
+
+    world.publish(observed.setVersion("v1.34.0").build());
     world.react();
 
     assertThat(world.machines()).hasSize(2);

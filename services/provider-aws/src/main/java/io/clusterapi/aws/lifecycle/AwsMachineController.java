@@ -1,6 +1,7 @@
 package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.aws.planning.AwsNames;
+import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.MachineParts;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.events.MachineDesired;
@@ -122,7 +123,7 @@ public final class AwsMachineController
     if (instance.map(part -> part.id() != null).orElse(false)) {
       conditions.isTrue(AwsConditions.MACHINE_SECURITY_GROUPS);
     }
-    if (context.request().controlPlane()) {
+    if (context.request().controlPlane() && !(context.cluster() instanceof EksNetwork)) {
       attached(conditions, plan.parts().part(PartKinds.KEY_TARGET));
     }
     status.conditions =

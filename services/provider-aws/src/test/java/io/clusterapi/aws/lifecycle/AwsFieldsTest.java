@@ -1,14 +1,17 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.provider.contract.FieldsContract;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Every field of the AWS kinds works, is refused, or is listed in the guide as without effect. */
 class AwsFieldsTest extends FieldsContract {
@@ -19,6 +22,10 @@ class AwsFieldsTest extends FieldsContract {
   @Override
   protected List<String> valid() {
     return List.of(
+        """
+        {"apiVersion":"controlplane.cluster.x-k8s.io/v1beta2","kind":"AWSManagedControlPlane",
+         "metadata":{"name":"demo","namespace":"default"},"spec":{"region":"eu-central-1"}}
+        """,
         """
         {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSCluster",
          "metadata":{"name":"demo","namespace":"default"},
@@ -40,6 +47,9 @@ class AwsFieldsTest extends FieldsContract {
 
   @Override
   protected Optional<String> refusal(HasMetadata object) {
+    if (object instanceof AWSManagedControlPlane plane) {
+      return Unsupported.in(new EksNetwork(plane), Parts.NONE).map(Refusal::message);
+    }
     if (object instanceof AWSMachinePool) {
       return Optional.empty();
     }
@@ -52,5 +62,15 @@ class AwsFieldsTest extends FieldsContract {
   @Override
   protected String element(String list) {
     return list.equals("subnets") ? "{\"id\":\"one\"}" : super.element(list);
+  }
+
+  @Override
+  protected String listedAs(String path) {
+    return path.replace("AWSManagedControlPlane spec.network.", "AWSCluster spec.network.");
+  }
+
+  @Override
+  protected Set<String> handedOn() {
+    return Set.of("NodeadmConfig spec", "iamAuthenticatorConfig");
   }
 }

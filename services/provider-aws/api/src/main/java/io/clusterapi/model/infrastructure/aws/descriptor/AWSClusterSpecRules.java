@@ -19,6 +19,7 @@ final class AWSClusterSpecRules {
     if (spec == null) {
       return;
     }
+    identity(spec);
     if (!spec.has("controlPlaneLoadBalancer")) {
       spec.putObject("controlPlaneLoadBalancer");
     }
@@ -32,16 +33,20 @@ final class AWSClusterSpecRules {
 
   /** The defaults that an AWSCluster shares with an AWSManagedControlPlane. */
   static void applyNetworkDefaults(ObjectNode spec) {
-    if (!spec.has("identityRef")) {
-      spec.putObject("identityRef")
-          .put("kind", "AWSClusterControllerIdentity")
-          .put("name", "default");
-    }
+    identity(spec);
     bastion(spec);
     cni(spec);
     // Creates the object in which the schema then sets the defaults of zone limit, zone selection
     // and subnet schema.
     Trees.objectAt(spec, "network.vpc");
+  }
+
+  private static void identity(ObjectNode spec) {
+    if (!spec.has("identityRef")) {
+      spec.putObject("identityRef")
+          .put("kind", "AWSClusterControllerIdentity")
+          .put("name", "default");
+    }
   }
 
   private static void bastion(ObjectNode spec) {

@@ -68,6 +68,11 @@ final class AWSManagedControlPlaneSpecRules {
     if (spec.has("encryptionConfig") && Trees.text(spec, "encryptionConfig.provider").isEmpty()) {
       problems.required(path + ".encryptionConfig.provider", "name the KMS key");
     }
+    if (Trees.at(spec, "encryptionConfig.resources")
+        .valueStream()
+        .anyMatch(resource -> !resource.asText().equals("secrets"))) {
+      problems.forbidden(path + ".encryptionConfig.resources", "EKS encrypts only secrets");
+    }
     checkEndpoint(spec.path("endpointAccess"), path + ".endpointAccess", problems);
     checkAddons(spec, path, problems);
     checkAccess(spec, path, problems);

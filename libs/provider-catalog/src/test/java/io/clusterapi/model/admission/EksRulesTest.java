@@ -1,0 +1,60 @@
+package io.clusterapi.model.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EksRulesTest {
+  private static final String PLANE = "AWSManagedControlPlane";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "spec.eksClusterName | a/b | must be letters",
+        "spec.network.vpc.availabilityZoneUsageLimit | 1 | at least 2 zones",
+        "spec.network.vpc.ipv6 | {} | must list its add-ons",
+        "spec.endpointAccess.public | false | nobody could reach",
+        "spec.accessConfig.bootstrapClusterCreatorAdminPermissions | false | would lock the provider out",
+        "spec.accessEntries | [{principalARN: 'arn:aws:iam::123456789012:role/a'}] | found config_map",
+        "spec.addons | [{name: coredns, version: v1}, {name: coredns, version: v2}] | listed once"
+      })
+  void aWrongFieldIsRefused(String path, String value, String message) {
+    assertThat(Objects.refusals(Objects.with(PLANE, path, value)))
+        .singleElement()
+        .asString()
+        .contains(message);
+  }
+
+  @Test
+  void theNameInEksFollowsFromNamespaceAndName() {
+    assertThat(Objects.create(Objects.valid(PLANE)).object().at("/spec/eksClusterName").asText())
+        .isEqualTo("default_eks_1");
+  }
+
+  @Test
+  void aVersionGoesBackOnlyToTheOneThatRuns() {
+    ObjectNode stored = Objects.create(Objects.with(PLANE, "spec.version", "v1.40.0")).object();
+    stored.putObject("status").put("version", "v1.34.0");
+
+    assertThat(Objects.refusals(stored, Objects.with(PLANE, "spec.version", "v1.34.1"))).isEmpty();
+    assertThat(Objects.refusals(stored, Objects.with(PLANE, "spec.version", "v1.33.9")))
+        .singleElement()
+        .asString()
+        .contains("cannot go back from 1.34");
+  }
+
+  @Test
+  void theAuthenticationModeNeverGoesBack() {
+    ObjectNode stored =
+        Objects.create(Objects.with(PLANE, "spec.accessConfig.authenticationMode", "api")).object();
+
+    assertThat(Objects.refusals(stored, Objects.valid(PLANE)))
+        .singleElement()
+        .asString()
+        .contains("cannot go back from api");
+  }
+}
