@@ -111,6 +111,16 @@ spec:
 ---
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
+metadata: {name: v1beta2.runtime.cluster.x-k8s.io}
+spec:
+  group: runtime.cluster.x-k8s.io
+  version: v1beta2
+  groupPriorityMinimum: 1100
+  versionPriority: 20
+  service: {namespace: capi-system, name: gateway, port: 443}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
 metadata: {name: v1beta2.ipam.cluster.x-k8s.io}
 spec:
   group: ipam.cluster.x-k8s.io

@@ -9,6 +9,8 @@ public final class Groups {
   public static final String INFRASTRUCTURE = "infrastructure.cluster.x-k8s.io";
   public static final String IPAM = "ipam.cluster.x-k8s.io";
 
+  public static final String RUNTIME = "runtime.cluster.x-k8s.io";
+
   /** The group of Secret, ConfigMap and Namespace has no name. */
   public static final String CORE = "";
 

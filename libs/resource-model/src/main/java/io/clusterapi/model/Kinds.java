@@ -21,6 +21,7 @@ import io.clusterapi.model.core.MachineDrainRule;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.runtime.ExtensionConfig;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -238,6 +239,15 @@ public final class Kinds {
               .plural("clusterresourcesetbindings")
               .specRequired()
               .columns(column("Cluster", "string", ".spec.clusterName"), AGE)
+              .build(),
+          entry(ExtensionConfig.class, Groups.RUNTIME, Owner.CLUSTER)
+              .plural("extensionconfigs")
+              .shortNames("ext")
+              .onlyV1Beta2()
+              .clusterScoped()
+              .specRequired()
+              .status()
+              .columns(PAUSED, condition("Discovered", "Discovered"), AGE)
               .build(),
           entry(Secret.class, Groups.CORE, Owner.CONTROLPLANE)
               .plural("secrets")

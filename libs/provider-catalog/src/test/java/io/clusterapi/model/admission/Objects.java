@@ -186,6 +186,11 @@ final class Objects {
                 clusterSelector: {matchLabels: {cni: calico}}
                 resources: [{kind: ConfigMap, name: calico}]
               ---
+              apiVersion: runtime.cluster.x-k8s.io/v1beta2
+              kind: ExtensionConfig
+              metadata: {name: ext}
+              spec: {clientConfig: {service: {namespace: tools, name: ext}}}
+              ---
               apiVersion: addons.cluster.x-k8s.io/v1beta2
               kind: ClusterResourceSetBinding
               metadata: {name: c1, namespace: default}

@@ -41,6 +41,7 @@ public final class Admission {
           Map.entry("KubeadmControlPlaneTemplate", new KubeadmControlPlaneTemplateRules()),
           Map.entry("ClusterResourceSet", new ClusterResourceSetRules()),
           Map.entry("ClusterResourceSetBinding", new ClusterResourceSetBindingRules()),
+          Map.entry("ExtensionConfig", new ExtensionConfigRules()),
           Map.entry("Secret", new SecretRules()),
           Map.entry("ConfigMap", new ConfigMapRules()));
 

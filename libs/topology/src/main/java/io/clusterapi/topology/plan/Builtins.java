@@ -10,6 +10,7 @@ import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.Overrides;
 import io.clusterapi.model.core.ClusterTopology.VariableValue;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.topology.extension.PendingHooks;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,9 @@ final class Builtins {
       Set.of(
           "kubectl.kubernetes.io/last-applied-configuration",
           "cluster.x-k8s.io/conversion-data",
-          TopologyLabels.REVISION);
+          TopologyLabels.REVISION,
+          PendingHooks.ANNOTATION,
+          PendingHooks.STEP);
 
   private Builtins() {}
 

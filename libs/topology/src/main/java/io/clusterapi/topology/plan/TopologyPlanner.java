@@ -33,14 +33,16 @@ public final class TopologyPlanner {
    *
    * @param spec of the class
    * @param templates of the class, in the API versions in which the class refers to them
+   * @param hooked whether a runtime extension is registered, so that an upgrade waits for hooks
    * @throws TopologyFailure if a user must change the Cluster, the class or a template
    */
   public static TopologyPlan plan(
       Cluster cluster,
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
-      CurrentTopology current) {
-    return plan(cluster, spec, templates, current, UnaryOperator.identity());
+      CurrentTopology current,
+      boolean hooked) {
+    return plan(cluster, spec, templates, current, hooked, UnaryOperator.identity());
   }
 
   /** Plans the state after an upgrade has gone as far as it may. */
@@ -54,6 +56,7 @@ public final class TopologyPlanner {
         spec,
         templates,
         current,
+        false,
         steps -> steps.atTheEnd(cluster.getSpec().topology.version));
   }
 
@@ -62,11 +65,12 @@ public final class TopologyPlanner {
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
       CurrentTopology current,
+      boolean hooked,
       UnaryOperator<UpgradeSteps> advance) {
     Cluster cluster = withDefaults(stored, spec);
     UpgradeSteps upgrade =
         advance.apply(
-            UpgradePlanner.plan(cluster, spec, WorkersFacts.of(cluster, current), current));
+            UpgradePlanner.plan(cluster, spec, WorkersFacts.of(cluster, current), current, hooked));
     List<TopologyPart> parts =
         parts(
             cluster,

@@ -3,6 +3,7 @@ package io.clusterapi.topology.plan;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.topology.extension.PendingHooks;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneStep;
 import io.clusterapi.topology.plan.UpgradeSteps.Step;
@@ -28,8 +29,15 @@ record UpgradePlanner(
     ControlPlaneFacts controlPlane,
     List<WorkersFacts> workers) {
 
+  /**
+   * @param hooked whether a runtime extension is registered
+   */
   static UpgradeSteps plan(
-      Cluster cluster, ClusterClassSpec spec, List<WorkersFacts> workers, CurrentTopology current) {
+      Cluster cluster,
+      ClusterClassSpec spec,
+      List<WorkersFacts> workers,
+      CurrentTopology current,
+      boolean hooked) {
     String target = cluster.getSpec().topology.version;
     if (current.controlPlane().isEmpty()) {
       Map<String, Step> steps = new LinkedHashMap<>();
@@ -39,7 +47,8 @@ record UpgradePlanner(
           steps,
           UpgradePlans.NONE,
           "",
-          "");
+          "",
+          Optional.empty());
     }
     Map<String, String> annotations =
         cluster.getMetadata().getAnnotations() == null
@@ -50,13 +59,22 @@ record UpgradePlanner(
     }
     String concurrency = annotations.getOrDefault(TopologyLabels.CONCURRENCY, "");
     List<String> listed = spec.kubernetesVersions == null ? List.of() : spec.kubernetesVersions;
-    return new UpgradePlanner(
+    UpgradePlanner planner =
+        new UpgradePlanner(
             target,
             listed,
             concurrency.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(concurrency) : 1,
             current.controlPlane().get().inTermsOf(target, listed),
-            workers)
-        .steps();
+            workers);
+    UpgradeSteps free = planner.steps(false);
+    PendingHooks pending = new PendingHooks(cluster);
+    if (!hooked && pending.isEmpty() && pending.holds().isEmpty()) {
+      return free;
+    }
+    return new UpgradeHooks(pending, planner, free)
+        .findDue()
+        .map(call -> planner.steps(true).heldBy(call, target))
+        .orElse(free);
   }
 
   /** A Machine of the newer version may have joined after admission accepted the way back. */
@@ -71,7 +89,10 @@ record UpgradePlanner(
     }
   }
 
-  private UpgradeSteps steps() {
+  /**
+   * @param held whether a hook keeps every part from starting its next step
+   */
+  private UpgradeSteps steps(boolean held) {
     Optional<String> correction = findCorrection();
     UpgradePlans plans =
         UpgradeVersions.plans(
@@ -81,6 +102,9 @@ record UpgradePlanner(
             classVersions);
     ControlPlaneState state =
         correction.isPresent() ? ControlPlaneState.CORRECTING : controlPlaneState(plans);
+    if (held && state == ControlPlaneState.STARTING_STEP) {
+      state = ControlPlaneState.WAITING_FOR_HOOK;
+    }
     String version =
         switch (state) {
           case STARTING_STEP -> plans.controlPlane().get(0);
@@ -89,14 +113,16 @@ record UpgradePlanner(
               PROVISIONING,
               UPGRADING,
               WAITING_FOR_WORKERS_TO_START,
-              WAITING_FOR_WORKERS_TO_FINISH ->
+              WAITING_FOR_WORKERS_TO_FINISH,
+              WAITING_FOR_HOOK ->
               controlPlane.version();
         };
     ControlPlaneStep step = new ControlPlaneStep(state, version);
-    Map<String, Step> workerSteps = workerSteps(state, plans);
+    Map<String, Step> workerSteps = workerSteps(state, plans, held);
     UpgradeReport report =
         new UpgradeReport(target, controlPlane.kind(), step, workers, workerSteps, plans);
-    return new UpgradeSteps(step, workerSteps, plans, report.reason(), report.message());
+    return new UpgradeSteps(
+        step, workerSteps, plans, report.reason(), report.message(), Optional.empty());
   }
 
   /** The version that replaces the version of an unfinished step, if the user has edited it. */
@@ -141,10 +167,12 @@ record UpgradePlanner(
         : ControlPlaneState.STARTING_STEP;
   }
 
-  private Map<String, Step> workerSteps(ControlPlaneState controlPlaneState, UpgradePlans plans) {
+  private Map<String, Step> workerSteps(
+      ControlPlaneState controlPlaneState, UpgradePlans plans, boolean held) {
     String next = plans.workers().isEmpty() ? target : plans.workers().get(0);
     boolean mayStart =
-        controlPlane.initialized()
+        !held
+            && controlPlane.initialized()
             && (controlPlaneState == ControlPlaneState.UP_TO_DATE
                 || controlPlaneState == ControlPlaneState.WAITING_FOR_WORKERS_TO_START);
     Map<WorkerKind, Integer> busy = new EnumMap<>(WorkerKind.class);

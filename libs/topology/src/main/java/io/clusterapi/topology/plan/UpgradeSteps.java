@@ -1,7 +1,9 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.topology.extension.HookCall;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The state of each part of a cluster in an upgrade, and the version that the part gets now. The
@@ -15,13 +17,15 @@ import java.util.Map;
  * @param plans the versions that are still to come
  * @param reason of the condition TopologyReconciled; empty if no upgrade is under way
  * @param message of the same condition
+ * @param hook the life-cycle hook that must pass before the next step
  */
 public record UpgradeSteps(
     ControlPlaneStep controlPlane,
     Map<String, Step> workers,
     UpgradePlans plans,
     String reason,
-    String message) {
+    String message,
+    Optional<HookCall> hook) {
 
   /** The states of a control plane. */
   public enum ControlPlaneState {
@@ -38,11 +42,15 @@ public record UpgradeSteps(
     /** The workers must take its version first, or they would fall too far behind. */
     WAITING_FOR_WORKERS_TO_START,
     /** The workers must finish their rollout first. */
-    WAITING_FOR_WORKERS_TO_FINISH;
+    WAITING_FOR_WORKERS_TO_FINISH,
+    /** A life-cycle hook must pass first. */
+    WAITING_FOR_HOOK;
 
     /** Whether the control plane gets no change now. */
     boolean waits() {
-      return this == WAITING_FOR_WORKERS_TO_START || this == WAITING_FOR_WORKERS_TO_FINISH;
+      return this == WAITING_FOR_WORKERS_TO_START
+          || this == WAITING_FOR_WORKERS_TO_FINISH
+          || this == WAITING_FOR_HOOK;
     }
 
     boolean isMoving() {
@@ -91,6 +99,22 @@ public record UpgradeSteps(
                     ? step
                     : new Step(WorkersState.UP_TO_DATE, target)));
     return new UpgradeSteps(
-        new ControlPlaneStep(ControlPlaneState.UP_TO_DATE, target), last, plans, reason, message);
+        new ControlPlaneStep(ControlPlaneState.UP_TO_DATE, target),
+        last,
+        plans,
+        reason,
+        message,
+        Optional.empty());
+  }
+
+  /** The same steps in an upgrade that lasts at least until the hook has passed. */
+  UpgradeSteps heldBy(HookCall call, String target) {
+    return new UpgradeSteps(
+        controlPlane,
+        workers,
+        plans,
+        "ClusterUpgrading",
+        message.isEmpty() ? "Cluster is upgrading to " + target : message,
+        Optional.of(call));
   }
 }

@@ -35,6 +35,7 @@ final class ExampleClass {
   private final Map<String, ObjectNode> stored = new LinkedHashMap<>();
   ClusterClass clusterClass;
   Cluster cluster;
+  boolean hooked;
 
   ExampleClass() throws IOException {
     this(Files.readString(Path.of("../../examples/aws-topology.yaml")));
@@ -127,7 +128,8 @@ final class ExampleClass {
         cluster,
         clusterClass.getSpec(),
         templates,
-        CurrentTopology.of(List.copyOf(stored.values())));
+        CurrentTopology.of(List.copyOf(stored.values())),
+        hooked);
   }
 
   /** Plans, and stores what is applied and deleted. Answers the names of what is new or changed. */

@@ -156,7 +156,7 @@ class UpgradePlannerTest {
     cluster.getSpec().topology.version = target;
     ClusterClassSpec spec = new ClusterClassSpec();
     spec.kubernetesVersions = CLASS_VERSIONS;
-    return UpgradePlanner.plan(cluster, spec, List.of(workers), CurrentTopology.of(objects));
+    return UpgradePlanner.plan(cluster, spec, List.of(workers), CurrentTopology.of(objects), false);
   }
 
   private static ObjectNode controlPlane(String spec, String running) {

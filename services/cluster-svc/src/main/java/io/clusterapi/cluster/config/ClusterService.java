@@ -3,6 +3,7 @@ package io.clusterapi.cluster.config;
 import io.clusterapi.cluster.messaging.ClusterEvents;
 import io.clusterapi.cluster.planning.ClusterClassController;
 import io.clusterapi.cluster.planning.ClusterController;
+import io.clusterapi.cluster.planning.ExtensionConfigController;
 import io.clusterapi.cluster.planning.ResourceSetPlanner;
 import io.clusterapi.cluster.planning.WorkloadPublisher;
 import io.clusterapi.loop.plan.ClusterPlanner;
@@ -32,7 +33,8 @@ public class ClusterService implements ServiceDefinition {
 
   @Override
   public List<Controller<?>> controllers() {
-    return List.of(new ClusterController(), new ClusterClassController());
+    return List.of(
+        new ClusterController(), new ClusterClassController(), new ExtensionConfigController());
   }
 
   @Override

@@ -20,6 +20,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
@@ -54,10 +55,16 @@ class ApplyTopology implements OperationHandler {
   private final ResourceStore store;
   private final ServiceClient objects;
   private final TopologyThreads threads;
+  private final ExtensionClient extensions;
   private final Counter plans;
 
   ApplyTopology(
-      ResourceStore store, ServiceClient services, TopologyThreads threads, MeterRegistry metrics) {
+      ResourceStore store,
+      ServiceClient services,
+      TopologyThreads threads,
+      ExtensionClient extensions,
+      MeterRegistry metrics) {
+    this.extensions = extensions;
     this.threads = threads;
     this.plans =
         Counter.builder("capi.topology.plans")
@@ -118,10 +125,20 @@ class ApplyTopology implements OperationHandler {
             () ->
                 Uni.combine()
                     .all()
-                    .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
+                    .unis(
+                        readTemplates(cluster, spec),
+                        readStoredObjects(cluster, spec),
+                        extensions.list())
                     .asTuple())
         .chain(
-            read -> planAndApply(request, cluster, clusterClass, read.getItem1(), read.getItem2()))
+            read ->
+                planAndApply(
+                    request,
+                    cluster,
+                    clusterClass,
+                    read.getItem1(),
+                    read.getItem2(),
+                    read.getItem3()))
         .onFailure(TopologyFailure.class)
         .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()))
         .onFailure(ServiceClient.Failure.class)
@@ -133,7 +150,8 @@ class ApplyTopology implements OperationHandler {
       Cluster cluster,
       ClusterClass clusterClass,
       Map<TemplateKey, ObjectNode> templates,
-      List<ObjectNode> before) {
+      List<ObjectNode> before,
+      List<ExtensionConfig> registered) {
     plans.increment();
     List<ObjectNode> inputs =
         new ArrayList<>(List.of(Mapper.toTree(cluster), Mapper.toTree(clusterClass)));
@@ -143,7 +161,11 @@ class ApplyTopology implements OperationHandler {
             request.namespace(),
             () ->
                 TopologyPlanner.plan(
-                    cluster, clusterClass.getSpec(), templates, CurrentTopology.of(before)))
+                    cluster,
+                    clusterClass.getSpec(),
+                    templates,
+                    CurrentTopology.of(before),
+                    !registered.isEmpty()))
         .call(plan -> checkSecrets(plan, inputs, before))
         .chain(
             plan ->
@@ -305,7 +327,8 @@ class ApplyTopology implements OperationHandler {
             generations,
             plan.map(applied -> applied.upgrade().plans().controlPlane()).orElse(List.of()),
             plan.map(applied -> applied.upgrade().plans().workers()).orElse(List.of()),
-            changes);
+            changes,
+            plan.flatMap(applied -> applied.upgrade().hook()).orElse(null));
     try {
       return OperationResult.of(Mapper.json().writeValueAsString(outcome));
     } catch (JsonProcessingException e) {

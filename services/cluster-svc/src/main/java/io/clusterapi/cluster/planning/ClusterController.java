@@ -78,7 +78,9 @@ public final class ClusterController implements Controller<Cluster> {
     requestLink(cluster, summary, snapshot, plan);
     copyReplicaCounts(cluster, summary);
     TopologyStep.upgradePlans(cluster, memory);
-    if (deleting && !TopologyStep.isBusy(cluster, snapshot)) {
+    if (deleting
+        && !TopologyStep.isBusy(cluster, snapshot)
+        && mayBeginDeletion(cluster, snapshot, plan)) {
       memory = ClusterDeletion.plan(cluster, summary, memory, plan);
     }
     ClusterConditions.update(cluster, summary, plan);
@@ -86,7 +88,24 @@ public final class ClusterController implements Controller<Cluster> {
     return plan.build();
   }
 
-  /** The Cluster gets its references only once its class exists. */
+  private static boolean mayBeginDeletion(
+      Cluster cluster, ClusterSnapshot snapshot, ResourcePlan.Builder<Cluster> plan) {
+    if (cluster.getSpec().topology == null) {
+      return true;
+    }
+    Optional<LifecycleHooks.Wait> wait =
+        new LifecycleHooks(cluster, snapshot, plan).awaitDeletion();
+    wait.ifPresent(
+        found ->
+            ClusterConditions.setDeleting(
+                cluster,
+                snapshot.now(),
+                ClusterReason.WaitingForBeforeDeleteHook,
+                found.message()));
+    return wait.isEmpty();
+  }
+
+  /** The Cluster gets its references only once its class exists and its extensions agree. */
   private static boolean waitsForClass(Cluster cluster) {
     return cluster.getSpec().topology != null
         && (cluster.getSpec().infrastructureRef == null

@@ -39,5 +39,11 @@ public enum ClusterReason implements Reason {
   TopologyChanged,
   TopologyApplied,
   VariablesReady,
-  RefVersionsUpToDate
+  RefVersionsUpToDate,
+  ClusterCreating,
+  WaitingForBeforeDeleteHook,
+  Discovered,
+  NotDiscovered,
+  ExtensionCalled,
+  HookPassed
 }

@@ -1,5 +1,7 @@
 package io.clusterapi.cluster.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.clusterapi.topology.extension.HookCall;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +18,7 @@ import java.util.Map;
  * @param controlPlanePlan the versions that are still to come
  * @param workersPlan the versions that are still to come
  * @param changes one sentence for each created, changed or deleted object
+ * @param hook the life-cycle hook that the upgrade waits for; null if none
  */
 public record TopologyOutcome(
     TopologyState state,
@@ -26,7 +29,8 @@ public record TopologyOutcome(
     Map<String, Long> generations,
     List<String> controlPlanePlan,
     List<String> workersPlan,
-    List<String> changes) {
+    List<String> changes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) HookCall hook) {
 
   /**
    * The outcome to remember: without the changes, and with the objects that this service knows by
@@ -42,6 +46,7 @@ public record TopologyOutcome(
         generations,
         controlPlanePlan,
         workersPlan,
-        List.of());
+        List.of(),
+        hook);
   }
 }

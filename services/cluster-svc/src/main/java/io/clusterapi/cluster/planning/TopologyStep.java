@@ -17,6 +17,8 @@ import io.clusterapi.model.core.ClusterStatus;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import io.clusterapi.topology.extension.Hook;
+import io.clusterapi.topology.extension.HookCall;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyNames;
@@ -115,7 +117,17 @@ public final class TopologyStep {
           cluster.getMetadata().getGeneration());
       return;
     }
+    LifecycleHooks hooks = new LifecycleHooks(cluster, snapshot, plan);
+    boolean isNew =
+        cluster.getSpec().infrastructureRef == null && cluster.getSpec().controlPlaneRef == null;
+    Optional<LifecycleHooks.Wait> creation = isNew ? hooks.awaitCreation() : Optional.empty();
+    if (creation.isPresent()) {
+      showWait(creation.get(), ClusterReason.ClusterCreating.name(), "");
+      return;
+    }
     TopologyNames.setReferences(cluster, clusterClass.get().getSpec());
+    // A hook that passes changes the Cluster's annotations, and so makes the next plan due.
+    Optional<LifecycleHooks.Wait> wait = hooks.awaitNext(findUpgradeHook());
     TopologyState state = TopologyState.of(cluster, clusterClass.get(), snapshot);
     Optional<OperationState> current =
         operations.stream().filter(operation -> operation.phase() != Phase.SUCCEEDED).findFirst();
@@ -129,7 +141,38 @@ public final class TopologyStep {
       forget(current.get());
       begin(due.orElse("a change that failed was taken back"));
     }
-    updateCondition(current, state);
+    if (wait.isPresent() && current.flatMap(OperationState::problem).isEmpty()) {
+      showWait(
+          wait.get(),
+          "ClusterUpgrading",
+          wait.get().hook() == Hook.AfterControlPlaneInitialized
+              ? ""
+              : "\n" + lastOutcome.message());
+    } else {
+      updateCondition(current, state);
+    }
+  }
+
+  /** The hook of the last plan, unless an input of that plan has changed. */
+  private Optional<HookCall> findUpgradeHook() {
+    return Optional.ofNullable(lastOutcome)
+        .map(TopologyOutcome::hook)
+        .filter(
+            hook ->
+                lastOutcome
+                    .state()
+                    .declared()
+                    .equals(
+                        TopologyState.of(cluster, clusterClass.orElseThrow(), snapshot)
+                            .declared()));
+  }
+
+  private void showWait(LifecycleHooks.Wait wait, String reason, String progress) {
+    setCondition(
+        false,
+        wait.failed() ? ClusterReason.ReconcileFailed.name() : reason,
+        wait.message() + progress,
+        cluster.getMetadata().getGeneration());
   }
 
   /** Changes of a paused class reach its Clusters when it is resumed. */
@@ -271,7 +314,7 @@ public final class TopologyStep {
     return read(operation.intent().request(), TopologyRequest.class);
   }
 
-  private static <T> T read(String json, Class<T> type) {
+  static <T> T read(String json, Class<T> type) {
     try {
       return Mapper.json().readValue(json, type);
     } catch (JsonProcessingException e) {

@@ -159,7 +159,8 @@ class TopologyStepTest {
                       Map.of(),
                       List.of(),
                       List.of(),
-                      List.of("created AWSCluster c1"))));
+                      List.of("created AWSCluster c1"),
+                      null)));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);
     }

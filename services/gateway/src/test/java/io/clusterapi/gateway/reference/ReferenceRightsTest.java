@@ -71,6 +71,8 @@ class ReferenceRightsTest {
               ".*/status/nodeRefs?",
               "AWSManagedControlPlane(Template)? .*/(env/0/valueFrom/.*|accessScope/namespaces|encryptionConfig/resources|oidcIdentityProviderConfig)",
               "MachineDrainRule .*/namespaceSelector",
+              // Only a user with rights in all namespaces writes this kind.
+              "ExtensionConfig /spec/(namespaceSelector|clientConfig/service/namespace)",
               // Settings and objects of the cloud, which the cluster's identity must be allowed.
               "AWSMachine(Template)? .*/cloudInit/.*",
               "Azure\\w+ .*/(identity|systemAssignedIdentityRole|userAssignedIdentities)",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.WebhookCalls;
 import org.junit.jupiter.api.Test;
 
 class WebhookAddressTest {
@@ -11,9 +12,9 @@ class WebhookAddressTest {
   void aServiceIsCalledByItsNameInTheCluster() {
     ObjectNode config = JsonNodeFactory.instance.objectNode();
     ObjectNode service = config.putObject("service").put("namespace", "team").put("name", "policy");
-    assertThat(WebhookClient.address(config)).isEqualTo("https://policy.team.svc:443/");
+    assertThat(WebhookCalls.address(config)).isEqualTo("https://policy.team.svc:443/");
 
     service.put("port", 8443).put("path", "/validate");
-    assertThat(WebhookClient.address(config)).isEqualTo("https://policy.team.svc:8443/validate");
+    assertThat(WebhookCalls.address(config)).isEqualTo("https://policy.team.svc:8443/validate");
   }
 }

@@ -1,0 +1,123 @@
+package io.clusterapi.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.net.URI;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Posts JSON to servers of others: admission webhooks and runtime extensions. An answer is bounded
+ * in time and size, and a redirect is not followed.
+ */
+public final class WebhookCalls {
+  /** Kubernetes' limit for a request body. A patch of an object has no reason to be larger. */
+  private static final int MAX_ANSWER_BYTES = 3 << 20;
+
+  private static final int MAX_CLIENTS = 32;
+  private static final String JSON = "application/json";
+
+  private final Vertx vertx;
+  private final String userAgent;
+
+  /** A client for each {@code caBundle}, the least recently used first. */
+  private final Map<String, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
+
+  public WebhookCalls(Vertx vertx, String userAgent) {
+    this.vertx = vertx;
+    this.userAgent = userAgent;
+  }
+
+  /**
+   * The URL of a server. The cluster's DNS resolves the name of a Service, as for the API server.
+   */
+  public static String address(JsonNode clientConfig) {
+    JsonNode service = clientConfig.path("service");
+    return clientConfig.hasNonNull("url")
+        ? clientConfig.path("url").asText()
+        : "https://%s.%s.svc:%d%s"
+            .formatted(
+                service.path("name").asText(),
+                service.path("namespace").asText(),
+                service.path("port").asInt(443),
+                service.path("path").asText("/"));
+  }
+
+  /**
+   * @param caBundle Base64 of PEM; empty for the JDK's authorities
+   * @return fails with the reason if no whole answer arrives
+   */
+  public Future<WholeAnswer> post(URI url, String caBundle, int seconds, byte[] body) {
+    if (!"https".equals(url.getScheme())) {
+      return Future.failedFuture("clientConfig.url: wanted https, found " + url.getScheme());
+    }
+    RequestOptions options =
+        new RequestOptions()
+            .setMethod(HttpMethod.POST)
+            .setAbsoluteURI(
+                url + (url.getRawPath().isEmpty() ? "/" : "") + "?timeout=" + seconds + "s")
+            .putHeader("Content-Type", JSON)
+            .putHeader("Accept", JSON)
+            .putHeader("User-Agent", userAgent);
+    HttpClient client = clientFor(caBundle);
+    Promise<WholeAnswer> answer = Promise.promise();
+    long timer =
+        vertx.setTimer(
+            seconds * 1_000L, over -> answer.tryFail("no answer within %d s".formatted(seconds)));
+    answer.future().onComplete(done -> vertx.cancelTimer(timer));
+    client
+        .request(options.setConnectTimeout(seconds * 1_000L))
+        .compose(
+            request -> {
+              answer.future().onFailure(failure -> request.reset());
+              return request
+                  .send(Buffer.buffer(body))
+                  .onSuccess(response -> collect(response, answer));
+            })
+        .onFailure(answer::tryFail);
+    return answer.future();
+  }
+
+  private static void collect(HttpClientResponse response, Promise<WholeAnswer> answer) {
+    Buffer body = Buffer.buffer();
+    response.handler(
+        chunk -> {
+          if (body.length() + chunk.length() > MAX_ANSWER_BYTES) {
+            answer.tryFail("the answer has more than %d bytes".formatted(MAX_ANSWER_BYTES));
+          } else {
+            body.appendBuffer(chunk);
+          }
+        });
+    response.exceptionHandler(answer::tryFail);
+    response.endHandler(end -> answer.tryComplete(new WholeAnswer(response, body)));
+  }
+
+  private synchronized HttpClient clientFor(String caBundle) {
+    HttpClient client = clients.get(caBundle);
+    if (client == null) {
+      HttpClientOptions options = new HttpClientOptions().setSsl(true).setKeepAliveTimeout(30);
+      if (!caBundle.isEmpty()) {
+        options.setTrustOptions(
+            new PemTrustOptions()
+                .addCertValue(Buffer.buffer(Base64.getMimeDecoder().decode(caBundle))));
+      }
+      client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(64));
+      clients.put(caBundle, client);
+      if (clients.size() > MAX_CLIENTS) {
+        clients.remove(clients.keySet().iterator().next()).close();
+      }
+    }
+    return client;
+  }
+}
