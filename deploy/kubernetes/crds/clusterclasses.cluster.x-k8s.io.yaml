@@ -521,6 +521,30 @@ spec:
                         maxLength: 256
                         minLength: 1
                         type: string
+                      external:
+                        description: "The handlers of runtime extensions, in place of definitions."
+                        properties:
+                          discoverVariablesExtension:
+                            description: The handler that defines more variables.
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                          generatePatchesExtension:
+                            description: "The handler that patches the templates, as HANDLER.EXTENSIONCONFIG."
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                          settings:
+                            additionalProperties:
+                              type: string
+                            description: Values for these handlers. They override those of the ExtensionConfig.
+                            type: object
+                          validateTopologyExtension:
+                            description: The handler that checks the templates after all patches.
+                            maxLength: 512
+                            minLength: 1
+                            type: string
+                        type: object
                       name:
                         description: Name of the patch.
                         maxLength: 256

@@ -15,8 +15,8 @@ import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.ClusterProgress;
+import io.clusterapi.local.cluster.Recipe;
 import io.clusterapi.model.manifest.Limits;
-import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,6 +56,19 @@ class UpstreamFlavorsTest {
       kind: InClusterIPPool
       metadata: {name: pool, namespace: %s}
       spec: {addresses: [10.9.0.10-10.9.0.11], prefix: 24, gateway: 10.9.0.1}
+      """;
+
+  /** The flavor eks-clusterclass is a class, and leaves it to the user to write a Cluster of it. */
+  private static final String CLUSTER =
+      """
+      apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata: {name: %s, namespace: %s}
+      spec:
+        topology:
+          classRef: {name: %s}
+          version: %s
+          workers: {machineDeployments: [{class: default-worker, name: md-0, replicas: 1}]}
       """;
 
   /** How a flavor ends: {@code ready}, {@code api} or {@code condition}, and the refusal. */
@@ -226,9 +239,19 @@ class UpstreamFlavorsTest {
                 "--worker-machine-count=1");
     assertThat(printed.code()).as(printed.err()).isZero();
     String pool = cluster.name().endsWith("node-ipam") ? POOL.formatted(cluster.namespace()) : "";
-    return Manifests.read(printed.out() + pool, Limits.DEFAULT).stream()
-        .map(ManifestObject::tree)
-        .toList();
+    List<ObjectNode> objects = new ArrayList<>();
+    Manifests.read(printed.out() + pool, Limits.DEFAULT)
+        .forEach(object -> objects.add(object.tree()));
+    if (cluster.name().endsWith("eks-clusterclass")) {
+      objects.add(
+          ClassCluster.yaml(
+              CLUSTER.formatted(
+                  cluster.name(),
+                  cluster.namespace(),
+                  objects.get(0).at("/metadata/name").asText(),
+                  Recipe.KUBERNETES)));
+    }
+    return objects;
   }
 
   private static String provider(Path file) {

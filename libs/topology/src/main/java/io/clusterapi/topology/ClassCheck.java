@@ -1,11 +1,20 @@
 package io.clusterapi.topology;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Schemas;
+import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterClassSpec.JsonPatch;
 import io.clusterapi.model.core.ClusterClassSpec.Patch;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.extension.Answers;
+import io.clusterapi.topology.extension.ExtensionFailure;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.template.GoTemplate;
 import io.clusterapi.topology.template.TemplateFailure;
@@ -28,6 +37,32 @@ public final class ClassCheck {
     ClassCheck check = new ClassCheck();
     check.run(spec);
     return check.errors;
+  }
+
+  /**
+   * Reads the variables of an extension's answer to DiscoverVariables.
+   *
+   * @throws ExtensionFailure if a class could not declare them
+   */
+  public static List<ClusterClassSpec.Variable> readDiscovered(JsonNode variables) {
+    if (variables.isEmpty()) {
+      return List.of();
+    }
+    ObjectNode holder = Mapper.json().createObjectNode();
+    holder.putObject("spec").set("variables", variables.deepCopy());
+    Kind kind = Kinds.of(ClusterClass.class);
+    Schemas.of(kind).prune(holder);
+    List<FieldError> errors = new ArrayList<>(Schemas.of(kind).validate(holder));
+    errors.removeIf(error -> !error.path().startsWith("spec.variables"));
+    if (errors.isEmpty()) {
+      ClusterClassSpec spec = Mapper.value(holder.path("spec"), ClusterClassSpec.class);
+      errors.addAll(problems(spec));
+      if (errors.isEmpty()) {
+        return spec.variables;
+      }
+    }
+    throw new ExtensionFailure(
+        Answers.shorten(errors.get(0).toString().replaceFirst("^spec\\.", "")));
   }
 
   /** Loads CEL, which takes about a second, so that the first rule of a user is checked at once. */
@@ -58,20 +93,25 @@ public final class ClassCheck {
 
   private void checkPatch(Patch patch, String path) {
 
-    checkTemplate(patch.name, patch.enabledIf, path + ".enabledIf");
+    // The condition of an external patch may read the variables that its extension defines.
+    checkTemplate(
+        patch.name,
+        patch.enabledIf,
+        path + ".enabledIf",
+        patch.external != null && patch.external.discoverVariablesExtension != null);
     for (int i = 0; patch.definitions != null && i < patch.definitions.size(); i++) {
       List<JsonPatch> operations = patch.definitions.get(i).jsonPatches;
       for (int j = 0; j < operations.size(); j++) {
         if (operations.get(j).valueFrom != null) {
           String at = path + ".definitions[" + i + "].jsonPatches[" + j + "].valueFrom";
-          checkTemplate(patch.name, operations.get(j).valueFrom.template, at + ".template");
+          checkTemplate(patch.name, operations.get(j).valueFrom.template, at + ".template", false);
           checkVariable(patch.name, operations.get(j).valueFrom.variable, at + ".variable");
         }
       }
     }
   }
 
-  private void checkTemplate(String patchName, String text, String path) {
+  private void checkTemplate(String patchName, String text, String path, boolean anyVariable) {
     if (text == null) {
       return;
     }
@@ -80,7 +120,7 @@ public final class ClassCheck {
           .lines()
           .forEach(
               (name, line) -> {
-                if (!variables.contains(name)) {
+                if (!anyVariable && !variables.contains(name)) {
                   errors.add(
                       FieldError.invalid(
                           path, "." + name, place(patchName, line) + unknownVariable()));

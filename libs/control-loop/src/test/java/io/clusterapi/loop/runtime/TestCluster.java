@@ -179,7 +179,7 @@ public final class TestCluster extends ForwardingSnapshot {
     Kind kind = Kinds.of(object.getClass());
     ObjectNode tree = Mapper.toTree(object);
     ObjectNode metadata = (ObjectNode) tree.path("metadata");
-    if (!metadata.has("namespace") && !key().namespace().isEmpty()) {
+    if (kind.namespaced() && !metadata.has("namespace") && !key().namespace().isEmpty()) {
       metadata.put("namespace", key().namespace());
     }
     String name = metadata.path("name").asText();

@@ -56,8 +56,8 @@ public final class KnownConditions {
               ControlPlaneMachinesUpToDate: True=UpToDate,NoReplicas False=NotUpToDate Unknown=UpToDateUnknown,InternalError
               WorkerMachinesUpToDate: True=UpToDate,NoReplicas False=NotUpToDate Unknown=UpToDateUnknown,InternalError
               RemoteConnectionProbe: True=ProbeSucceeded False=ProbeFailed
-              Deleting: False=NotDeleting True=WaitingForWorkersDeletion,WaitingForControlPlaneDeletion,WaitingForInfrastructureDeletion,DeletionCompleted
-              TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterUpgrading,MachineDeploymentsUpgradeDeferred
+              Deleting: False=NotDeleting True=WaitingForBeforeDeleteHook,WaitingForWorkersDeletion,WaitingForControlPlaneDeletion,WaitingForInfrastructureDeletion,DeletionCompleted
+              TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred
               """
                   + ROLLING_OUT
                   + SCALING),

@@ -30,14 +30,7 @@ final class ClusterClassRules implements Rules {
     if (spec.hasNonNull("upgrade")) {
       problems.forbidden(
           "spec.upgrade",
-          "runtime extensions are not supported; list the versions in spec.kubernetesVersions");
-    }
-    for (int i = 0; i < spec.path("patches").size(); i++) {
-      if (spec.path("patches").get(i).hasNonNull("external")) {
-        problems.forbidden(
-            "spec.patches[" + i + "].external",
-            "runtime extensions are not supported; write the patch in definitions");
-      }
+          "the hook GenerateUpgradePlan is not supported; list the versions in spec.kubernetesVersions");
     }
   }
 

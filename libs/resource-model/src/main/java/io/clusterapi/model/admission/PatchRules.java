@@ -7,6 +7,9 @@ import java.util.List;
 
 /** What holds for {@code spec.patches} of a ClusterClass. */
 final class PatchRules {
+  /** Each external patch makes the plan of a Cluster run again. */
+  private static final int MAX_EXTERNAL = 10;
+
   private final JsonNode spec;
   private final Problems problems;
 
@@ -17,14 +20,43 @@ final class PatchRules {
 
   static void check(JsonNode spec, Problems problems) {
     PatchRules rules = new PatchRules(spec, problems);
+    if (spec.path("patches").valueStream().filter(patch -> patch.has("external")).count()
+        > MAX_EXTERNAL) {
+      problems.forbidden("spec.patches", "at most " + MAX_EXTERNAL + " patches may be external");
+    }
     for (int i = 0; i < spec.path("patches").size(); i++) {
       JsonNode patch = spec.path("patches").get(i);
       String path = "spec.patches[" + i + "]";
-      if (patch.path("definitions").isEmpty()) {
+      if (patch.has("external")) {
+        rules.external(patch, path);
+      } else if (patch.path("definitions").isEmpty()) {
         problems.required(path + ".definitions", "a patch without definitions changes nothing");
       }
       for (int j = 0; j < patch.path("definitions").size(); j++) {
         rules.definition(patch.path("definitions").get(j), path + ".definitions[" + j + "]");
+      }
+    }
+  }
+
+  private void external(JsonNode patch, String path) {
+    if (!patch.path("definitions").isEmpty()) {
+      problems.forbidden(
+          path + ".external", "must be left out beside definitions; write two patches");
+    }
+    List<String> fields =
+        List.of(
+            "generatePatchesExtension", "validateTopologyExtension", "discoverVariablesExtension");
+    JsonNode external = patch.path("external");
+    if (fields.stream().noneMatch(external::has)) {
+      problems.required(path + ".external", "one of " + String.join(", ", fields) + " must be set");
+    }
+    for (String field : fields) {
+      if (external.has(field)
+          && !external.path(field).asText().matches("[-a-z0-9]{1,63}\\.[-a-z0-9]{1,63}")) {
+        problems.invalid(
+            path + ".external." + field,
+            external.path(field),
+            "must be a handler's name, a dot, and the name of its ExtensionConfig");
       }
     }
   }

@@ -36,6 +36,10 @@ final class ClusterClassConversion {
                       "variables",
                       move("metadata", "deprecatedV1Beta1Metadata"),
                       dropIfEmpty("deprecatedV1Beta1Metadata")),
+                  each(
+                      "patches",
+                      move("external.generateExtension", "external.generatePatchesExtension"),
+                      move("external.validateExtension", "external.validateTopologyExtension")),
                   dropIfEmpty(
                       "workers.machineDeployments",
                       "workers.machinePools",

@@ -12,6 +12,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import java.util.List;
+import java.util.Map;
 
 /** The templates Clusters are made from, and what each of them may change. */
 public class ClusterClassSpec {
@@ -308,6 +309,27 @@ public class ClusterClassSpec {
     @JsonPropertyDescription("Changes, each for some of the templates.")
     @Size(max = 100)
     public List<PatchDefinition> definitions;
+
+    @JsonPropertyDescription("The handlers of runtime extensions, in place of definitions.")
+    public ExternalPatch external;
+  }
+
+  public static class ExternalPatch {
+    @JsonPropertyDescription("The handler that patches the templates, as HANDLER.EXTENSIONCONFIG.")
+    @Size(min = 1, max = 512)
+    public String generatePatchesExtension;
+
+    @JsonPropertyDescription("The handler that checks the templates after all patches.")
+    @Size(min = 1, max = 512)
+    public String validateTopologyExtension;
+
+    @JsonPropertyDescription("The handler that defines more variables.")
+    @Size(min = 1, max = 512)
+    public String discoverVariablesExtension;
+
+    @JsonPropertyDescription(
+        "Values for these handlers. They override those of the ExtensionConfig.")
+    public Map<String, String> settings;
   }
 
   public static class PatchDefinition {

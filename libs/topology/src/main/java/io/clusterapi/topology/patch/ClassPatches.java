@@ -3,6 +3,7 @@ package io.clusterapi.topology.patch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterClassSpec.MatchResources;
 import io.clusterapi.model.core.ClusterClassSpec.Patch;
@@ -11,6 +12,7 @@ import io.clusterapi.model.core.ClusterClassSpec.PatchSelector;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
 import io.clusterapi.topology.template.GoTemplate;
@@ -32,6 +34,7 @@ public final class ClassPatches {
 
   private final List<Patch> patches;
   private final Budget budget;
+  private final ExternalPatches external;
   private final Map<String, GoTemplate> parsed = new HashMap<>();
 
   /**
@@ -44,25 +47,44 @@ public final class ClassPatches {
 
   private record Value(JsonNode tree, Set<String> variables, List<String> warnings) {}
 
+  /** For a class without external patches. */
   public ClassPatches(ClusterClassSpec spec, Budget budget) {
+    this(spec, budget, new ExternalPatches(new ClusterClass()));
+  }
+
+  public ClassPatches(ClusterClassSpec spec, Budget budget, ExternalPatches external) {
+    this.external = external;
     this.patches = spec.patches == null ? List.of() : spec.patches;
     this.budget = budget;
+  }
+
+  /** Applies the patches of a class that has no external ones. */
+  public Result apply(ObjectNode template, TemplateUse use, ObjectNode variables) {
+    return apply(
+        new ExternalPatches.Item(template.objectNode(), template, variables, variables), use);
   }
 
   /**
    * Applies the patches that select the template, in the order of the class.
    *
-   * @param template in the API version in which the class refers to it: patches are written for
-   *     that version
-   * @param variables by name, {@code builtin} among them
+   * @param item its template is in the API version in which the class refers to it: patches are
+   *     written for that version
    * @throws PatchFailure naming the patch, the line and the variable
+   * @throws ExternalPatches.Unanswered if an extension must be asked first
    */
-  public Result apply(ObjectNode template, TemplateUse use, ObjectNode variables) {
+  public Result apply(ExternalPatches.Item item, TemplateUse use) {
+    ObjectNode template = item.template();
+    ObjectNode variables = item.variables();
     ObjectNode result = template.deepCopy();
     GlobalPools pools = GlobalPools.of(template);
     List<PatchStep> steps = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     for (Patch patch : patches) {
+      if (patch.external != null
+          && patch.external.generatePatchesExtension != null
+          && isEnabled(patch, item.global())) {
+        result = applyGenerated(patch, item.withTemplate(result), pools, steps);
+      }
       Map<String, ClusterClassSpec.JsonPatch> operations = selectOperations(patch, template, use);
       // The condition runs only for a selected template: it may read variables that others lack.
       if (operations.isEmpty() || !isEnabled(patch, variables)) {
@@ -87,7 +109,34 @@ public final class ClassPatches {
         }
       }
     }
+    for (Patch patch : patches) {
+      if (patch.external != null
+          && patch.external.validateTopologyExtension != null
+          && isEnabled(patch, item.global())) {
+        budget.spendOnResult(result);
+        external.submit(patch, item.withTemplate(result));
+      }
+    }
     return new Result(result, List.copyOf(steps), List.copyOf(warnings));
+  }
+
+  /**
+   * @param steps gets the applied operations
+   */
+  private ObjectNode applyGenerated(
+      Patch patch, ExternalPatches.Item item, GlobalPools pools, List<PatchStep> steps) {
+    ObjectNode result = item.template();
+    budget.spendOnResult(result);
+    for (JsonNode answer : external.findAnswer(patch, item)) {
+      for (PatchStep step : GeneratedPatch.readSteps(patch, answer, result)) {
+        budget.spendOnResult(step.value());
+        budget.spendOnCopy(result);
+        result = step.applyTo(result);
+        pools.requireNoOther(result, step);
+        steps.add(step);
+      }
+    }
+    return result;
   }
 
   /** The operations of a patch for this template, by their place in the patch. */

@@ -84,13 +84,16 @@ public final class ClassInUse {
     }
     if (used.patches != null) {
       for (ClusterClassSpec.Patch patch : used.patches) {
+        if (patch.external != null) {
+          continue;
+        }
         patch.definitions.removeIf(
             definition ->
                 uses.stream()
                     .noneMatch(
                         use -> ClassPatches.concerns(definition.selector.matchResources, use)));
       }
-      used.patches.removeIf(patch -> patch.definitions.isEmpty());
+      used.patches.removeIf(patch -> patch.external == null && patch.definitions.isEmpty());
     }
     return used;
   }

@@ -15,9 +15,12 @@ import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.conversion.ConversionRefused;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
+import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
 import io.clusterapi.topology.patch.ClassPatches;
@@ -39,15 +42,18 @@ final class ClassTemplates {
   private final ClassPatches patches;
   private final Map<TemplateKey, ObjectNode> templates;
   private final List<ObjectNode> storedCopies;
+  private final ObjectNode global;
   private final Budget budget = new Budget();
 
   ClassTemplates(
       Cluster cluster,
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
-      List<ObjectNode> storedCopies) {
+      List<ObjectNode> storedCopies,
+      ExternalPatches external) {
+    this.global = Builtins.ofCluster(cluster);
     this.cluster = cluster;
-    this.patches = new ClassPatches(spec, budget);
+    this.patches = new ClassPatches(spec, budget, external);
     this.templates = templates;
     this.storedCopies = storedCopies;
   }
@@ -63,7 +69,11 @@ final class ClassTemplates {
     String source = "ClusterClass " + cluster.getSpec().topology.classRef.name + ", ";
     try {
       budget.spendOnResult(template.path("spec"));
-      ClassPatches.Result patched = patches.apply(template, use, variables);
+      ClassPatches.Result patched =
+          patches.apply(
+              new ExternalPatches.Item(
+                  findHolder(reference, use, variables), template, global, variables),
+              use);
       ObjectNode result = Conversion.toStorage(patched.template());
       dropEmptyLists(result.path("spec"), false);
       return new PatchedTemplate(
@@ -78,6 +88,41 @@ final class ClassTemplates {
       throw new TopologyFailure(
           source + reference.kind + " " + reference.name + ": " + e.getMessage(), e);
     }
+  }
+
+  /** The object and the field that will refer to what is made from a template. */
+  private ObjectNode findHolder(TemplateRef reference, TemplateUse use, ObjectNode variables) {
+    ObjectNode holder =
+        Mapper.json()
+            .createObjectNode()
+            .put("apiVersion", ClusterObjects.CORE_VERSION)
+            .put("kind", "Cluster");
+    holder
+        .put("namespace", cluster.getMetadata().getNamespace())
+        .put("name", cluster.getMetadata().getName());
+    boolean infrastructure = reference.apiVersion.startsWith(Groups.INFRASTRUCTURE + "/");
+    ContractVersionedObjectReference controlPlane = cluster.getSpec().controlPlaneRef;
+    WorkerKind workers =
+        use.role() == TemplateUse.Role.POOL ? WorkerKind.POOL : WorkerKind.DEPLOYMENT;
+    return switch (use.role()) {
+      case INFRASTRUCTURE -> holder.put("fieldPath", "spec.infrastructureRef");
+      case CONTROL_PLANE ->
+          infrastructure
+              ? holder
+                  .put("apiVersion", CurrentTopology.kind(controlPlane.kind).apiVersion())
+                  .put("kind", controlPlane.kind)
+                  .put("name", controlPlane.name)
+                  .put("fieldPath", "spec.machineTemplate.spec.infrastructureRef")
+              : holder.put("fieldPath", "spec.controlPlaneRef");
+      case WORKERS, POOL ->
+          holder
+              .put("kind", workers.kind())
+              .put("name", variables.path("builtin").path(workers.field()).path("name").asText())
+              .put(
+                  "fieldPath",
+                  "spec.template.spec."
+                      + (infrastructure ? "infrastructureRef" : "bootstrap.configRef"));
+    };
   }
 
   /**

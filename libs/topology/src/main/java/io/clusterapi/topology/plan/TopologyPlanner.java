@@ -3,12 +3,14 @@ package io.clusterapi.topology.plan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.ClusterTopology.MachinePoolTopology;
 import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.variable.Variables;
 import java.util.ArrayList;
@@ -35,17 +37,21 @@ public final class TopologyPlanner {
    * @param templates of the class, in the API versions in which the class refers to them
    * @param hooked whether a runtime extension is registered, so that an upgrade waits for hooks
    * @throws TopologyFailure if a user must change the Cluster, the class or a template
+   * @throws ExternalPatches.Unanswered if the calls of {@code external} must be made first
    */
   public static TopologyPlan plan(
       Cluster cluster,
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
       CurrentTopology current,
-      boolean hooked) {
-    return plan(cluster, spec, templates, current, hooked, UnaryOperator.identity());
+      boolean hooked,
+      ExternalPatches external) {
+    return plan(cluster, spec, templates, current, hooked, external, UnaryOperator.identity());
   }
 
-  /** Plans the state after an upgrade has gone as far as it may. */
+  /**
+   * Plans the state after an upgrade has gone as far as it may. The class has no external patches.
+   */
   public static TopologyPlan planFinalState(
       Cluster cluster,
       ClusterClassSpec spec,
@@ -57,6 +63,7 @@ public final class TopologyPlanner {
         templates,
         current,
         false,
+        new ExternalPatches(new ClusterClass()),
         steps -> steps.atTheEnd(cluster.getSpec().topology.version));
   }
 
@@ -66,6 +73,7 @@ public final class TopologyPlanner {
       Map<TemplateKey, ObjectNode> templates,
       CurrentTopology current,
       boolean hooked,
+      ExternalPatches external,
       UnaryOperator<UpgradeSteps> advance) {
     Cluster cluster = withDefaults(stored, spec);
     UpgradeSteps upgrade =
@@ -75,11 +83,11 @@ public final class TopologyPlanner {
         parts(
             cluster,
             spec,
-            new ClassTemplates(cluster, spec, templates, current.templates()),
+            new ClassTemplates(cluster, spec, templates, current.templates(), external),
             current,
             upgrade);
 
-    List<PartPlan> plans = parts.stream().map(TopologyPlanner::planPart).toList();
+    List<PartPlan> plans = planAll(parts);
     List<ObjectNode> healthChecks =
         parts.stream().flatMap(part -> part.computeHealthCheck().stream()).toList();
     Leftovers leftovers = Leftovers.find(current, upgrade.workers().keySet(), plans, healthChecks);
@@ -96,6 +104,23 @@ public final class TopologyPlanner {
             || plans.stream().anyMatch(PartPlan::waits)
             || !upgrade.reason().isEmpty(),
         plans.stream().flatMap(plan -> plan.sources().stream()).toList());
+  }
+
+  /** Every part notes its questions to extensions, so that one call asks them all. */
+  private static List<PartPlan> planAll(List<TopologyPart> parts) {
+    List<PartPlan> plans = new ArrayList<>();
+    ExternalPatches.Unanswered unanswered = null;
+    for (TopologyPart part : parts) {
+      try {
+        plans.add(planPart(part));
+      } catch (ExternalPatches.Unanswered e) {
+        unanswered = e;
+      }
+    }
+    if (unanswered != null) {
+      throw unanswered;
+    }
+    return plans;
   }
 
   private static PartPlan planPart(TopologyPart part) {

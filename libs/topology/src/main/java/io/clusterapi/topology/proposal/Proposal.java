@@ -17,6 +17,7 @@ import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.SecretRestriction;
@@ -112,6 +113,10 @@ public final class Proposal {
                     new ProposalRefused(
                         ClassInUse.describeMissing(cluster) + ".",
                         "Apply the class, or correct spec.topology.classRef."));
+    List<ClusterClassSpec.Patch> external = ClassVariables.findExternal(spec);
+    if (!external.isEmpty()) {
+      throw new PlanUnavailable(external.get(0).name);
+    }
     Key key = Key.of(CLUSTER, tree);
     List<Machine> machines =
         stored

@@ -1,7 +1,7 @@
 package io.clusterapi.topology.proposal;
 
 /** A proposal cannot be planned, or an owner would refuse one of its objects. */
-public final class ProposalRefused extends RuntimeException {
+public sealed class ProposalRefused extends RuntimeException permits PlanUnavailable {
   private static final long serialVersionUID = 1L;
 
   private final String advice;

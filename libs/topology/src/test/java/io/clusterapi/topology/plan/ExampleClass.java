@@ -15,6 +15,7 @@ import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ final class ExampleClass {
   ClusterClass clusterClass;
   Cluster cluster;
   boolean hooked;
+  ExternalPatches external;
 
   ExampleClass() throws IOException {
     this(Files.readString(Path.of("../../examples/aws-topology.yaml")));
@@ -129,7 +131,8 @@ final class ExampleClass {
         clusterClass.getSpec(),
         templates,
         CurrentTopology.of(List.copyOf(stored.values())),
-        hooked);
+        hooked,
+        external == null ? new ExternalPatches(clusterClass) : external);
   }
 
   /** Plans, and stores what is applied and deleted. Answers the names of what is new or changed. */
@@ -163,6 +166,11 @@ final class ExampleClass {
         .filter(one -> one.path("kind").asText().equals(type.getSimpleName()))
         .map(one -> Mapper.fromTree(one.deepCopy(), type))
         .toList();
+  }
+
+  /** The stored object itself, which a test may change. */
+  ObjectNode stored(String kind, String name) {
+    return stored.get(id(kind, name));
   }
 
   void put(HasMetadata object) {

@@ -22,10 +22,12 @@ import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -105,16 +107,27 @@ class TopologyAdmission extends ModelRules {
                       machines ->
                           threads.run(
                               namespace(cluster),
-                              () -> {
-                                ObjectNode completed = cluster.deepCopy();
-                                refuseIfAny(
-                                    CLUSTER,
-                                    cluster,
-                                    TopologyCheck.complete(
-                                        completed, existing, spec(found.get().object()), machines));
-                                return completed;
-                              }));
+                              () -> complete(cluster, existing, found.get().object(), machines)));
             });
+  }
+
+  private static ObjectNode complete(
+      ObjectNode cluster,
+      Optional<ObjectNode> existing,
+      ObjectNode storedClass,
+      List<Machine> machines) {
+    ClusterClass clusterClass = Mapper.fromTree(storedClass, ClusterClass.class);
+    ObjectNode completed = cluster.deepCopy();
+    List<FieldError> errors =
+        new ArrayList<>(
+            TopologyCheck.complete(
+                completed, existing, ClassVariables.completeSpec(clusterClass), machines));
+    if (ClassVariables.findObstacle(clusterClass).isPresent()) {
+      // The plan checks the variables once the extensions have defined them.
+      errors.removeIf(error -> error.path().contains(".variables"));
+    }
+    refuseIfAny(CLUSTER, cluster, errors);
+    return completed;
   }
 
   /** Only the correction of a version calls machine-svc. Other edits work while it is down. */

@@ -20,7 +20,6 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
-import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
@@ -29,7 +28,6 @@ import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
-import io.clusterapi.topology.plan.TopologyPlanner;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -55,16 +53,16 @@ class ApplyTopology implements OperationHandler {
   private final ResourceStore store;
   private final ServiceClient objects;
   private final TopologyThreads threads;
-  private final ExtensionClient extensions;
+  private final ExtendedPlanning planning;
   private final Counter plans;
 
   ApplyTopology(
       ResourceStore store,
       ServiceClient services,
       TopologyThreads threads,
-      ExtensionClient extensions,
+      ExtendedPlanning planning,
       MeterRegistry metrics) {
-    this.extensions = extensions;
+    this.planning = planning;
     this.threads = threads;
     this.plans =
         Counter.builder("capi.topology.plans")
@@ -125,20 +123,10 @@ class ApplyTopology implements OperationHandler {
             () ->
                 Uni.combine()
                     .all()
-                    .unis(
-                        readTemplates(cluster, spec),
-                        readStoredObjects(cluster, spec),
-                        extensions.list())
+                    .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
                     .asTuple())
         .chain(
-            read ->
-                planAndApply(
-                    request,
-                    cluster,
-                    clusterClass,
-                    read.getItem1(),
-                    read.getItem2(),
-                    read.getItem3()))
+            read -> planAndApply(request, cluster, clusterClass, read.getItem1(), read.getItem2()))
         .onFailure(TopologyFailure.class)
         .transform(e -> OperationFailure.terminal("TopologyFailed", e.getMessage()))
         .onFailure(ServiceClient.Failure.class)
@@ -150,22 +138,13 @@ class ApplyTopology implements OperationHandler {
       Cluster cluster,
       ClusterClass clusterClass,
       Map<TemplateKey, ObjectNode> templates,
-      List<ObjectNode> before,
-      List<ExtensionConfig> registered) {
+      List<ObjectNode> before) {
     plans.increment();
     List<ObjectNode> inputs =
         new ArrayList<>(List.of(Mapper.toTree(cluster), Mapper.toTree(clusterClass)));
     inputs.addAll(templates.values());
-    return threads
-        .run(
-            request.namespace(),
-            () ->
-                TopologyPlanner.plan(
-                    cluster,
-                    clusterClass.getSpec(),
-                    templates,
-                    CurrentTopology.of(before),
-                    !registered.isEmpty()))
+    return planning
+        .plan(cluster, clusterClass, templates, before)
         .call(plan -> checkSecrets(plan, inputs, before))
         .chain(
             plan ->

@@ -9,6 +9,7 @@ import io.clusterapi.cluster.planning.ExtensionCall.Answer;
 import io.clusterapi.cluster.planning.ExtensionCall.Request;
 import io.clusterapi.cluster.planning.ExtensionRounds;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.protocol.Discovery;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -17,9 +18,13 @@ import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.runtime.ExtensionConfig;
+import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.extension.Answers;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.ExtensionFailure;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.extension.Hook;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Uni;
@@ -41,8 +46,11 @@ class CallExtension implements OperationHandler {
   /** The calls of one extension that run at the same time. */
   static final int AT_ONCE = 8;
 
-  /** Nothing reports that an extension was deployed anew with other handlers. */
+  /** Nothing reports that an extension was deployed anew with other handlers or variables. */
   private static final Duration REDISCOVERY = Duration.ofMinutes(10);
+
+  /** The status of the class holds them. */
+  private static final int MAX_VARIABLES_BYTES = 256 << 10;
 
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
   private static final Duration LONGEST_HOLD = Duration.ofDays(1);
@@ -50,9 +58,16 @@ class CallExtension implements OperationHandler {
   private final ResourceStore store;
   private final ServiceClient services;
   private final ExtensionClient client;
+  private final TopologyThreads threads;
   private final Clock clock;
 
-  CallExtension(ResourceStore store, ServiceClient services, ExtensionClient client, Clock clock) {
+  CallExtension(
+      ResourceStore store,
+      ServiceClient services,
+      ExtensionClient client,
+      TopologyThreads threads,
+      Clock clock) {
+    this.threads = threads;
     this.store = store;
     this.services = services;
     this.client = client;
@@ -80,9 +95,11 @@ class CallExtension implements OperationHandler {
         .read(call.extension())
         .chain(
             extension ->
-                call.call().hook() == Hook.Discovery
-                    ? discover(extension)
-                    : callHook(extension, call))
+                switch (call.call().hook()) {
+                  case Discovery -> discover(extension);
+                  case DiscoverVariables -> discoverVariables(extension, call);
+                  default -> callHook(extension, call);
+                })
         .onFailure(
             failure ->
                 failure instanceof ExtensionFailure || failure instanceof ServiceClient.Failure)
@@ -144,6 +161,43 @@ class CallExtension implements OperationHandler {
       throw new ExtensionFailure(
           "the Secret " + secret + " does not exist, or has no certificate in ca.crt");
     }
+  }
+
+  private Uni<Answer> discoverVariables(ExtensionConfig extension, ExtensionCall call) {
+    return store
+        .find(Kinds.of(ClusterClass.class), call.namespace(), call.name())
+        .map(
+            found ->
+                found.stream()
+                    .flatMap(
+                        stored ->
+                            ClassVariables.findDiscovering(
+                                Mapper.fromTree(stored.object(), ClusterClass.class).getSpec())
+                                .stream())
+                    .filter(patch -> patch.name.equals(call.patch()))
+                    .findFirst()
+                    .orElseThrow(() -> new ExtensionFailure("the patch is gone")))
+        .chain(
+            patch ->
+                client.call(
+                    extension,
+                    call.handler(),
+                    Hook.DiscoverVariables,
+                    ExternalPatches.newRequest(Hook.DiscoverVariables, patch)))
+        .invoke(
+            answer -> {
+              if (Mapper.toBytes(answer).length > MAX_VARIABLES_BYTES) {
+                throw new ExtensionFailure(
+                    "its variables have more than " + MAX_VARIABLES_BYTES + " bytes");
+              }
+            })
+        .chain(
+            answer ->
+                threads.run(
+                    call.namespace(), () -> ClassCheck.readDiscovered(answer.path("variables"))))
+        .map(
+            variables ->
+                new Answer("", "", after(REDISCOVERY), Mapper.json().valueToTree(variables)));
   }
 
   private Uni<Answer> callHook(ExtensionConfig extension, ExtensionCall call) {

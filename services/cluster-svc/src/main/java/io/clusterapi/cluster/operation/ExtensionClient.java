@@ -102,10 +102,13 @@ class ExtensionClient {
           .forEach(own -> settings.set(own.getKey(), own.getValue()));
       sent.set("settings", settings);
     }
+    // Templates without their patches, or without the defaults of variables, would replace
+    // Machines.
+    boolean ignorable = hook != Hook.GeneratePatches && hook != Hook.DiscoverVariables;
     int seconds =
         Objects.requireNonNullElse(handler.timeoutSeconds, Answers.DEFAULT_TIMEOUT_SECONDS);
     return post(extension, hook.path(name.replaceFirst("\\..*", "")), seconds, sent)
-        .onFailure(failure -> "Ignore".equals(handler.failurePolicy))
+        .onFailure(failure -> ignorable && "Ignore".equals(handler.failurePolicy))
         .recoverWithItem(request.objectNode().put("status", "Success"))
         .invoke(Answers::requireSuccess);
   }

@@ -5,12 +5,9 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.ClusterClass;
-import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterClassStatus;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.fabric8.kubernetes.api.model.Condition;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Shows the variables of a ClusterClass in its status. A change of the class also replans its
@@ -25,7 +22,7 @@ public final class ClusterClassController implements Controller<ClusterClass> {
 
   @Override
   public boolean isAffectedBy(ClusterClass object, Object change) {
-    return false;
+    return !ClassVariables.findDiscovering(object.getSpec()).isEmpty();
   }
 
   @Override
@@ -34,6 +31,7 @@ public final class ClusterClassController implements Controller<ClusterClass> {
       object.setStatus(new ClusterClassStatus());
     }
     ClusterClassStatus status = object.getStatus();
+    ResourcePlan.Builder<ClusterClass> plan = ResourcePlan.of(object);
     boolean paused =
         object.getMetadata().getAnnotations() != null
             && object.getMetadata().getAnnotations().containsKey(ClusterController.PAUSED);
@@ -46,15 +44,31 @@ public final class ClusterClassController implements Controller<ClusterClass> {
             (paused ? ClusterReason.Paused : ClusterReason.NotPaused).name(),
             ""));
     if (!paused) {
-      status.variables = variables(object.getSpec());
-      set(object, snapshot, positive(ClusterReason.VariablesReady));
+      ClassDiscovery.plan(object, snapshot, plan)
+          .ifPresent(found -> showVariables(found, object, snapshot));
       set(object, snapshot, positive(ClusterReason.RefVersionsUpToDate));
       status.observedGeneration = object.getMetadata().getGeneration();
     }
-    return ResourcePlan.of(object).build();
+    return plan.build();
   }
 
-  /** Admission refuses a class with invalid variables, so a stored class is valid. */
+  private static void showVariables(
+      ClassDiscovery found, ClusterClass object, ClusterSnapshot snapshot) {
+    found
+        .variables()
+        .ifPresent(
+            variables -> object.getStatus().variables = variables.isEmpty() ? null : variables);
+    boolean ready = found.problem().isEmpty();
+    set(
+        object,
+        snapshot,
+        Conditions.of(
+            ClassVariables.READY,
+            ready,
+            (ready ? ClusterReason.VariablesReady : ClusterReason.VariableDiscoveryFailed).name(),
+            found.problem()));
+  }
+
   private static Condition positive(ClusterReason reason) {
     return Conditions.of(reason.name(), true, reason.name(), "");
   }
@@ -66,27 +80,5 @@ public final class ClusterClassController implements Controller<ClusterClass> {
             condition,
             object.getMetadata().getGeneration(),
             snapshot.now());
-  }
-
-  private static List<ClusterClassStatus.StatusVariable> variables(ClusterClassSpec spec) {
-    if (spec.variables == null) {
-      return null;
-    }
-    Stream<ClusterClassStatus.StatusVariable> all =
-        spec.variables.stream().map(ClusterClassController::variable);
-    return all.sorted(Comparator.comparing(variable -> variable.name)).toList();
-  }
-
-  private static ClusterClassStatus.StatusVariable variable(ClusterClassSpec.Variable variable) {
-    ClusterClassStatus.Definition definition = new ClusterClassStatus.Definition();
-    definition.from = "inline";
-    definition.required = variable.required;
-    definition.deprecatedV1Beta1Metadata = variable.deprecatedV1Beta1Metadata;
-    definition.schema = variable.schema;
-    ClusterClassStatus.StatusVariable shown = new ClusterClassStatus.StatusVariable();
-    shown.name = variable.name;
-    shown.definitionsConflict = false;
-    shown.definitions = List.of(definition);
-    return shown;
   }
 }

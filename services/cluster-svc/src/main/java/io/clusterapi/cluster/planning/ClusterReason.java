@@ -40,6 +40,7 @@ public enum ClusterReason implements Reason {
   TopologyApplied,
   VariablesReady,
   RefVersionsUpToDate,
+  VariableDiscoveryFailed,
   ClusterCreating,
   WaitingForBeforeDeleteHook,
   Discovered,

@@ -8,11 +8,12 @@ import io.clusterapi.topology.extension.HookCall;
  *
  * @param extension the name of the ExtensionConfig
  * @param handler its name in the status of the ExtensionConfig; empty for the discovery
+ * @param patch the name of the class's patch, for DiscoverVariables; otherwise empty
  * @param namespace of the Cluster or class; empty for the discovery
  * @param name of the Cluster or class; empty for the discovery
  */
 public record ExtensionCall(
-    String extension, String handler, HookCall call, String namespace, String name) {
+    String extension, String handler, HookCall call, String patch, String namespace, String name) {
 
   /**
    * The request of the operation.

@@ -13,8 +13,6 @@ import io.clusterapi.topology.extension.HookCall;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Discovers the handlers of an extension. They stay registered while later discoveries fail, so an
@@ -45,9 +43,8 @@ public final class ExtensionConfigController implements Controller<ExtensionConf
     if (extension.getStatus() == null) {
       extension.setStatus(new ExtensionConfigStatus());
     }
-    Map<String, String> annotations = new TreeMap<>();
-    Optional.ofNullable(extension.getMetadata().getAnnotations()).ifPresent(annotations::putAll);
-    boolean paused = annotations.containsKey(ClusterController.PAUSED);
+    Map<String, String> annotations = extension.getMetadata().getAnnotations();
+    boolean paused = annotations != null && annotations.containsKey(ClusterController.PAUSED);
     set(
         extension,
         snapshot,
@@ -64,8 +61,13 @@ public final class ExtensionConfigController implements Controller<ExtensionConf
           .ask(
               List.of(
                   new ExtensionCall(
-                      extension.getMetadata().getName(), "", HookCall.of(Hook.Discovery), "", "")),
-              List.of(extension.getMetadata().getGeneration(), annotations))
+                      extension.getMetadata().getName(),
+                      "",
+                      HookCall.of(Hook.Discovery),
+                      "",
+                      "",
+                      "")),
+              ExtensionRegistry.revision(extension))
           .ifPresent(answers -> show(answers.get(0), extension, snapshot));
     }
     return plan.build();

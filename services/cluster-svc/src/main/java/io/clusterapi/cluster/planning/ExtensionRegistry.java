@@ -3,15 +3,23 @@ package io.clusterapi.cluster.planning;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.runtime.ExtensionConfig;
+import io.clusterapi.planning.ChildNames;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.HookCall;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param unknown why the list may be incomplete. A hook waits until it is complete.
  */
-record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<String> unknown) {
+public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<String> unknown) {
 
   static ExtensionRegistry of(ClusterSnapshot snapshot) {
     List<ExtensionConfig> serving = new ArrayList<>();
@@ -45,15 +53,56 @@ record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<String> unkn
     }
     return snapshot
         .sharedViewIn("", ResourceChanged.class, "Namespace", snapshot.namespace())
-        .map(
-            namespace -> {
-              Map<String, String> labels = new HashMap<>(namespace.getMeta().getLabels());
-              labels.put("kubernetes.io/metadata.name", snapshot.namespace());
-              return LabelSelectors.matches(selector, labels);
-            });
+        .map(namespace -> selects(selector, snapshot.namespace(), namespace.getMeta().getLabels()));
   }
 
-  /** The calls of all handlers of a hook, for a Cluster or a class. */
+  /** Whether an extension's selector, which is not empty, selects a namespace. */
+  public static boolean selects(
+      LabelSelector selector, String namespace, Map<String, String> labels) {
+    Map<String, String> all = new HashMap<>(labels);
+    all.put("kubernetes.io/metadata.name", namespace);
+    return LabelSelectors.matches(selector, all);
+  }
+
+  /** The name of the ExtensionConfig in the name of a handler. */
+  public static String extensionOf(String handler) {
+    return handler.substring(handler.indexOf('.') + 1);
+  }
+
+  /** The same words for a missing extension and for that of other namespaces. */
+  public static String describeMissing(String handler, String namespace) {
+    return "no ExtensionConfig %s serves the namespace %s"
+        .formatted(extensionOf(handler), namespace);
+  }
+
+  /** The ExtensionConfigs that the external patches of a class name. */
+  static Set<String> findNamed(ClusterClassSpec spec) {
+    return ClassVariables.findExternal(spec).stream()
+        .flatMap(
+            patch ->
+                Stream.of(
+                    patch.external.generatePatchesExtension,
+                    patch.external.validateTopologyExtension))
+        .filter(handler -> handler != null)
+        .map(ExtensionRegistry::extensionOf)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Changes with the spec and the annotations, by which an administrator asks for new answers. */
+  static String revision(ExtensionConfig extension) {
+    ObjectMeta metadata = extension.getMetadata();
+    Map<String, String> annotations = new TreeMap<>();
+    Optional.ofNullable(metadata.getAnnotations()).ifPresent(annotations::putAll);
+    return ChildNames.token(
+        metadata.getUid(), String.valueOf(metadata.getGeneration()), annotations.toString());
+  }
+
+  boolean serves(String handler) {
+    return extensions.stream()
+        .anyMatch(extension -> extension.getMetadata().getName().equals(extensionOf(handler)));
+  }
+
+  /** The calls of all handlers of a hook, for a Cluster. */
   List<ExtensionCall> findCalls(HookCall call, HasMetadata subject) {
     List<ExtensionCall> calls = new ArrayList<>();
     for (ExtensionConfig extension : extensions) {
@@ -67,20 +116,21 @@ record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<String> unkn
                           extension.getMetadata().getName(),
                           handler.name,
                           call,
+                          "",
                           subject.getMetadata().getNamespace(),
                           subject.getMetadata().getName())));
     }
     return calls;
   }
 
-  /** Changes when the spec of a called extension changes. */
+  /** The revisions of the called extensions. */
   List<String> revisions(List<ExtensionCall> calls) {
     return extensions.stream()
-        .map(ExtensionConfig::getMetadata)
         .filter(
             extension ->
-                calls.stream().anyMatch(call -> call.extension().equals(extension.getName())))
-        .map(extension -> extension.getUid() + "/" + extension.getGeneration())
+                calls.stream()
+                    .anyMatch(call -> call.extension().equals(extension.getMetadata().getName())))
+        .map(ExtensionRegistry::revision)
         .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.cluster.planning;
 
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -18,6 +19,7 @@ final class LifecycleHooks {
   private static final int MAX_LINES = 5;
 
   private final Cluster cluster;
+  private final ClusterSnapshot snapshot;
   private final ResourcePlan.Builder<Cluster> plan;
   private final ExtensionRegistry registry;
   private final ExtensionRounds rounds;
@@ -32,6 +34,7 @@ final class LifecycleHooks {
 
   LifecycleHooks(Cluster cluster, ClusterSnapshot snapshot, ResourcePlan.Builder<Cluster> plan) {
     this.cluster = cluster;
+    this.snapshot = snapshot;
     this.plan = plan;
     this.registry = ExtensionRegistry.of(snapshot);
     this.rounds = new ExtensionRounds(cluster, snapshot, plan);
@@ -59,7 +62,7 @@ final class LifecycleHooks {
    */
   Optional<Wait> awaitNext(Optional<HookCall> ofUpgrade) {
     HookCall initialized = HookCall.of(Hook.AfterControlPlaneInitialized);
-    if (!Boolean.TRUE.equals(ClusterController.initialization(cluster).controlPlaneInitialized)) {
+    if (!isInitialized()) {
       if (!registry.findCalls(initialized, cluster).isEmpty()) {
         pending.add(initialized.hook());
       }
@@ -70,6 +73,15 @@ final class LifecycleHooks {
       rounds.stop();
     }
     return ofUpgrade.flatMap(this::await);
+  }
+
+  /** The Cluster's status follows the control plane's report only later in the same plan. */
+  private boolean isInitialized() {
+    return Boolean.TRUE.equals(ClusterController.initialization(cluster).controlPlaneInitialized)
+        || ClusterSummary.of(cluster, snapshot)
+            .controlPlane()
+            .filter(ControlPlaneObserved::getInitialized)
+            .isPresent();
   }
 
   private Optional<Wait> await(HookCall call) {

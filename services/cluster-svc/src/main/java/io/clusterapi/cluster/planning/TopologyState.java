@@ -13,7 +13,9 @@ import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyLabels;
@@ -113,7 +115,15 @@ public record TopologyState(
     Mapper.valueToTree(cluster.getSpec().topology)
         .properties()
         .forEach(field -> parts.put("spec.topology." + field.getKey(), hash(field.getValue())));
-    ClusterClassSpec used = ClassInUse.of(cluster, clusterClass.getSpec());
+    ClusterClassSpec used = ClassInUse.of(cluster, ClassVariables.completeSpec(clusterClass));
+    for (String name : ExtensionRegistry.findNamed(used)) {
+      parts.put(
+          "ExtensionConfig " + name,
+          snapshot
+              .clusterScoped(ExtensionConfig.class, name)
+              .map(ExtensionRegistry::revision)
+              .orElse("none"));
+    }
     parts.put(
         "ClusterClass " + clusterClass.getMetadata().getName(),
         hash(used) + restriction(clusterClass.getMetadata().getAnnotations()));

@@ -17,6 +17,7 @@ import io.clusterapi.model.core.ClusterStatus;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
 import io.clusterapi.topology.plan.ClassInUse;
@@ -26,6 +27,7 @@ import io.clusterapi.topology.variable.Variables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -36,6 +38,9 @@ import java.util.TreeMap;
 public final class TopologyStep {
   static final String CONDITION = "TopologyReconciled";
   public static final String OPERATION = "apply-topology";
+
+  /** The same for a class with external patches. Its type also names their extensions. */
+  public static final String EXTENDED_OPERATION = "apply-extended-topology";
 
   private final Cluster cluster;
   private final ClusterSnapshot snapshot;
@@ -85,7 +90,10 @@ public final class TopologyStep {
 
   private static List<OperationState> operations(Cluster cluster, ClusterSnapshot snapshot) {
     return snapshot.operations(cluster.getMetadata().getUid()).stream()
-        .filter(operation -> operation.type().equals(OPERATION))
+        .filter(
+            operation ->
+                operation.type().equals(OPERATION)
+                    || operation.type().startsWith(EXTENDED_OPERATION))
         .toList();
   }
 
@@ -100,20 +108,15 @@ public final class TopologyStep {
           .forEach(this::forget);
       return;
     }
-    if (clusterClass.isEmpty() || isHeldBack(clusterClass.get())) {
+    Optional<String> obstacle = findClassObstacle();
+    if (obstacle.isPresent()) {
       operations.stream()
           .filter(operation -> operation.phase() == Phase.FAILED)
           .forEach(this::forget);
       setCondition(
           false,
           ClusterReason.ClusterClassNotReconciled.name(),
-          clusterClass
-              .map(
-                  found ->
-                      "ClusterClass "
-                          + found.getMetadata().getName()
-                          + " was changed while it is paused")
-              .orElseGet(() -> ClassInUse.describeMissing(cluster)),
+          obstacle.get(),
           cluster.getMetadata().getGeneration());
       return;
     }
@@ -175,6 +178,18 @@ public final class TopologyStep {
         cluster.getMetadata().getGeneration());
   }
 
+  private Optional<String> findClassObstacle() {
+    if (clusterClass.isEmpty()) {
+      return Optional.of(ClassInUse.describeMissing(cluster));
+    }
+    return isHeldBack(clusterClass.get())
+        ? Optional.of(
+            "ClusterClass "
+                + clusterClass.get().getMetadata().getName()
+                + " was changed while it is paused")
+        : ClassVariables.findObstacle(clusterClass.get());
+  }
+
   /** Changes of a paused class reach its Clusters when it is resumed. */
   private static boolean isHeldBack(ClusterClass found) {
     Map<String, String> annotations = found.getMetadata().getAnnotations();
@@ -230,7 +245,7 @@ public final class TopologyStep {
   }
 
   private void begin(String because) {
-    storeDefaults(clusterClass.orElseThrow().getSpec());
+    storeDefaults(ClassVariables.completeSpec(clusterClass.orElseThrow()));
     TopologyState state = TopologyState.of(cluster, clusterClass.orElseThrow(), snapshot);
     String uid = cluster.getMetadata().getUid();
     TopologyRequest request =
@@ -242,9 +257,12 @@ public final class TopologyStep {
             because);
     String text = text(request);
     String token = ChildNames.token(uid, text);
+    Set<String> extensions = ExtensionRegistry.findNamed(clusterClass.orElseThrow().getSpec());
+    String type =
+        extensions.isEmpty() ? OPERATION : EXTENDED_OPERATION + ":" + String.join(",", extensions);
     plan.effect(
         new Effect.Begin(
-            new OperationIntent(uid + "/" + OPERATION + "/" + token, uid, OPERATION, token, text),
+            new OperationIntent(uid + "/" + OPERATION + "/" + token, uid, type, token, text),
             new Note(ClusterReason.TopologyChanged, because)));
   }
 

@@ -17,6 +17,7 @@ import io.clusterapi.topology.explain.TopologyChange.Action;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.UpgradeSteps;
+import io.clusterapi.topology.proposal.PlanUnavailable;
 import io.clusterapi.topology.proposal.PlannedCluster;
 import io.clusterapi.topology.proposal.Proposal;
 import io.clusterapi.topology.proposal.ProposalRefused;
@@ -198,7 +199,7 @@ final class Planning {
       try {
         followTopology(cluster);
       } catch (ProposalRefused | TopologyFailure failure) {
-        if (edited) {
+        if (edited && !(failure instanceof PlanUnavailable)) {
           plan.refuse(CLUSTER.kind(), clusterName, 422, "spec.topology", failure.getMessage());
         } else {
           plan.markIncomplete("The topology cannot be planned: " + failure.getMessage());
