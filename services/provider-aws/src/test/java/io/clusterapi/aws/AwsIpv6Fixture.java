@@ -5,6 +5,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Optional;
 
 /** AWS with a dual-stack network. */
 final class AwsIpv6Fixture extends AwsFixture {
@@ -17,6 +18,13 @@ final class AwsIpv6Fixture extends AwsFixture {
   @Override
   public List<HasMetadata> declared() {
     return List.of(dualStack(), template());
+  }
+
+  @Override
+  public Optional<List<HasMetadata>> overFailureDomains() {
+    AWSCluster cluster = dualStack();
+    cluster.getSpec().network.vpc.availabilityZoneUsageLimit = null;
+    return Optional.of(List.of(cluster, template()));
   }
 
   @Override

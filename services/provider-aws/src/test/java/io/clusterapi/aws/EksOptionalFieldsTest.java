@@ -56,7 +56,7 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
 
   @Override
   protected boolean covers(Kind kind) {
-    return isOfEks(kind);
+    return isOfEks(kind) && !NodeGroupOptionalFieldsTest.isCovered(kind);
   }
 
   @Override
@@ -66,6 +66,10 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
 
   @Override
   protected Map<String, String> attributes(PartRequest request) {
+    return describe(request);
+  }
+
+  static Map<String, String> describe(PartRequest request) {
     return request.kind().equals(EksKinds.CLUSTER)
         ? Map.of(
             EksParams.ENDPOINT,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.cloud.AwsClients;
 import io.clusterapi.aws.planning.EksKinds;
+import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
@@ -190,6 +191,9 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     pool.untilApplied();
     assertThat(pool.outdated()).isEmpty();
 
+    // moto fails to launch any version but the first if it has user data.
+    pool.change(
+        request -> request.setLaunch(PoolLaunch.newBuilder().setVersion("v1.35.3").build()));
     pool.edit(
         AWSMachinePool.class, next -> next.getSpec().awsLaunchTemplate.instanceType = "m5.xlarge");
     run.until("both are outdated", () -> pool.outdated().equals(first));
@@ -205,6 +209,11 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     assertThat(instances())
         .extracting(Instance::instanceTypeAsString)
         .containsExactly("m5.xlarge", "m5.xlarge");
+
+    // machine-svc releases all instances first. Unlike AWS, moto would leave protected ones
+    // running.
+    pool.change(request -> request.setCapacity(0).setReleased(pool.ids()));
+    pool.untilRunning(0);
     pool.delete();
     run.delete();
   }
@@ -214,8 +223,14 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     ProviderRun run = start(AwsIgnitionFixture.withBucket());
     var s3 = aws().s3(AwsFixture.ACCOUNT);
     String bucket = AwsIgnitionFixture.BUCKET;
+    allowPlainHttp();
     run.provision("w-0", false, "");
-    run.until("it runs", () -> run.provisioned("w-0"));
+    run.until(
+        "it runs or fails",
+        () ->
+            run.provisioned("w-0")
+                || run.machineParts("w-0").values().stream().anyMatch(part -> part.failures() > 0));
+    assertThat(run.complaints()).isEmpty();
     String key =
         s3.listObjectsV2(r -> r.bucket(bucket).prefix("node/")).join().contents().get(0).key();
     assertThat(
@@ -233,8 +248,21 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     run.restart();
     run.until(
         "the policy has changed",
-        () -> s3.getBucketPolicy(r -> r.bucket(bucket)).join().policy().contains("role/others"));
+        () ->
+            s3.getBucketPolicy(r -> r.bucket(bucket))
+                .handle(
+                    (answer, absent) -> answer != null && answer.policy().contains("role/others"))
+                .join());
+    allowPlainHttp();
     run.delete();
+  }
+
+  /** The bucket's policy demands TLS, so moto refuses objects over plain HTTP. */
+  private void allowPlainHttp() {
+    var s3 = aws().s3(AwsFixture.ACCOUNT);
+    assertThat(s3.getBucketPolicy(r -> r.bucket(AwsIgnitionFixture.BUCKET)).join().policy())
+        .contains("aws:SecureTransport");
+    s3.deleteBucketPolicy(r -> r.bucket(AwsIgnitionFixture.BUCKET)).join();
   }
 
   /** moto's node groups have no instances, and it can update no version. */

@@ -57,4 +57,36 @@ class EksRulesTest {
         .asString()
         .contains("cannot go back from api");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "AWSManagedMachinePool | spec.scaling | {minSize: 3, maxSize: 2} | must be at most maxSize, which is 2",
+        "AWSManagedMachinePool | spec.updateConfig | {} | must have one of maxUnavailable",
+        "AWSManagedMachinePool | spec.awsLaunchTemplate | {instanceType: m5.large} | cannot be set with awsLaunchTemplate",
+        "AWSManagedMachinePool | spec.amiType | CUSTOM | spec.awsLaunchTemplate.ami.id",
+        "AWSFargateProfile | spec.selectors | [{labels: {a: b}}] | spec.selectors[0].namespace"
+      })
+  void aWrongFieldOfWorkersIsRefused(String kind, String path, String value, String message) {
+    assertThat(Objects.refusals(Objects.with(kind, path, value)))
+        .singleElement()
+        .asString()
+        .contains(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "AWSManagedMachinePool | spec.instanceType | m5.xlarge",
+        "AWSFargateProfile | spec.selectors | [{namespace: other}]"
+      })
+  void aFieldThatEksCannotChangeIsImmutable(String kind, String path, String value) {
+    ObjectNode stored = Objects.create(Objects.valid(kind)).object();
+    assertThat(Objects.refusals(stored, Objects.with(kind, path, value)))
+        .singleElement()
+        .asString()
+        .contains(path, "immutable");
+  }
 }

@@ -123,6 +123,16 @@ final class Objects {
               spec: {}
               ---
               apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: AWSManagedMachinePool
+              metadata: {name: eks.1, namespace: default}
+              spec: {instanceType: m5.large}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: AWSFargateProfile
+              metadata: {name: eks.1, namespace: default}
+              spec: {clusterName: eks, selectors: [{namespace: default}]}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
               kind: AWSManagedClusterTemplate
               metadata: {name: eks.1, namespace: default}
               spec: {template: {spec: {}}}

@@ -37,7 +37,25 @@ final class ProxiedAsyncHttpClient implements SdkAsyncHttpClient {
   public CompletableFuture<Void> execute(AsyncExecuteRequest request) {
     return clients
         .computeIfAbsent(proxies.proxyFor(request.request().getUri()), this::client)
-        .execute(request);
+        .execute(withoutContinue(request));
+  }
+
+  /**
+   * Sends a body at once, without S3's unsigned header {@code Expect: 100-continue}. Bodies are
+   * small, and the SDK takes a second interim answer, which HTTP allows, for the final one.
+   */
+  private static AsyncExecuteRequest withoutContinue(AsyncExecuteRequest call) {
+    if (call.request().firstMatchingHeader("Expect").isEmpty()) {
+      return call;
+    }
+    return AsyncExecuteRequest.builder()
+        .request(call.request().toBuilder().removeHeader("Expect").build())
+        .requestContentPublisher(call.requestContentPublisher())
+        .responseHandler(call.responseHandler())
+        .metricCollector(call.metricCollector().orElse(null))
+        .fullDuplex(call.fullDuplex())
+        .httpExecutionAttributes(call.httpExecutionAttributes())
+        .build();
   }
 
   private SdkAsyncHttpClient client(Optional<Proxy> proxy) {

@@ -5,6 +5,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.provider.contract.FieldsContract;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.part.Parts;
@@ -22,6 +23,11 @@ class AwsFieldsTest extends FieldsContract {
   @Override
   protected List<String> valid() {
     return List.of(
+        """
+        {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSManagedMachinePool",
+         "metadata":{"name":"demo","namespace":"default"},
+         "spec":{"awsLaunchTemplate":{"instanceType":"m5.large"}}}
+        """,
         """
         {"apiVersion":"controlplane.cluster.x-k8s.io/v1beta2","kind":"AWSManagedControlPlane",
          "metadata":{"name":"demo","namespace":"default"},"spec":{"region":"eu-central-1"}}
@@ -50,7 +56,7 @@ class AwsFieldsTest extends FieldsContract {
     if (object instanceof AWSManagedControlPlane plane) {
       return Unsupported.in(new EksNetwork(plane), Parts.NONE).map(Refusal::message);
     }
-    if (object instanceof AWSMachinePool) {
+    if (object instanceof AWSMachinePool || object instanceof AWSManagedMachinePool) {
       return Optional.empty();
     }
     return object instanceof AWSMachine machine
