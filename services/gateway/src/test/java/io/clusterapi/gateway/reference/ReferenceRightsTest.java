@@ -70,6 +70,7 @@ class ReferenceRightsTest {
               ".*/extraEnvs/0/valueFrom/.*",
               ".*/status/nodeRefs?",
               "AWSManagedControlPlane(Template)? .*/(env/0/valueFrom/.*|accessScope/namespaces|encryptionConfig/resources|oidcIdentityProviderConfig)",
+              "AWSFargateProfile /spec/selectors/0/namespace",
               "MachineDrainRule .*/namespaceSelector",
               // Only a user with rights in all namespaces writes this kind.
               "ExtensionConfig /spec/(namespaceSelector|clientConfig/service/namespace)",
