@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -47,6 +48,12 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
   @Override
   public void write(String id, List<MoveItem> items) {
     take("write", Map.of("id", id, "items", items));
+  }
+
+  @Override
+  public List<Finding> survey(String id, List<MoveEntry> entries) {
+    return List.of(
+        Mapper.value(take("survey", Map.of("id", id, "entries", entries)), Finding[].class));
   }
 
   @Override

@@ -7,11 +7,13 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.move.MoveParticipant;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +27,9 @@ import java.util.stream.Stream;
 final class FakePlane {
   final Map<Owner, FakeService> services = new TreeMap<>();
   String version = "0.2.0";
+
+  /** What a survey answers. */
+  final List<Finding> findings = new ArrayList<>();
 
   /** The API of its host cluster; null for none. */
   ApiClient host;
@@ -175,6 +180,16 @@ final class FakePlane {
     }
 
     @Override
+    public List<Finding> survey(String id, List<MoveEntry> entries) {
+      beforeChange.run();
+      assertThat(moves.get(id).phase()).isEqualTo(Move.Phase.HELD);
+      return entries.stream()
+          .flatMap(
+              entry -> findings.stream().filter(finding -> finding.object().equals(entry.key())))
+          .toList();
+    }
+
+    @Override
     public Move.Phase advance(Move move, Move.Phase expected) {
       beforeChange.run();
       Move known = moves.get(move.id());
@@ -211,7 +226,8 @@ final class FakePlane {
               move.peerName(),
               move.namespaces(),
               move.phase(),
-              true));
+              true,
+              move.clusters()));
     }
   }
 }

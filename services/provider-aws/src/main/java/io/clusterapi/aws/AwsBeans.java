@@ -3,6 +3,7 @@ package io.clusterapi.aws;
 import io.clusterapi.aws.cloud.AwsCalls;
 import io.clusterapi.aws.cloud.AwsClients;
 import io.clusterapi.aws.cloud.AwsDrivers;
+import io.clusterapi.aws.cloud.AwsInheritance;
 import io.clusterapi.aws.cloud.AwsSettings;
 import io.clusterapi.aws.cloud.EksDrivers;
 import io.clusterapi.aws.cloud.ProxiedHttpClient;
@@ -80,6 +81,6 @@ public class AwsBeans {
             AwsDrivers.all(calls, bootstrap, blocking, new SteadyClock(Clock.systemUTC())));
     all.addAll(
         EksDrivers.all(calls, SecretStore.of(secrets), workloads, blocking, Clock.systemUTC()));
-    return new PartDrivers(all);
+    return new PartDrivers(all, new AwsInheritance(calls));
   }
 }

@@ -3,6 +3,7 @@ package io.clusterapi.aws;
 import io.clusterapi.aws.cloud.AwsCalls;
 import io.clusterapi.aws.cloud.AwsClients;
 import io.clusterapi.aws.cloud.AwsDrivers;
+import io.clusterapi.aws.cloud.AwsInheritance;
 import io.clusterapi.aws.cloud.AwsSettings;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
@@ -19,6 +20,7 @@ import io.clusterapi.planning.ManualClock;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
@@ -81,6 +83,11 @@ class AwsFixture implements PoolFixture {
   /** The address of all AWS services. */
   URI address(Simulator simulator) {
     return simulator.uri();
+  }
+
+  @Override
+  public Inheritance inheritance(Surroundings around) {
+    return new AwsInheritance(new AwsCalls(clients(around.simulator()), around.limiter()));
   }
 
   AwsClients clients(Simulator simulator) {

@@ -3,6 +3,7 @@ package io.clusterapi.azure;
 import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureDrivers;
 import io.clusterapi.azure.cloud.AzureHttp;
+import io.clusterapi.azure.cloud.AzureInheritance;
 import io.clusterapi.azure.cloud.AzureSettings;
 import io.clusterapi.azure.cloud.Credentials;
 import io.clusterapi.azure.cloud.Secrets;
@@ -59,12 +60,14 @@ public class AzureBeans {
             mapping.callTimeout());
     Credentials credentials = new StoredCredentials(store, services);
     Tokens tokens = new Tokens(http, settings, credentials, Clock.systemUTC());
+    ArmCalls calls = new ArmCalls(http, settings, tokens, limiter);
     return new PartDrivers(
         AzureDrivers.all(
-            new ArmCalls(http, settings, tokens, limiter),
+            calls,
             bootstrap,
             credentials,
             Secrets.over(services),
-            new SteadyClock(Clock.systemUTC())));
+            new SteadyClock(Clock.systemUTC())),
+        new AzureInheritance(calls));
   }
 }

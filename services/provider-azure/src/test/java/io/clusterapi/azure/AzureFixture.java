@@ -5,6 +5,7 @@ import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.cloud.AzureDrivers;
 import io.clusterapi.azure.cloud.AzureHttp;
+import io.clusterapi.azure.cloud.AzureInheritance;
 import io.clusterapi.azure.cloud.AzureSettings;
 import io.clusterapi.azure.cloud.Credentials;
 import io.clusterapi.azure.cloud.Tokens;
@@ -24,6 +25,7 @@ import io.clusterapi.provider.contract.BrokenProvider;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
@@ -112,6 +114,11 @@ class AzureFixture implements PoolFixture {
     secrets = new SecretsInMemory();
     return AzureDrivers.all(
         calls, around.bootstrapData(), credentials(), secrets, SteadyClock.with(around.clock()));
+  }
+
+  @Override
+  public Inheritance inheritance(Surroundings around) {
+    return new AzureInheritance(calls);
   }
 
   /** The calls of the latest process. */

@@ -3,6 +3,7 @@ package io.clusterapi.maas;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
+import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasSettings;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
@@ -65,6 +66,7 @@ public class MaasBeans {
             bootstrap,
             new WorkloadNodes(secrets::secret, workloads, Infrastructure.getDefaultWorkerPool()),
             settings.markFailedBroken(),
-            new SteadyClock(Clock.systemUTC())));
+            new SteadyClock(Clock.systemUTC())),
+        new MaasInheritance(client));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
+import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasSettings;
 import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
@@ -15,6 +16,7 @@ import io.clusterapi.provider.contract.BrokenProvider;
 import io.clusterapi.provider.contract.ProviderFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
@@ -44,6 +46,7 @@ final class MaasFixture implements ProviderFixture {
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, String> nodes = new ConcurrentHashMap<>();
   private volatile boolean credentials = true;
+  private MaasClient client;
 
   @Override
   public ProviderService<?, ?, ?> service() {
@@ -52,7 +55,7 @@ final class MaasFixture implements ProviderFixture {
 
   @Override
   public List<PartDriver> drivers(Surroundings around) {
-    MaasClient client =
+    client =
         new MaasClient(
             vertx,
             ProxyEnvironment.NONE,
@@ -72,6 +75,11 @@ final class MaasFixture implements ProviderFixture {
         },
         true,
         SteadyClock.with(around.clock()));
+  }
+
+  @Override
+  public Inheritance inheritance(Surroundings around) {
+    return new MaasInheritance(client);
   }
 
   /** ProviderIDs by Node name. */
@@ -127,8 +135,12 @@ final class MaasFixture implements ProviderFixture {
   /** The name of a cluster contains a hash of its UID. */
   @Override
   public Optional<String> mark(LedgerEntry entry) {
-    return Optional.of(
-        host(entry) ? "machine " + entry.tags().get("agent_name") : "name " + entry.name());
+    // Upstream allocates without a name.
+    return host(entry)
+        ? Optional.ofNullable(entry.tags().get("agent_name"))
+            .filter(agent -> !agent.isEmpty())
+            .map(agent -> "machine " + agent)
+        : Optional.of("name " + entry.name());
   }
 
   @Override

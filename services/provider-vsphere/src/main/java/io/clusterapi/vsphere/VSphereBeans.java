@@ -14,6 +14,7 @@ import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.vsphere.cloud.Credentials;
 import io.clusterapi.vsphere.cloud.VSphereCalls;
 import io.clusterapi.vsphere.cloud.VSphereDrivers;
+import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.cloud.VSphereSettings;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -73,7 +74,7 @@ public class VSphereBeans {
   @Singleton
   PartDrivers drivers(VSphereCalls calls, BootstrapData bootstrap) {
     return new PartDrivers(
-        VSphereDrivers.all(
-            calls, bootstrap, Clock.systemUTC(), new SteadyClock(Clock.systemUTC())));
+        VSphereDrivers.all(calls, bootstrap, Clock.systemUTC(), new SteadyClock(Clock.systemUTC())),
+        new VSphereInheritance(calls));
   }
 }

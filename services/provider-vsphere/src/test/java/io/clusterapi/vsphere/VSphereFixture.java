@@ -15,6 +15,7 @@ import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
@@ -26,6 +27,7 @@ import io.clusterapi.simulator.vsphere.VSphereSettings;
 import io.clusterapi.vsphere.cloud.Credentials;
 import io.clusterapi.vsphere.cloud.VSphereCalls;
 import io.clusterapi.vsphere.cloud.VSphereDrivers;
+import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.planning.MachineParts;
 import io.clusterapi.vsphere.planning.PartKinds;
 import io.clusterapi.vsphere.planning.VCenterAccount;
@@ -140,6 +142,11 @@ class VSphereFixture implements ProviderFixture {
             scheduler);
     return VSphereDrivers.all(
         calls, around.bootstrapData(), around.clock(), SteadyClock.with(around.clock()));
+  }
+
+  @Override
+  public Inheritance inheritance(Surroundings around) {
+    return new VSphereInheritance(calls);
   }
 
   private Uni<Credentials.Login> login() {

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.UUID;
 import org.awaitility.Awaitility;
 
 /** Another client of the same vCenter. */
@@ -38,6 +39,54 @@ final class VimByHand {
 
   void powerOff(String moref) {
     call("PowerOffVM_Task", "VirtualMachine", moref, "");
+  }
+
+  /**
+   * Clones and starts a virtual machine as upstream does: with an instanceUuid of its own, and with
+   * metadata that asks for DHCP. Returns its BIOS UUID.
+   */
+  String cloneAsUpstream(String template, String name) {
+    String instance = UUID.randomUUID().toString();
+    String metadata = "{\"instance-id\":\"%1$s\",\"local-hostname\":\"%1$s\"}".formatted(name);
+    call(
+        "CloneVM_Task",
+        "VirtualMachine",
+        reference("FindByInventoryPath", "<inventoryPath>%s</inventoryPath>".formatted(template)),
+        ("<folder type=\"Folder\">%s</folder><name>%s</name><spec><location><pool type=\"ResourcePool\">%s</pool></location>"
+                + "<template>false</template><config><instanceUuid>%s</instanceUuid>%s%s</config><powerOn>false</powerOn></spec>")
+            .formatted(
+                reference(
+                    "FindByInventoryPath",
+                    "<inventoryPath>/dc-1/vm/workload-clusters</inventoryPath>"),
+                name,
+                reference(
+                    "FindByInventoryPath",
+                    "<inventoryPath>/dc-1/host/cluster-1/Resources</inventoryPath>"),
+                instance,
+                option(
+                    "guestinfo.metadata",
+                    Base64.getEncoder().encodeToString(metadata.getBytes(StandardCharsets.UTF_8))),
+                option("guestinfo.metadata.encoding", "base64")));
+    String question =
+        "<uuid>%s</uuid><vmSearch>true</vmSearch><instanceUuid>true</instanceUuid>"
+            .formatted(instance);
+    String moref =
+        Awaitility.await()
+            .until(() -> reference("FindByUuid", question), found -> found.startsWith("vm-"));
+    call("PowerOnVM_Task", "VirtualMachine", moref, "");
+    Awaitility.await().until(() -> property(moref, "runtime.powerState").contains("poweredOn"));
+    return property(moref, "config.uuid").replaceAll("(?s).*<val[^>]*>([^<]+)<.*", "$1");
+  }
+
+  private static String option(String key, String value) {
+    return ("<extraConfig><key>%s</key><value xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\""
+            + " xsi:type=\"xsd:string\">%s</value></extraConfig>")
+        .formatted(key, value);
+  }
+
+  private String reference(String method, String arguments) {
+    return call(method, "SearchIndex", "SearchIndex", arguments)
+        .replaceAll("(?s).*<returnval[^>]*>([^<]+)<.*", "$1");
   }
 
   /** The host of a virtual machine. */

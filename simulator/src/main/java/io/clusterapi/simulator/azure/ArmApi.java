@@ -99,6 +99,9 @@ public final class ArmApi implements CloudApi {
     if (isBlob(request)) {
       return "storage:GET blob";
     }
+    if (request.path().endsWith(ResourceTags.PATH)) {
+      return "resources:" + request.method() + " tags";
+    }
     if (request.path().endsWith(BootDiagnostics.ACTION)) {
       return "compute:POST virtualMachines" + BootDiagnostics.ACTION;
     }
@@ -175,6 +178,10 @@ public final class ArmApi implements CloudApi {
 
   private ArmAnswer act(CloudRequest request, Faults.Verdict verdict) {
     ObjectNode body = body(request.body());
+    if (request.method().equals("PATCH") && request.path().endsWith(ResourceTags.PATH)) {
+      ArmId id = ArmId.parse(request.path().replace(ResourceTags.PATH, ""));
+      return world.write(view -> ResourceTags.merge(call(request, id, body, view)));
+    }
     if (request.method().equals("POST")) {
       int last = request.path().lastIndexOf('/');
       ArmId id = ArmId.parse(request.path().substring(0, last));

@@ -117,6 +117,11 @@ final class MoveTransitions {
     return transition;
   }
 
+  static Transition remembering(List<Transition.MemoryWrite> memories) {
+    return new Transition(
+        List.of(), memories, List.of(), List.of(), List.of(), List.of(), List.of());
+  }
+
   private Kind kind(MoveEntry entry) {
     return Kinds.findByArgument(entry.kind())
         .filter(kind -> kind.owner() == owner)

@@ -8,6 +8,7 @@ import io.clusterapi.loop.persistence.MoveRows;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.Standstill;
+import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -32,6 +33,10 @@ public class ServiceMoves implements MoveParticipant {
 
   private static final long DATABASE_SECONDS = 60;
 
+  /** Objects of these kinds may have the label of one cluster, and serve others too. */
+  private static final Set<String> SHARED_KINDS =
+      Set.of("Secret", "ConfigMap", "ClusterResourceSet", "MachineDrainRule");
+
   private final MoveRows moves;
   private final Inventory inventory;
   private final Commits commits;
@@ -39,6 +44,7 @@ public class ServiceMoves implements MoveParticipant {
   private final Standstill standstill;
   private final Backlog backlog;
   private final MoveTransitions transitions;
+  private final Surveys surveys;
   private final String version;
 
   ServiceMoves(
@@ -49,6 +55,7 @@ public class ServiceMoves implements MoveParticipant {
       Fence fence,
       Standstill standstill,
       Backlog backlog,
+      Surveys surveys,
       @ConfigProperty(name = "quarkus.application.version") String version) {
     this.moves = moves;
     this.inventory = inventory;
@@ -56,6 +63,7 @@ public class ServiceMoves implements MoveParticipant {
     this.fence = fence;
     this.standstill = standstill;
     this.backlog = backlog;
+    this.surveys = surveys;
     this.transitions = new MoveTransitions(definition.owner());
     this.version = version;
   }
@@ -115,10 +123,7 @@ public class ServiceMoves implements MoveParticipant {
 
   @Override
   public synchronized void write(String id, List<MoveItem> items) {
-    Move move = undecided(id);
-    if (move.side() != Move.Side.TARGET || !fence.isClosed()) {
-      throw new MoveRefused("only the target of a move takes objects, once it stands still");
-    }
+    Move move = receiving(id);
     Set<String> stored =
         read(entries(items)).stream().map(item -> item.entry().key()).collect(Collectors.toSet());
     List<MoveItem> missing =
@@ -126,6 +131,39 @@ public class ServiceMoves implements MoveParticipant {
     Transition arrival = transitions.arrival(move, missing);
     get(moves.expect(entries(missing)));
     get(commits.commit(arrival));
+  }
+
+  /** Does not hold the lock while the cloud answers, so that an abort need not wait. */
+  @Override
+  public List<Finding> survey(String id, List<MoveEntry> entries) {
+    Move move = receiving(id);
+    for (MoveEntry entry : entries) {
+      if (!move.namespaces().contains(entry.namespace()) || !hasArrived(entry)) {
+        throw new MoveRefused(entry.key() + " is no part of " + move.title());
+      }
+    }
+    Surveys.Result result = surveys.survey(read(entries));
+    remember(id, result.memories());
+    return result.findings();
+  }
+
+  private boolean hasArrived(MoveEntry entry) {
+    return entry.type() == MoveEntry.Type.OBJECT && get(moves.hasArrived(entry));
+  }
+
+  private synchronized void remember(String id, List<Transition.MemoryWrite> memories) {
+    receiving(id);
+    if (!memories.isEmpty()) {
+      get(commits.commit(MoveTransitions.remembering(memories)));
+    }
+  }
+
+  private Move receiving(String id) {
+    Move move = undecided(id);
+    if (move.side() != Move.Side.TARGET || !fence.isClosed()) {
+      throw new MoveRefused("only the target of a move takes objects, once it stands still");
+    }
+    return move;
   }
 
   @Override
@@ -185,7 +223,11 @@ public class ServiceMoves implements MoveParticipant {
   private void refuseLeftovers(Move move) {
     for (String namespace : move.namespaces()) {
       for (MoveEntry entry : list(namespace)) {
-        boolean ofCluster = !entry.cluster().isEmpty() && !entry.kind().equals("Secret");
+        boolean ofCluster =
+            move.clusters().isEmpty()
+                ? !entry.cluster().isEmpty() && !entry.kind().equals("Secret")
+                : move.clusters().contains(namespace + "/" + entry.cluster())
+                    && !SHARED_KINDS.contains(entry.kind());
         if (move.side() == Move.Side.SOURCE ? ofCluster : entry.arrived()) {
           throw new MoveRefused(
               "%s is still here, but belongs to %s".formatted(entry.key(), move.peerName()));

@@ -6,7 +6,7 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.util.List;
+import java.util.stream.Stream;
 import org.hibernate.annotations.Immutable;
 
 /** A move from or to this service. Only {@link MoveRows} writes it. */
@@ -21,7 +21,9 @@ public class MoveEntity extends PanacheEntityBase {
   @Column(name = "peer_name")
   public String peerName;
 
+  /** The namespaces, then each chosen cluster behind a slash, which no namespace has. */
   public String[] namespaces;
+
   public String phase;
   public boolean ended;
 
@@ -31,8 +33,18 @@ public class MoveEntity extends PanacheEntityBase {
         Move.Side.valueOf(side),
         peer,
         peerName,
-        List.of(namespaces),
+        Stream.of(namespaces).filter(name -> !name.startsWith("/")).toList(),
         Move.Phase.valueOf(phase),
-        ended);
+        ended,
+        Stream.of(namespaces)
+            .filter(name -> name.startsWith("/"))
+            .map(name -> name.substring(1))
+            .toList());
+  }
+
+  static String[] packNamespaces(Move move) {
+    return Stream.concat(
+            move.namespaces().stream(), move.clusters().stream().map(name -> "/" + name))
+        .toArray(String[]::new);
   }
 }

@@ -50,7 +50,7 @@ public class MoveRows {
                 move.side().name(),
                 move.peer(),
                 move.peerName(),
-                move.namespaces().toArray(String[]::new),
+                MoveEntity.packNamespaces(move),
                 move.phase().name())
             .addBoolean(ended));
   }
@@ -85,6 +85,13 @@ public class MoveRows {
     return sessions
         .read(() -> ArrivalEntity.<ArrivalEntity>list("namespace", namespace))
         .map(rows -> rows.stream().collect(Collectors.toMap(row -> row.key, row -> row.uid)));
+  }
+
+  /** Whether the open move has brought this object. */
+  public Uni<Boolean> hasArrived(MoveEntry entry) {
+    return sessions
+        .read(() -> ArrivalEntity.<ArrivalEntity>findById(entry.key()))
+        .map(row -> row != null && row.uid.equals(entry.uid()));
   }
 
   /** The last revision in these namespaces, if the relay has saved a position past it; else -1. */

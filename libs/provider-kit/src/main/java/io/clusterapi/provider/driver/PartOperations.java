@@ -30,6 +30,7 @@ public final class PartOperations implements OperationHandler {
 
   private final Map<String, PartDriver> drivers;
   private final UnknownOutcomes outcomes;
+  private final Inheritance inheritance;
 
   /**
    * @param drivers one per kind
@@ -37,6 +38,16 @@ public final class PartOperations implements OperationHandler {
    *     does not exist
    */
   public PartOperations(Collection<? extends PartDriver> drivers, Clock clock, Duration settle) {
+    this(drivers, Inheritance.NONE, clock, settle);
+  }
+
+  /** The same for a provider that takes over upstream's resources. */
+  public PartOperations(
+      Collection<? extends PartDriver> drivers,
+      Inheritance inheritance,
+      Clock clock,
+      Duration settle) {
+    this.inheritance = inheritance;
     this.drivers =
         drivers.stream().collect(Collectors.toMap(PartDriver::kind, Function.identity()));
     this.outcomes = new UnknownOutcomes(clock, settle);
@@ -78,13 +89,25 @@ public final class PartOperations implements OperationHandler {
     PartTry part =
         new PartTry(attempt.clusterKey(), request, attempt.intent().token(), attempt.attempt());
     return Uni.createFrom()
-        .deferred(() -> dispatch(driver, part, address))
+        .deferred(() -> claim(part).chain(() -> dispatch(driver, part, address)))
         .onTermination()
         .invoke(() -> outcomes.leave(address))
         .invoke(done -> outcomes.done(address))
         .map(PartOperations::result)
         .onFailure()
         .transform(failure -> classify(failure, part, address));
+  }
+
+  /** Marks an inherited resource, since a driver changes and deletes only what has its mark. */
+  private Uni<Void> claim(PartTry part) {
+    PartRequest request = part.request();
+    if (!request.unclaimed() || request.id() == null) {
+      return Uni.createFrom().voidItem();
+    }
+    return Uni.createFrom()
+        .deferred(() -> inheritance.claim(part, request.id()))
+        .onFailure(failure -> request.verb() == PartRequest.Verb.DELETE && gone(failure))
+        .recoverWithNull();
   }
 
   private Uni<PartOutcome> dispatch(PartDriver driver, PartTry part, String address) {

@@ -41,6 +41,7 @@ public abstract class InfraMachineController<
   public static final String NOT_SUPPORTED = "NotSupported";
   public static final String NOT_PERMITTED = "NotPermitted";
   public static final String WAITING_FOR_TEMPLATE = "WaitingForTemplate";
+  public static final String HOST_NOT_TAKEN_OVER = "HostNotTakenOver";
 
   private final MachineCloning<M, T> cloning;
 
@@ -186,6 +187,15 @@ public abstract class InfraMachineController<
           infrastructure.flatMap(found -> refusal(object, found, snapshot));
       if (forbidden.isPresent()) {
         reportWaiting(object, NOT_PERMITTED, forbidden.get(), snapshot);
+        return plan.build();
+      }
+      if (remembered.parts().isEmpty() && !InfraContract.providerId(object).isEmpty()) {
+        reportWaiting(
+            object,
+            HOST_NOT_TAKEN_OVER,
+            "spec.providerID names the host %s, which this provider has not made, so it makes no second one: take the cluster over with clusterctl move --from-upstream, or delete the Machine"
+                .formatted(InfraContract.providerId(object)),
+            snapshot);
         return plan.build();
       }
       if (request.get().dataSecret().isEmpty()) {

@@ -265,7 +265,7 @@ public final class PartGraph {
     if (spec.adopted()) {
       return false;
     }
-    if (!part.parameters().equals(spec.parameters()) || part.failures() > 0) {
+    if (!part.parameters().equals(spec.parameters()) || part.failures() > 0 || part.unclaimed()) {
       return true;
     }
     // While a dependency is created again its identifier is unknown. The part is updated once it is
@@ -400,7 +400,8 @@ public final class PartGraph {
             known,
             part.adopted(),
             part.serial(),
-            part.uncertain());
+            part.uncertain(),
+            part.unclaimed());
     effects.add(
         new Effect.Begin(
             new OperationIntent(
@@ -439,7 +440,9 @@ public final class PartGraph {
             case ABSENT -> spec != null && !spec.replaceable();
             default -> false;
           };
-      if (observe && part.trace() != null && seen.add(part.key())) {
+      // A driver may take a resource without its mark for lost.
+      boolean recognizable = !part.unclaimed() || part.leaving();
+      if (observe && recognizable && part.trace() != null && seen.add(part.key())) {
         effects.add(
             new Effect.Observe(situation.owner().uid(), "part/" + part.key(), watchRequest(part)));
       }

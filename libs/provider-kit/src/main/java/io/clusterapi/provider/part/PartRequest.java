@@ -18,6 +18,7 @@ import java.util.Map;
  * @param serial number of this operation among those of the part
  * @param uncertain whether the part may appear late: an earlier attempt to create it was abandoned,
  *     or it was created just before its deletion
+ * @param unclaimed whether upstream has made the resource, which may still lack the owner's mark
  */
 public record PartRequest(
     Verb verb,
@@ -30,7 +31,25 @@ public record PartRequest(
     Map<String, Input> inputs,
     boolean adopted,
     int serial,
-    boolean uncertain) {
+    boolean uncertain,
+    boolean unclaimed) {
+
+  /** A request for a part that is not inherited. */
+  public PartRequest(
+      Verb verb,
+      PartOwner owner,
+      Account account,
+      String key,
+      String kind,
+      String id,
+      String parameters,
+      Map<String, Input> inputs,
+      boolean adopted,
+      int serial,
+      boolean uncertain) {
+    this(
+        verb, owner, account, key, kind, id, parameters, inputs, adopted, serial, uncertain, false);
+  }
 
   /** The kinds of operations. */
   public enum Verb {

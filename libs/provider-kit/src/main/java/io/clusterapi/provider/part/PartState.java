@@ -52,9 +52,34 @@ public record PartState(
   /** Attribute of an absent part: the identifier of the resource that was last seen. */
   private static final String LOST = "lost";
 
+  /** Attribute of an inherited part until an operation on it has succeeded. */
+  private static final String UNCLAIMED = "unclaimed";
+
   public PartState {
     attributes = attributes == null ? Map.of() : new TreeMap<>(attributes);
     inputs = inputs == null ? Map.of() : new TreeMap<>(inputs);
+  }
+
+  /** A part that upstream has made. Unless it is only looked up, its first operation claims it. */
+  public static PartState inherited(
+      PartSpec spec, PartOutcome found, Map<String, String> inputs, long now) {
+    Map<String, String> attributes = new TreeMap<>(found.attributes());
+    if (!spec.adopted()) {
+      attributes.put(UNCLAIMED, "true");
+    }
+    return absent(spec)
+        .edit()
+        .phase(PartPhase.READY)
+        .id(found.id())
+        .replaceAttributes(attributes)
+        .applying(spec.parameters(), inputs)
+        .created(now, now)
+        .state();
+  }
+
+  /** Whether the resource still lacks its owner's mark. */
+  boolean unclaimed() {
+    return attributes.containsKey(UNCLAIMED);
   }
 
   static PartState absent(PartSpec spec) {
@@ -154,6 +179,7 @@ public record PartState(
   PartState made(PartOutcome outcome, long now) {
     Cause cause = outcome.complete() ? Cause.COMPLETED : Cause.CREATED;
     return edit()
+        .without(UNCLAIMED)
         .phase(phase.on(cause))
         .operation(null)
         .id(outcome.id())
@@ -336,6 +362,12 @@ public record PartState(
     Edit attributes(Map<String, String> more) {
       attributes = new TreeMap<>(attributes);
       attributes.putAll(more);
+      return this;
+    }
+
+    Edit without(String attribute) {
+      attributes = new TreeMap<>(attributes);
+      attributes.remove(attribute);
       return this;
     }
 

@@ -2,6 +2,8 @@ package io.clusterapi.provider.service;
 
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.move.Surveyor;
+import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.provider.driver.PartOperations;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -40,7 +42,16 @@ public class ProviderBeans {
   @Singleton
   PartOperations operations(PartDrivers drivers, ProviderSettings settings) {
     return new PartOperations(
-        drivers.all(), new SteadyClock(Clock.systemUTC()), settings.lookupSettle());
+        drivers.all(),
+        drivers.inheritance(),
+        new SteadyClock(Clock.systemUTC()),
+        settings.lookupSettle());
+  }
+
+  @Produces
+  @Singleton
+  Surveyor surveyor(ServiceDefinition service, PartDrivers drivers) {
+    return new ProviderSurveyor(service, drivers);
   }
 
   @Produces

@@ -1,5 +1,10 @@
 package io.clusterapi.provider.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -61,6 +66,23 @@ public abstract class ProviderContract {
   @Test
   void deletingAClusterLeavesAnEarlierNeighborWhole() {
     NeighborCases.theSecondIsDeleted(fixture);
+  }
+
+  @Test
+  void aMachineWithAProviderIdGetsNoSecondHost() {
+    ProviderRun run = cases.run(fixture.declared());
+    run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
+    run.provision("w-0", false, "");
+    HasMetadata machine = run.machineObject("w-0");
+    ObjectNode named = Mapper.toTree(machine);
+    named.withObjectProperty("spec").put("providerID", "cloud:///made-by-another");
+    run.snapshot().replace(Mapper.fromTree(named, machine.getClass()));
+
+    run.until("it says why", () -> run.complaints().toString().contains("makes no second one"));
+
+    assertThat(run.machineParts("w-0")).isEmpty();
+    assertThat(run.surroundings().judge().hosts()).isZero();
+    run.delete();
   }
 
   private static List<DynamicContainer> families(Function<Family, List<DynamicTest>> tests) {

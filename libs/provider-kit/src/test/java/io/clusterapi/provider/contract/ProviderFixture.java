@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.service.ProviderService;
 import io.clusterapi.simulator.Simulator;
@@ -27,6 +28,11 @@ public interface ProviderFixture extends AutoCloseable {
    * be reused.
    */
   List<PartDriver> drivers(Surroundings around);
+
+  /** The provider's take-over of upstream's resources. Asked after {@link #drivers}. */
+  default Inheritance inheritance(Surroundings around) {
+    return Inheritance.NONE;
+  }
 
   /**
    * New objects of a small cluster: its infrastructure cluster and one machine template, both named

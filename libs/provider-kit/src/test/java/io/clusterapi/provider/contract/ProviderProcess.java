@@ -1,15 +1,19 @@
 package io.clusterapi.provider.contract;
 
+import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartOperations;
 import io.clusterapi.provider.observation.ObservationSchedule;
 import io.clusterapi.provider.observation.Observer;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
+import io.clusterapi.provider.service.PartDrivers;
+import io.clusterapi.provider.service.ProviderSurveyor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -34,6 +38,7 @@ final class ProviderProcess {
   private final FakeSnapshot snapshot;
   private final List<PartDriver> intact;
   private final PartOperations handler;
+  private final Inheritance inheritance;
   private final Observer observer;
   private final Set<String> observed = new HashSet<>();
 
@@ -52,7 +57,9 @@ final class ProviderProcess {
             .<PartDriver>map(driver -> new PromptDriver(driver, PATIENCE))
             .toList();
     boolean believes = variant.has(Flaw.BELIEVES_THE_FIRST_LOOK);
-    handler = new PartOperations(drivers, time.clock(), believes ? Duration.ZERO : SETTLE);
+    inheritance = fixture.inheritance(around);
+    handler =
+        new PartOperations(drivers, inheritance, time.clock(), believes ? Duration.ZERO : SETTLE);
     ObservationSchedule usual = ObservationSchedule.DEFAULT;
     observer =
         new Observer(
@@ -107,6 +114,10 @@ final class ProviderProcess {
           again ? Optional.of(now.plus(pause)) : Optional.empty(),
           Optional.empty());
     }
+  }
+
+  Surveyor surveyor() {
+    return new ProviderSurveyor(snapshot.service, new PartDrivers(intact, inheritance));
   }
 
   /** The intact driver of a kind. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.InfraMachineObserved;
+import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.Published;
@@ -416,6 +417,10 @@ public final class ProviderRun {
 
   public <T extends HasMetadata> T object(Class<T> type, String name) {
     return snapshot.named(type, name).orElseThrow();
+  }
+
+  Surveyor surveyor() {
+    return process.surveyor();
   }
 
   public FakeSnapshot snapshot() {

@@ -81,6 +81,8 @@ public final class MoveApi {
       case "consume" -> moves.consume(required(given.id(), "id"));
       case "list" -> moves.list(required(given.namespace(), "namespace"));
       case "read" -> moves.read(required(given.entries(), "entries"));
+      case "survey" ->
+          moves.survey(required(given.id(), "id"), required(given.entries(), "entries"));
       case "advance" ->
           moves.advance(required(given.move(), "move"), required(given.expected(), "expected"));
       case "write" ->

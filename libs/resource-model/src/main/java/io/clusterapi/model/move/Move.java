@@ -8,6 +8,8 @@ import java.util.List;
  * @param id the same on both sides
  * @param peer identifies the other side, a management plane or an archive
  * @param peerName the other side, for people
+ * @param clusters the chosen clusters as {@code namespace/name}; empty for everything in its
+ *     namespaces
  * @param ended whether the service has released the namespaces
  */
 public record Move(
@@ -17,7 +19,25 @@ public record Move(
     String peerName,
     List<String> namespaces,
     Phase phase,
-    boolean ended) {
+    boolean ended,
+    List<String> clusters) {
+
+  public Move {
+    clusters = clusters == null ? List.of() : List.copyOf(clusters);
+  }
+
+  /** A move of whole namespaces. */
+  public Move(
+      String id,
+      Side side,
+      String peer,
+      String peerName,
+      List<String> namespaces,
+      Phase phase,
+      boolean ended) {
+    this(id, side, peer, peerName, namespaces, phase, ended, List.of());
+  }
+
   /** Which end of the move a service is at. */
   public enum Side {
     SOURCE,
@@ -41,7 +61,7 @@ public record Move(
   }
 
   public Move in(Phase next) {
-    return new Move(id, side, peer, peerName, namespaces, next, ended);
+    return new Move(id, side, peer, peerName, namespaces, next, ended, clusters);
   }
 
   /** Whether this side has to remove its copy of the clusters. */

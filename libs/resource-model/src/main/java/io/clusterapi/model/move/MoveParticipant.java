@@ -44,6 +44,14 @@ public interface MoveParticipant {
   void write(String id, List<MoveItem> items);
 
   /**
+   * Tells what the planners would do with objects that upstream has made. A provider looks their
+   * resources up, changes none, and remembers them. Only a target does, once it has all objects.
+   *
+   * @param entries objects of one cluster; an infrastructure cluster comes before its machines
+   */
+  List<Finding> survey(String id, List<MoveEntry> entries);
+
+  /**
    * Sets the phase of an undecided move, if the stored one is as expected. A service that never
    * heard of the move stores it as ended, and so refuses a late {@link #hold}.
    *

@@ -290,7 +290,7 @@ final class InstanceDriver extends Ec2Driver {
     };
   }
 
-  private static Map<String, String> attributes(Instance instance) {
+  static Map<String, String> attributes(Instance instance) {
     Map<String, String> attributes = new HashMap<>();
     attributes.put("state", instance.state().nameAsString());
     put(attributes, "zone", instance.placement() == null ? null : zone(instance));

@@ -56,6 +56,11 @@ public final class AwsTags {
         : this;
   }
 
+  /** The tag whose value is "owned" on all that we or upstream have made for a cluster. */
+  public static String ofCluster(String cluster) {
+    return CLUSTER + cluster;
+  }
+
   /** Tags of one part. */
   public Map<String, String> of(String part, String role, String name) {
     return of(part, role, name, Map.of());

@@ -81,6 +81,20 @@ public final class ArmCalls {
         account, send(account, WRITE, "PUT", path(id, type), headers, body, verb + name(id)));
   }
 
+  /** Adds tags and changes nothing else, which a PUT of the whole resource cannot promise. */
+  Uni<ArmAnswer> mergeTags(Account account, String id, JsonNode tags) {
+    ObjectNode body = Mapper.json().createObjectNode().put("operation", "Merge");
+    body.putObject("properties").set("tags", tags);
+    return send(
+        account,
+        WRITE,
+        "PATCH",
+        id + "/providers/Microsoft.Resources/tags/default?api-version=2021-04-01",
+        Map.of("Content-Type", "application/json"),
+        body,
+        "Tagging " + name(id));
+  }
+
   Uni<ArmAnswer> delete(Account account, ArmType type, String id) {
     return send(account, DELETE, "DELETE", path(id, type), Map.of(), null, "Deleting " + name(id));
   }

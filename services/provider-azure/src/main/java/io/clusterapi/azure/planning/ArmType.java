@@ -25,6 +25,7 @@ public enum ArmType {
   INTERFACE("azure/network-interface", "Microsoft.Network/networkInterfaces", "2024-05-01"),
   AVAILABILITY_SET("azure/availability-set", "Microsoft.Compute/availabilitySets", "2024-07-01"),
   SCALE_SET("azure/scale-set", "Microsoft.Compute/virtualMachineScaleSets", "2024-07-01"),
+  DISK("azure/disk", "Microsoft.Compute/disks", "2024-03-02"),
   MACHINE("azure/virtual-machine", "Microsoft.Compute/virtualMachines", "2024-07-01");
 
   private final String part;

@@ -40,6 +40,17 @@ public final class AzureTags {
     this.additional = additional == null ? Map.of() : additional;
   }
 
+  /**
+   * Whether we or upstream have made a resource for this cluster. Azure ignores the case of names.
+   */
+  public static boolean isOwned(JsonNode resource, String cluster) {
+    return resource.path("tags").properties().stream()
+        .anyMatch(
+            tag ->
+                tag.getKey().equalsIgnoreCase(CLUSTER + cluster)
+                    && tag.getValue().asText().equals("owned"));
+  }
+
   /** Tags of one part; the role may be empty. */
   public Map<String, String> of(String part, String role, String name) {
     Map<String, String> tags = new TreeMap<>(additional);

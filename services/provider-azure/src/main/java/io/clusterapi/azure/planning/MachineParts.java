@@ -89,6 +89,10 @@ public final class MachineParts {
           specs.add(availabilitySet(setName));
           nicKeys.add(KEY_AVAILABILITY_SET);
         });
+    for (PartSpec disk : inheritedDisks()) {
+      specs.add(disk);
+      nicKeys.add(disk.key());
+    }
     PartSpec vm = machine(nics, set, zone).dependsOn(nicKeys.toArray(String[]::new));
     specs.add((made ? vm : vm.after(KEY_SIZE)).watched().irreplaceable());
     return DesiredParts.all(specs);
@@ -98,6 +102,17 @@ public final class MachineParts {
     Params.Size wanted =
         new Params.Size(place.location(), spec.vmSize, zone, Capability.neededBy(spec));
     return PartSpec.of(KEY_SIZE, PartKeys.SIZE, wanted).lookedUp();
+  }
+
+  /** Azure does not delete the disks of a virtual machine that upstream has made with it. */
+  private List<PartSpec> inheritedDisks() {
+    ObjectNode mark =
+        Json.object("tags", Map.of(AzureTags.OWNER_UID, machine.getMetadata().getUid()));
+    return known
+        .ofKind(ArmType.DISK.part())
+        .filter(disk -> disk.id() != null)
+        .map(disk -> PartSpec.of(disk.key(), disk.kind(), new Params.Document(disk.id(), mark)))
+        .toList();
   }
 
   /** The machine's zone; empty to let Azure choose. */

@@ -26,6 +26,10 @@ public final class AzureCalls {
     }
   }
 
+  public static String sshKey() {
+    return SshKeys.random();
+  }
+
   /** Drops the current token. */
   public static void forget(Tokens tokens, Account account) {
     tokens.refused(account);

@@ -73,7 +73,7 @@ final class DnsNameDriver extends DescribedDriver {
                 return Optional.empty();
               }
               JsonNode found = answer.get(0);
-              if (!owner(found).equals(attempt.owner().uid())) {
+              if (!owners(found).contains(attempt.owner().uid())) {
                 if (removes(attempt)) {
                   return Optional.empty();
                 }
@@ -117,9 +117,7 @@ final class DnsNameDriver extends DescribedDriver {
             attempt.account(),
             "Creating the name " + fqdn,
             "dnsresourcerecords/",
-            Form.of("fqdn", fqdn)
-                .with("rrtype", "TXT")
-                .with("rrdata", MARK + attempt.owner().uid()))
+            mark(fqdn, attempt))
         .flatMap(made -> find(attempt))
         .map(
             found ->
@@ -175,7 +173,7 @@ final class DnsNameDriver extends DescribedDriver {
                 String id = name.path("id").asText();
                 if (ids.contains(id)) {
                   Map<String, String> attributes = new HashMap<>(attributes(name));
-                  attributes.put(OWNER, owner(name));
+                  attributes.put(OWNER, String.join(" ", owners(name)));
                   found.put(id, Sighting.of(id, Presence.READY, attributes));
                 }
               }
@@ -186,7 +184,7 @@ final class DnsNameDriver extends DescribedDriver {
   @Override
   protected Sighting judge(PartWatchRequest part, Sighting seen) {
     Map<String, String> attributes = new HashMap<>(seen.attributes());
-    if (!part.ownerUid().equals(attributes.remove(OWNER))) {
+    if (!List.of(attributes.remove(OWNER).split(" ")).contains(part.ownerUid())) {
       return Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
     }
     String wanted = String.join(",", wanted(part).addresses());
@@ -207,26 +205,34 @@ final class DnsNameDriver extends DescribedDriver {
     }
   }
 
-  private static Map<String, String> attributes(JsonNode name) {
+  static Map<String, String> attributes(JsonNode name) {
     return Map.of(
         "fqdn", name.path("fqdn").asText(), "addresses", String.join(",", addresses(name)));
   }
 
-  private static List<String> addresses(JsonNode name) {
+  static List<String> addresses(JsonNode name) {
     List<String> addresses = new ArrayList<>();
     name.path("ip_addresses").forEach(address -> addresses.add(address.path("ip").asText()));
     addresses.sort(null);
     return addresses;
   }
 
-  /** The UID in the provider's TXT record; empty when there is none. MAAS may quote the text. */
-  private static String owner(JsonNode name) {
-    for (JsonNode entry : name.path("resource_records")) {
-      String data = entry.path("rrdata").asText().replace("\"", "");
-      if (entry.path("rrtype").asText().equals("TXT") && data.startsWith(MARK)) {
-        return data.substring(MARK.length());
-      }
-    }
-    return "";
+  /** The TXT record that marks a name as the owner's. */
+  static Form mark(String fqdn, PartTry attempt) {
+    return Form.of("fqdn", fqdn).with("rrtype", "TXT").with("rrdata", MARK + attempt.owner().uid());
+  }
+
+  /**
+   * The UIDs in the provider's TXT records. A name that went to upstream and back has two. MAAS may
+   * quote the text.
+   */
+  static List<String> owners(JsonNode name) {
+    return name.path("resource_records")
+        .valueStream()
+        .filter(entry -> entry.path("rrtype").asText().equals("TXT"))
+        .map(entry -> entry.path("rrdata").asText().replace("\"", ""))
+        .filter(data -> data.startsWith(MARK))
+        .map(data -> data.substring(MARK.length()))
+        .toList();
   }
 }

@@ -4,7 +4,6 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.maas.planning.ClusterParts;
-import io.clusterapi.maas.planning.MaasNames;
 import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.model.core.FailureDomain;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
@@ -81,7 +80,7 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
       MaasCluster object, ClusterDesired cluster, PartPlan plan, ClusterSnapshot snapshot) {
     MaasClusterStatus status = status(object);
     String name = cluster.getMeta().getName();
-    boolean own = ClusterParts.ownEndpoint(object, name);
+    boolean own = ClusterParts.ownEndpoint(object, name, plan.parts());
     boolean named =
         own
             || plan.parts()
@@ -89,7 +88,7 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
                 .map(part -> part.id() != null)
                 .orElse(false);
     if (named && !Boolean.TRUE.equals(status.ready)) {
-      provisioned(object, own ? null : MaasNames.apiServer(name, object), cluster);
+      provisioned(object, own ? null : ClusterParts.name(object, name, plan.parts()), cluster);
     }
     status.failureDomains = failureDomains(object);
     MaasConditions conditions = new MaasConditions(status.conditions, object, snapshot.now());

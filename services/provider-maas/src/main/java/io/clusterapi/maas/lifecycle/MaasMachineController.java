@@ -182,7 +182,8 @@ public final class MaasMachineController
 
   private static void attached(
       MaasMachine object, MaasConditions conditions, HostContext<MaasCluster> context) {
-    if (ClusterParts.ownEndpoint(context.cluster(), context.clusterName())) {
+    if (ClusterParts.ownEndpoint(
+        context.cluster(), context.clusterName(), context.clusterParts())) {
       return;
     }
     String address = ClusterParts.address(object);

@@ -26,7 +26,7 @@ public final class ClusterParts {
   }
 
   public DesiredParts desired() {
-    if (ownEndpoint(object, cluster)) {
+    if (ownEndpoint(object, cluster, known)) {
       return DesiredParts.all(List.of());
     }
     return DesiredParts.all(
@@ -34,17 +34,30 @@ public final class ClusterParts {
             PartSpec.of(
                     PartKinds.KEY_DNS_NAME,
                     PartKinds.DNS_NAME,
-                    new Params.DnsName(MaasNames.apiServer(cluster, object), addresses()))
+                    new Params.DnsName(name(object, cluster, known), addresses()))
                 .watched()));
   }
 
   /** Whether the user provides the endpoint and its name. */
-  public static boolean ownEndpoint(MaasCluster object, String cluster) {
+  public static boolean ownEndpoint(MaasCluster object, String cluster, Parts known) {
     var endpoint = object.getSpec().controlPlaneEndpoint;
     return endpoint != null
         && endpoint.host != null
         && !endpoint.host.isEmpty()
-        && !endpoint.host.equals(MaasNames.apiServer(cluster, object));
+        && !endpoint.host.equals(name(object, cluster, known));
+  }
+
+  /**
+   * The API server's name. One that upstream has made has a random part, which only the memory
+   * knows.
+   */
+  public static String name(MaasCluster object, String cluster, Parts known) {
+    return known
+        .part(PartKinds.KEY_DNS_NAME)
+        .filter(part -> part.id() != null || part.incarnation() > 0)
+        .filter(part -> !part.parameters().isEmpty())
+        .map(part -> Params.DnsName.of(part).fqdn())
+        .orElseGet(() -> MaasNames.apiServer(cluster, object));
   }
 
   // If all control-plane machines are off for a moment, the name keeps its addresses. Upstream

@@ -31,6 +31,9 @@ public final class MachineParts {
 
   private final Optional<Params.Zone> zone;
 
+  /** A virtual machine that upstream has cloned has an instanceUuid of its own. */
+  private final String instanceUuid;
+
   /** The parameters with which the virtual machine was cloned; empty before that. */
   private final Optional<Params.Machine> before;
 
@@ -38,6 +41,10 @@ public final class MachineParts {
       VSphereMachine machine, HostContext<VSphereCluster> context, Parts machineParts) {
     this.machine = machine;
     this.context = context;
+    this.instanceUuid =
+        machineParts
+            .id(PartKinds.KEY_MACHINE)
+            .orElseGet(() -> VSphereNames.instanceUuid(machine.getMetadata().getUid()));
     this.zone =
         DeploymentZones.find(context.clusterParts(), context.request().failureDomain())
             .map(DeploymentZones::zone);
@@ -75,7 +82,7 @@ public final class MachineParts {
     String namespace = machine.getMetadata().getNamespace();
     return new Params.Machine(
         name(machine, context.request().machine()),
-        VSphereNames.instanceUuid(machine.getMetadata().getUid()),
+        instanceUuid,
         new Params.Source(
             spec.template, "fullClone".equals(spec.cloneMode), emptyToNull(spec.snapshot)),
         placement(),

@@ -1,0 +1,102 @@
+package io.clusterapi.loop.move;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.persistence.Transition;
+import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.MachineForecast;
+import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.runtime.StoredSnapshots;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.Finding;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.planning.MachineChange;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.quarkus.arc.All;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Asks the service's forecasts and its {@link Surveyor} about objects that have just arrived. */
+@ApplicationScoped
+class Surveys {
+  private static final Duration DATABASE = Duration.ofSeconds(60);
+
+  private final ServiceDefinition definition;
+  private final StoredSnapshots snapshots;
+  private final List<Surveyor> surveyors;
+
+  /** The findings, and the memories to store. */
+  record Result(List<Finding> findings, List<Transition.MemoryWrite> memories) {}
+
+  Surveys(ServiceDefinition definition, StoredSnapshots snapshots, @All List<Surveyor> surveyors) {
+    this.definition = definition;
+    this.snapshots = snapshots;
+    this.surveyors = surveyors;
+  }
+
+  Result survey(List<MoveItem> items) {
+    Result result = new Result(new ArrayList<>(), new ArrayList<>());
+    Map<ClusterKey, ClusterSnapshot> read = new HashMap<>();
+    for (MoveItem item : items) {
+      ClusterKey key = new ClusterKey(item.entry().namespace(), item.entry().cluster());
+      survey(
+          item,
+          read.computeIfAbsent(key, one -> snapshots.read(one).await().atMost(DATABASE)),
+          result);
+    }
+    return result;
+  }
+
+  private void survey(MoveItem item, ClusterSnapshot snapshot, Result result) {
+    MoveEntry entry = item.entry();
+    HasMetadata object =
+        Mapper.fromTree(
+            (ObjectNode) item.content(), Kinds.findByArgument(entry.kind()).orElseThrow().type());
+    for (MachineForecast<?> forecast : definition.forecasts()) {
+      run(forecast, object, snapshot)
+          .forEach(
+              change -> result.findings().add(new Finding(entry.key(), true, describe(change))));
+    }
+    for (Surveyor surveyor : surveyors) {
+      Surveyor.Survey survey = surveyor.survey(object, snapshot);
+      survey.found().forEach(text -> result.findings().add(new Finding(entry.key(), false, text)));
+      survey
+          .problems()
+          .forEach(text -> result.findings().add(new Finding(entry.key(), true, text)));
+      if (survey.memory() != null) {
+        result
+            .memories()
+            .add(
+                new Transition.MemoryWrite(
+                    entry.uid(),
+                    item.content().at("/metadata/resourceVersion").asLong(),
+                    Mapper.json().valueToTree(survey.memory())));
+      }
+    }
+  }
+
+  private static <T extends HasMetadata> List<MachineChange> run(
+      MachineForecast<T> forecast, HasMetadata object, ClusterSnapshot snapshot) {
+    return forecast.type().isInstance(object)
+        ? forecast.forecast(forecast.type().cast(object), snapshot)
+        : List.of();
+  }
+
+  private static String describe(MachineChange change) {
+    String act =
+        switch (change.action()) {
+          case Create ->
+              "create " + change.count() + (change.count() == 1 ? " Machine" : " Machines");
+          case Replace -> "replace Machine " + change.name();
+          case Delete -> "delete Machine " + change.name();
+        };
+    return "would %s (%s).\nLet upstream finish this change, or take it back."
+        .formatted(act, change.reason());
+  }
+}

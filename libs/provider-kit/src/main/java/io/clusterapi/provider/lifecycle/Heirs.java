@@ -1,0 +1,103 @@
+package io.clusterapi.provider.lifecycle;
+
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
+import io.clusterapi.provider.part.Heir;
+import io.clusterapi.provider.part.PartOwner;
+import io.clusterapi.provider.part.Parts;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Optional;
+
+/** Puts the rules of a provider's controllers into the form that a survey needs. */
+public final class Heirs {
+  private Heirs() {}
+
+  /** An object has no heir for this reason. */
+  public static final class Unfit extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Unfit(String why) {
+      super(why);
+    }
+  }
+
+  /**
+   * Empty for an object without parts.
+   *
+   * @throws Unfit when the object lacks its Cluster, its Machine or its providerID
+   */
+  public static Optional<Heir> of(
+      HasMetadata object, ServiceDefinition service, ClusterSnapshot snapshot) {
+    for (Controller<?> controller : service.controllers()) {
+      if (!controller.type().isInstance(object)) {
+        continue;
+      }
+      if (controller instanceof InfraClusterController<?> clusters
+          && !Marks.managedElsewhere(object)) {
+        return Optional.of(ofCluster(clusters, object, snapshot));
+      }
+      if (controller instanceof InfraMachineController<?, ?, ?> machines) {
+        return Optional.of(ofMachine(machines, object, snapshot));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static <C extends HasMetadata> Heir ofCluster(
+      InfraClusterController<C> controller, HasMetadata given, ClusterSnapshot snapshot) {
+    C object = controller.type().cast(given);
+    ClusterDesired cluster =
+        snapshot
+            .view(ClusterDesired.class)
+            .filter(found -> Marks.ownedBy(object, found.getMeta().getUid()))
+            .orElseThrow(
+                () ->
+                    new Unfit(
+                        "is not owned by its Cluster.\nLet upstream set metadata.ownerReferences."));
+    return new Heir(
+        object,
+        PartOwner.of(object, snapshot.cluster()),
+        controller.account(object, snapshot),
+        "",
+        parts -> controller.desired(object, cluster, parts, snapshot),
+        parts ->
+            controller
+                .refusal(object, parts, snapshot)
+                .map(InfraClusterController.Refusal::message));
+  }
+
+  private static <M extends HasMetadata, C extends HasMetadata> Heir ofMachine(
+      InfraMachineController<M, ?, C> controller, HasMetadata given, ClusterSnapshot snapshot) {
+    M object = controller.type().cast(given);
+    String providerId = InfraContract.providerId(object);
+    HostRequest request =
+        HostRequest.of(object, snapshot)
+            .filter(found -> found.reported() && !providerId.isEmpty())
+            .orElseThrow(
+                () ->
+                    new Unfit(
+                        "lacks its Machine or spec.providerID.\nLet upstream finish or delete it."));
+    C cluster =
+        snapshot.all(controller.clusterType()).stream()
+            .findFirst()
+            .orElseThrow(() -> new Unfit("has no infrastructure cluster that names its account."));
+    Optional<Parts> clusterParts = snapshot.memory(cluster, Parts.class);
+    if (clusterParts.isEmpty() && !Marks.managedElsewhere(cluster)) {
+      throw new Unfit(
+          "needs the parts of %s %s."
+              .formatted(cluster.getKind(), cluster.getMetadata().getName()));
+    }
+    HostContext<C> context =
+        new HostContext<>(cluster, clusterParts.orElse(Parts.NONE), request, snapshot.cluster());
+    return new Heir(
+        object,
+        PartOwner.of(object, snapshot.cluster()),
+        controller.account(object, cluster, snapshot),
+        providerId,
+        parts -> controller.desired(object, context, parts, snapshot),
+        parts -> controller.refusal(object));
+  }
+}

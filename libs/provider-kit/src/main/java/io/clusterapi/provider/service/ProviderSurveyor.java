@@ -1,0 +1,41 @@
+package io.clusterapi.provider.service;
+
+import io.clusterapi.loop.move.Surveyor;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.provider.driver.PartSurvey;
+import io.clusterapi.provider.lifecycle.Heirs;
+import io.clusterapi.provider.part.Heir;
+import io.clusterapi.provider.part.Parts;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+
+/** Finds the parts of the infrastructure clusters and machines that upstream has made. */
+public final class ProviderSurveyor implements Surveyor {
+  private final ServiceDefinition service;
+  private final PartDrivers drivers;
+
+  public ProviderSurveyor(ServiceDefinition service, PartDrivers drivers) {
+    this.service = service;
+    this.drivers = drivers;
+  }
+
+  @Override
+  public Survey survey(HasMetadata object, ClusterSnapshot snapshot) {
+    try {
+      return Heirs.of(object, service, snapshot)
+          .map(heir -> survey(heir, snapshot))
+          .orElse(Survey.NOTHING);
+    } catch (Heirs.Unfit unfit) {
+      return Survey.refusal(unfit.getMessage());
+    }
+  }
+
+  /** A step that outlasted its caller has stored its result, so its repetition is quick. */
+  private Survey survey(Heir heir, ClusterSnapshot snapshot) {
+    return snapshot
+        .memory(heir.object(), Parts.class)
+        .map(PartSurvey::describe)
+        .orElseGet(
+            () -> new PartSurvey(drivers.all(), drivers.inheritance(), heir, snapshot.now()).run());
+  }
+}

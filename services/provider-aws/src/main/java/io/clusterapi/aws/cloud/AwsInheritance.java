@@ -1,0 +1,322 @@
+package io.clusterapi.aws.cloud;
+
+import static io.clusterapi.provider.driver.Inheritance.await;
+import static io.clusterapi.provider.driver.Inheritance.refusal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.aws.planning.AwsTags;
+import io.clusterapi.aws.planning.Params;
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.provider.driver.Inheritance;
+import io.clusterapi.provider.driver.PartDriver;
+import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.part.Heir;
+import io.clusterapi.provider.part.PartOutcome;
+import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.Parts;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.NatGateway;
+import software.amazon.awssdk.services.ec2.model.Tag;
+
+/**
+ * Finds what upstream's provider has made in EC2. Its tags name no namespace, so clusters of one
+ * name look alike. Each search therefore starts from an identifier in the objects.
+ */
+public final class AwsInheritance implements Inheritance {
+  private static final Set<String> ALIVE = Set.of("pending", "running", "stopping", "stopped");
+
+  /** The drivers of the other kinds add their tags when they update a part. */
+  private static final Set<String> MARKED_HERE =
+      Set.of(
+          PartKinds.INTERNET_GATEWAY,
+          PartKinds.ELASTIC_IP,
+          PartKinds.NAT_GATEWAY,
+          PartKinds.ROUTE_TABLE);
+
+  private final AwsCalls calls;
+  private final UpstreamBalancer balancer;
+
+  public AwsInheritance(AwsCalls calls) {
+    this.calls = calls;
+    this.balancer = new UpstreamBalancer(calls);
+  }
+
+  @Override
+  public List<Named> findNamed(Heir heir) {
+    return heir.object() instanceof AWSCluster ? findNetwork(heir) : List.of(findHost(heir));
+  }
+
+  private Named findHost(Heir heir) {
+    String id = heir.providerId().substring(heir.providerId().lastIndexOf('/') + 1);
+    return findInstance(heir, AwsCalls.filter("instance-id", id))
+        .map(found -> Named.of(PartKinds.KEY_INSTANCE, PartKinds.INSTANCE, found))
+        .orElseThrow(
+            () ->
+                refusal(
+                    "spec.providerID is %s, but AWS shows no such instance of cluster %s. Check the target's credentials, or delete the Machine"
+                        .formatted(heir.providerId(), heir.owner().cluster())));
+  }
+
+  /** Upstream writes vpc.id for its own networks too. Only the tag tells them from a user's. */
+  private List<Named> findNetwork(Heir heir) {
+    String id = vpcId(heir);
+    var vpc =
+        read(heir, "DescribeVpcs", ec2 -> ec2.describeVpcs(r -> r.filters(inVpc(heir))))
+            .vpcs()
+            .stream()
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    refusal(
+                        "spec.network.vpc.id is \"%s\", but AWS shows no such VPC. Give the target credentials for its account"
+                            .formatted(id)));
+    if (!isOwned(heir, vpc.tags())) {
+      return List.of();
+    }
+    String zones =
+        declaredSubnets(heir)
+            .map(subnet -> subnet.path("availabilityZone").asText())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(","));
+    if (zones.isEmpty()) {
+      throw refusal("spec.network.subnets is empty. Let upstream finish the network");
+    }
+    return List.of(
+        Named.of(
+            PartKinds.KEY_VPC,
+            PartKinds.VPC,
+            PartOutcome.ready(id, Map.of("cidr", vpc.cidrBlock()))),
+        new Named(
+            PartSpec.of(PartKinds.KEY_ZONES, PartKinds.ZONES, Map.of()).lookedUp(),
+            PartOutcome.ready(zones, Map.of("zones", zones))));
+  }
+
+  @Override
+  public Optional<PartOutcome> find(Heir heir, PartTry attempt, PartDriver driver) {
+    return switch (driver.kind()) {
+      case PartKinds.SUBNET -> findSubnet(heir, attempt.parameters(Params.Subnet.class));
+      case PartKinds.INTERNET_GATEWAY -> findGateway(heir);
+      case PartKinds.ELASTIC_IP -> findAddress(heir, attempt.key());
+      case PartKinds.NAT_GATEWAY -> findNat(heir, attempt);
+      case PartKinds.ROUTE_TABLE ->
+          findRoutes(heir, attempt.input(attempt.parameters(Params.RouteTable.class).subnet()));
+      case PartKinds.SECURITY_GROUP ->
+          findGroup(heir, attempt.parameters(Params.SecurityGroup.class).name());
+      case PartKinds.INSTANCE ->
+          findInstance(
+              heir, inVpc(heir), AwsCalls.filter("tag:Name", heir.owner().cluster() + "-bastion"));
+      case PartKinds.LOAD_BALANCER -> balancer.findNetworkBalancer(heir);
+      case PartKinds.CLASSIC_LOAD_BALANCER -> balancer.findClassicBalancer(heir);
+      case PartKinds.TARGET_GROUP ->
+          balancer.findTargetGroup(heir, attempt.parameters(Params.TargetGroup.class).port());
+      default -> Inheritance.findAsUsual(attempt, driver);
+    };
+  }
+
+  private Optional<PartOutcome> findInstance(Heir heir, Filter... filters) {
+    return read(heir, "DescribeInstances", ec2 -> ec2.describeInstances(r -> r.filters(filters)))
+        .reservations()
+        .stream()
+        .flatMap(reservation -> reservation.instances().stream())
+        .filter(
+            instance ->
+                ALIVE.contains(instance.state().nameAsString()) && isOwned(heir, instance.tags()))
+        .findFirst()
+        .map(AwsInheritance::outcome);
+  }
+
+  private static PartOutcome outcome(Instance instance) {
+    return PartOutcome.ready(instance.instanceId(), InstanceDriver.attributes(instance));
+  }
+
+  private Optional<PartOutcome> findSubnet(Heir heir, Params.Subnet wanted) {
+    return read(heir, "DescribeSubnets", ec2 -> ec2.describeSubnets(r -> r.filters(inVpc(heir))))
+        .subnets()
+        .stream()
+        .filter(
+            subnet ->
+                wanted.cidr().equals(subnet.cidrBlock())
+                    && wanted.zone().equals(subnet.availabilityZone()))
+        .filter(
+            subnet ->
+                declaredSubnets(heir)
+                    .anyMatch(
+                        declared ->
+                            resourceId(declared).equals(subnet.subnetId())
+                                && declared.path("isPublic").asBoolean() == wanted.isPublic()))
+        .findFirst()
+        .map(
+            subnet ->
+                PartOutcome.ready(
+                    subnet.subnetId(),
+                    Map.of(
+                        "cidr",
+                        wanted.cidr(),
+                        "zone",
+                        wanted.zone(),
+                        "public",
+                        Boolean.toString(wanted.isPublic()))));
+  }
+
+  private Optional<PartOutcome> findGateway(Heir heir) {
+    Filter attached = AwsCalls.filter("attachment.vpc-id", vpcId(heir));
+    return read(
+            heir,
+            "DescribeInternetGateways",
+            ec2 -> ec2.describeInternetGateways(r -> r.filters(attached)))
+        .internetGateways()
+        .stream()
+        .findFirst()
+        .map(gateway -> PartOutcome.ready(gateway.internetGatewayId(), Map.of()));
+  }
+
+  /** All addresses have one name, so the NAT gateway of a zone tells which is that zone's. */
+  private Optional<PartOutcome> findAddress(Heir heir, String key) {
+    return declaredSubnets(heir)
+        .filter(
+            subnet ->
+                subnet.path("isPublic").asBoolean()
+                    && key.equals(PartKinds.address(subnet.path("availabilityZone").asText())))
+        .flatMap(subnet -> findNatIn(heir, resourceId(subnet)).stream())
+        .flatMap(nat -> nat.natGatewayAddresses().stream())
+        .map(address -> AwsCalls.filter("allocation-id", address.allocationId()))
+        .flatMap(
+            filter ->
+                read(
+                    heir, "DescribeAddresses", ec2 -> ec2.describeAddresses(r -> r.filters(filter)))
+                    .addresses()
+                    .stream())
+        .filter(address -> isOwned(heir, address.tags()))
+        .findFirst()
+        .map(
+            address ->
+                PartOutcome.ready(address.allocationId(), Map.of("publicIp", address.publicIp())));
+  }
+
+  private Optional<PartOutcome> findNat(Heir heir, PartTry attempt) {
+    Params.NatGateway wanted = attempt.parameters(Params.NatGateway.class);
+    return findNatIn(heir, attempt.input(wanted.subnet()))
+        .map(
+            nat ->
+                PartOutcome.ready(
+                    nat.natGatewayId(),
+                    Map.of("publicIp", attempt.inputAttribute(wanted.address(), "publicIp"))));
+  }
+
+  private Optional<NatGateway> findNatIn(Heir heir, String subnet) {
+    return read(
+            heir, "DescribeNatGateways", ec2 -> ec2.describeNatGateways(r -> r.filter(inVpc(heir))))
+        .natGateways()
+        .stream()
+        .filter(
+            nat ->
+                subnet.equals(nat.subnetId())
+                    && nat.stateAsString().equals("available")
+                    && isOwned(heir, nat.tags()))
+        .findFirst();
+  }
+
+  private Optional<PartOutcome> findRoutes(Heir heir, String subnet) {
+    return read(
+            heir,
+            "DescribeRouteTables",
+            ec2 -> ec2.describeRouteTables(r -> r.filters(inVpc(heir))))
+        .routeTables()
+        .stream()
+        .filter(table -> isOwned(heir, table.tags()))
+        .filter(
+            table ->
+                table.associations().size() == 1
+                    && subnet.equals(table.associations().get(0).subnetId()))
+        .findFirst()
+        .map(table -> PartOutcome.ready(table.routeTableId(), Map.of("subnet", subnet)));
+  }
+
+  private Optional<PartOutcome> findGroup(Heir heir, String name) {
+    return read(
+            heir,
+            "DescribeSecurityGroups",
+            ec2 ->
+                ec2.describeSecurityGroups(
+                    r -> r.filters(inVpc(heir), AwsCalls.filter("group-name", name))))
+        .securityGroups()
+        .stream()
+        .filter(group -> isOwned(heir, group.tags()))
+        .findFirst()
+        .map(group -> PartOutcome.ready(group.groupId(), Map.of("name", name)));
+  }
+
+  @Override
+  public List<String> findOthers(Heir heir, Parts parts) {
+    if (!(heir.object() instanceof AWSCluster)) {
+      return List.of();
+    }
+    Set<String> known =
+        parts.parts().values().stream().map(PartState::id).collect(Collectors.toSet());
+    Stream<String> groups =
+        Mapper.toTree(heir.object())
+            .at("/status/networkStatus/securityGroups")
+            .valueStream()
+            .map(group -> group.path("id").asText());
+    return Stream.concat(declaredSubnets(heir).map(AwsInheritance::resourceId), groups)
+        .filter(id -> !known.contains(id))
+        .map(
+            id ->
+                "names %s, which this provider has no use for and would never delete.\nRemove it from AWS and from the AWSCluster."
+                    .formatted(id))
+        .toList();
+  }
+
+  @Override
+  public Uni<Void> claim(PartTry attempt, String id) {
+    return MARKED_HERE.contains(attempt.request().kind())
+        ? calls.tag(
+            attempt.account(),
+            id,
+            List.of(),
+            Map.of(AwsTags.OWNER_UID, attempt.owner().uid(), AwsTags.PART, attempt.key()))
+        : Uni.createFrom().voidItem();
+  }
+
+  private <R> R read(
+      Heir heir, String action, Function<Ec2AsyncClient, CompletableFuture<R>> call) {
+    return await(
+        calls.ec2(heir.account(), AwsCalls.READ, action + " for " + heir.owner().name(), call));
+  }
+
+  private static boolean isOwned(Heir heir, List<Tag> tags) {
+    return AwsCalls.tagged(tags, Map.of(AwsTags.ofCluster(heir.owner().cluster()), "owned"));
+  }
+
+  private static String vpcId(Heir heir) {
+    return Mapper.toTree(heir.object()).at("/spec/network/vpc/id").asText();
+  }
+
+  private static Filter inVpc(Heir heir) {
+    return AwsCalls.filter("vpc-id", vpcId(heir));
+  }
+
+  private static Stream<JsonNode> declaredSubnets(Heir heir) {
+    return Mapper.toTree(heir.object()).at("/spec/network/subnets").valueStream();
+  }
+
+  /** In a network of upstream's, id is a name. */
+  private static String resourceId(JsonNode subnet) {
+    return subnet.path("resourceID").asText(subnet.path("id").asText());
+  }
+}

@@ -1,0 +1,289 @@
+package io.clusterapi.aws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.provider.contract.InheritanceContract;
+import io.clusterapi.provider.contract.ProviderRun;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
+import software.amazon.awssdk.services.ec2.model.ResourceType;
+import software.amazon.awssdk.services.ec2.model.Tag;
+import software.amazon.awssdk.services.ec2.model.TagSpecification;
+import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
+
+/** A cluster in one zone, with upstream's names and tags and none of ours. */
+class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
+  private static final String OWNED = "sigs.k8s.io/cluster-api-provider-aws/cluster/demo";
+  private static final String ZONE = AwsFixture.ZONE;
+
+  private final Map<String, String> groups = new HashMap<>();
+  private Ec2AsyncClient ec2;
+  private ElasticLoadBalancingV2AsyncClient elb;
+  private String vpc;
+  private String hidden;
+  private String nat;
+  private String targets;
+
+  AwsInheritanceTest() {
+    super(new AwsFixture());
+  }
+
+  @Test
+  void aNetworkThatLacksAPartIsRefused() {
+    ProviderRun run = arrive();
+    ec2.deleteNatGateway(r -> r.natGatewayId(nat)).join();
+
+    assertThat(surveyAll(run))
+        .singleElement()
+        .asString()
+        .startsWith("would create address-" + ZONE);
+  }
+
+  @Test
+  void aLoadBalancerThatIsNotTheEndpointIsRefused() {
+    ProviderRun run = arrive();
+    edit(
+        run,
+        run.clusterObject(),
+        cluster -> cluster.withObject("/spec/controlPlaneEndpoint").put("host", "other.example"));
+
+    assertThat(surveyAll(run))
+        .anyMatch(problem -> problem.startsWith("would create load-balancer"));
+  }
+
+  @Override
+  protected void layOutCluster(ProviderRun run, ObjectNode cluster) {
+    ec2 = fixture.ec2(run);
+    elb = fixture.clients(cloud.simulator()).loadBalancing(AwsFixture.ACCOUNT);
+    vpc =
+        ec2.createVpc(
+                r ->
+                    r.cidrBlock("10.0.0.0/16")
+                        .tagSpecifications(tags(ResourceType.VPC, "demo-vpc", "common")))
+            .join()
+            .vpc()
+            .vpcId();
+    String open = subnet("public", "10.0.0.0/17");
+    hidden = subnet("private", "10.0.128.0/17");
+    String gateway =
+        ec2.createInternetGateway(
+                r -> r.tagSpecifications(tags(ResourceType.INTERNET_GATEWAY, "demo-igw", "common")))
+            .join()
+            .internetGateway()
+            .internetGatewayId();
+    ec2.attachInternetGateway(r -> r.internetGatewayId(gateway).vpcId(vpc)).join();
+    String address =
+        ec2.allocateAddress(
+                r ->
+                    r.domain("vpc")
+                        .tagSpecifications(
+                            tags(ResourceType.ELASTIC_IP, "demo-eip-common", "common")))
+            .join()
+            .allocationId();
+    nat =
+        ec2.createNatGateway(
+                r ->
+                    r.subnetId(open)
+                        .allocationId(address)
+                        .tagSpecifications(tags(ResourceType.NATGATEWAY, "demo-nat", "common")))
+            .join()
+            .natGateway()
+            .natGatewayId();
+    await(
+        () ->
+            ec2.describeNatGateways(r -> r.natGatewayIds(nat))
+                .join()
+                .natGateways()
+                .get(0)
+                .stateAsString()
+                .equals("available"));
+    routes("public", open, gateway, null);
+    routes("private", hidden, null, nat);
+    for (String role : List.of("apiserver-lb", "lb", "controlplane", "node")) {
+      groups.put(
+          role,
+          ec2.createSecurityGroup(
+                  r ->
+                      r.vpcId(vpc)
+                          .groupName("demo-" + role)
+                          .description("Kubernetes cluster demo: " + role)
+                          .tagSpecifications(
+                              tags(ResourceType.SECURITY_GROUP, "demo-" + role, role)))
+              .join()
+              .groupId());
+    }
+    String endpoint = balancer(open);
+    cluster
+        .withObject("/spec/network/vpc")
+        .put("id", vpc)
+        .put("cidrBlock", "10.0.0.0/16")
+        .put("internetGatewayId", gateway);
+    cluster
+        .withObject("/spec/network")
+        .putArray("subnets")
+        .add(declared("public", open, "10.0.0.0/17"))
+        .add(declared("private", hidden, "10.0.128.0/17"));
+    cluster.withObject("/spec/controlPlaneEndpoint").put("host", endpoint).put("port", 6443);
+    cluster.set(
+        "status",
+        json("{'ready':true,'networkStatus':{'apiServerElb':{'name':'default-demo-apiserver'}}}"));
+  }
+
+  private static ObjectNode declared(String role, String id, String range) {
+    return json(
+        "{'id':'demo-subnet-%s-%s','resourceID':'%s','cidrBlock':'%s','availabilityZone':'%s','isPublic':%s}"
+            .formatted(role, ZONE, id, range, ZONE, role.equals("public")));
+  }
+
+  private String subnet(String role, String range) {
+    return ec2.createSubnet(
+            r ->
+                r.vpcId(vpc)
+                    .cidrBlock(range)
+                    .availabilityZone(ZONE)
+                    .tagSpecifications(
+                        tags(ResourceType.SUBNET, "demo-subnet-" + role + "-" + ZONE, role)))
+        .join()
+        .subnet()
+        .subnetId();
+  }
+
+  private void routes(String role, String subnet, String gateway, String natGateway) {
+    String table =
+        ec2.createRouteTable(
+                r ->
+                    r.vpcId(vpc)
+                        .tagSpecifications(
+                            tags(
+                                ResourceType.ROUTE_TABLE,
+                                "demo-rt-" + role + "-" + ZONE,
+                                "common")))
+            .join()
+            .routeTable()
+            .routeTableId();
+    ec2.createRoute(
+            r ->
+                r.routeTableId(table)
+                    .destinationCidrBlock("0.0.0.0/0")
+                    .gatewayId(gateway)
+                    .natGatewayId(natGateway))
+        .join();
+    ec2.associateRouteTable(r -> r.routeTableId(table).subnetId(subnet)).join();
+  }
+
+  private String balancer(String subnet) {
+    var made =
+        elb.createLoadBalancer(
+                r ->
+                    r.name("default-demo-apiserver")
+                        .type("network")
+                        .scheme("internet-facing")
+                        .subnets(subnet)
+                        .securityGroups(groups.get("apiserver-lb"))
+                        .tags(tag -> tag.key(OWNED).value("owned")))
+            .join()
+            .loadBalancers()
+            .get(0);
+    targets =
+        elb.createTargetGroup(
+                r ->
+                    r.name("apiserver-target-x7k2q")
+                        .port(6443)
+                        .protocol("TCP")
+                        .vpcId(vpc)
+                        .tags(tag -> tag.key(OWNED).value("owned")))
+            .join()
+            .targetGroups()
+            .get(0)
+            .targetGroupArn();
+    elb.createListener(
+            r ->
+                r.loadBalancerArn(made.loadBalancerArn())
+                    .port(6443)
+                    .protocol("TCP")
+                    .defaultActions(action -> action.type("forward").targetGroupArn(targets)))
+        .join();
+    return made.dnsName();
+  }
+
+  @Override
+  protected String layOutMachine(ProviderRun run, String name, boolean controlPlane) {
+    String image =
+        ec2
+            .describeImages(
+                r ->
+                    r.filters(
+                        filter -> filter.name("name").values("capa-ami-ubuntu-24.04-*1.35.3-*")))
+            .join()
+            .images()
+            .stream()
+            .filter(one -> one.architectureAsString().equals("x86_64"))
+            .findFirst()
+            .orElseThrow()
+            .imageId();
+    List<String> worn =
+        Stream.of("node", "lb", "controlplane")
+            .limit(controlPlane ? 3 : 2)
+            .map(groups::get)
+            .toList();
+    String id =
+        ec2.runInstances(
+                r ->
+                    r.imageId(image)
+                        .instanceType("m5.large")
+                        .minCount(1)
+                        .maxCount(1)
+                        .subnetId(hidden)
+                        .securityGroupIds(worn)
+                        .tagSpecifications(
+                            tags(
+                                ResourceType.INSTANCE,
+                                name,
+                                controlPlane ? "control-plane" : "node")))
+            .join()
+            .instances()
+            .get(0)
+            .instanceId();
+    await(
+        () ->
+            ec2.describeInstances(r -> r.instanceIds(id))
+                .join()
+                .reservations()
+                .get(0)
+                .instances()
+                .get(0)
+                .state()
+                .nameAsString()
+                .equals("running"));
+    if (controlPlane) {
+      elb.registerTargets(
+              r -> r.targetGroupArn(targets).targets(target -> target.id(id).port(6443)))
+          .join();
+    }
+    return "aws:///" + ZONE + "/" + id;
+  }
+
+  @Override
+  protected String missingHost() {
+    return "aws:///" + ZONE + "/i-0123456789abcdef0";
+  }
+
+  private static TagSpecification tags(ResourceType type, String name, String role) {
+    return TagSpecification.builder()
+        .resourceType(type)
+        .tags(
+            tag(OWNED, "owned"),
+            tag("Name", name),
+            tag("sigs.k8s.io/cluster-api-provider-aws/role", role))
+        .build();
+  }
+
+  private static Tag tag(String key, String value) {
+    return Tag.builder().key(key).value(value).build();
+  }
+}

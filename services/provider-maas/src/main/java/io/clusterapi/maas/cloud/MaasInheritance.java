@@ -1,0 +1,127 @@
+package io.clusterapi.maas.cloud;
+
+import static io.clusterapi.provider.driver.Inheritance.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.maas.planning.Params;
+import io.clusterapi.maas.planning.PartKinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.driver.Inheritance;
+import io.clusterapi.provider.driver.LimitedCalls;
+import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.part.Heir;
+import io.clusterapi.provider.part.PartOutcome;
+import io.clusterapi.provider.part.PartSpec;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+
+/** Finds the machines and the name that upstream has made. It leaves no mark on either. */
+public final class MaasInheritance implements Inheritance {
+  private final MaasClient maas;
+
+  public MaasInheritance(MaasClient maas) {
+    this.maas = maas;
+  }
+
+  @Override
+  public List<Named> findNamed(Heir heir) {
+    return heir.providerId().isEmpty() ? findName(heir) : List.of(findHost(heir));
+  }
+
+  private Named findHost(Heir heir) {
+    String id = heir.providerId().substring(heir.providerId().lastIndexOf('/') + 1);
+    HostView host =
+        id.matches("[A-Za-z0-9-]+")
+            ? await(LimitedCalls.absentIfUnknown(read(heir.account(), id)))
+            : null;
+    if (host == null || !host.state().equals(HostView.DEPLOYED)) {
+      throw Inheritance.refusal(
+          "spec.providerID is %s, but MAAS shows %s. Give the target the API key of upstream's user, or delete the Machine"
+              .formatted(
+                  heir.providerId(), host == null ? "no such machine" : "it as " + host.state()));
+    }
+    return Named.of(
+        PartKinds.KEY_MACHINE, PartKinds.MACHINE, PartOutcome.ready(id, host.attributes()));
+  }
+
+  /** Upstream reports the name that it keeps. Any other endpoint is the user's. */
+  private List<Named> findName(Heir heir) {
+    String fqdn = Mapper.toTree(heir.object()).at("/status/network/dnsName").asText();
+    if (fqdn.isEmpty()) {
+      return List.of();
+    }
+    JsonNode found =
+        await(
+                maas.get(
+                    heir.account(),
+                    "Listing the name " + fqdn,
+                    "dnsresources/",
+                    Form.of("fqdn", fqdn)))
+            .path(0);
+    if (found.isMissingNode()) {
+      throw Inheritance.refusal(
+          "status.network.dnsName is %s, but MAAS has no such name. Let upstream repair the cluster"
+              .formatted(fqdn));
+    }
+    return List.of(
+        new Named(
+            PartSpec.of(
+                PartKinds.KEY_DNS_NAME,
+                PartKinds.DNS_NAME,
+                new Params.DnsName(fqdn, DnsNameDriver.addresses(found))),
+            PartOutcome.ready(found.path("id").asText(), DnsNameDriver.attributes(found))));
+  }
+
+  @Override
+  public Uni<Void> claim(PartTry attempt, String id) {
+    return switch (attempt.request().kind()) {
+      case PartKinds.MACHINE -> claimHost(attempt, id);
+      case PartKinds.DNS_NAME -> claimName(attempt, id);
+      default -> Uni.createFrom().voidItem();
+    };
+  }
+
+  /**
+   * A machine that was released since the survey stays unmarked, and the driver reports its loss.
+   */
+  private Uni<Void> claimHost(PartTry attempt, String id) {
+    Params.Host host = attempt.parameters(Params.Host.class);
+    Form marks =
+        Form.of(HostView.OWNER_UID, attempt.owner().uid())
+            .with("capi-cluster", host.cluster())
+            .with("capi-machine", host.namespace() + "/" + host.machine());
+    return read(attempt.account(), id)
+        .flatMap(
+            found ->
+                found.state().equals(HostView.DEPLOYED)
+                    ? maas.post(
+                            attempt.account(),
+                            "Marking machine " + id,
+                            "machines/" + id + "/?op=set_owner_data",
+                            marks)
+                        .replaceWithVoid()
+                    : Uni.createFrom().voidItem());
+  }
+
+  private Uni<Void> claimName(PartTry attempt, String id) {
+    String fqdn = attempt.parameters(Params.DnsName.class).fqdn();
+    return maas.get(
+            attempt.account(), "Reading the name " + fqdn, "dnsresources/" + id + "/", Form.NONE)
+        .flatMap(
+            found ->
+                DnsNameDriver.owners(found).contains(attempt.owner().uid())
+                    ? Uni.createFrom().voidItem()
+                    : maas.post(
+                            attempt.account(),
+                            "Marking the name " + fqdn,
+                            "dnsresourcerecords/",
+                            DnsNameDriver.mark(fqdn, attempt))
+                        .replaceWithVoid());
+  }
+
+  private Uni<HostView> read(Account account, String id) {
+    return maas.get(account, "Reading machine " + id, "machines/" + id + "/", Form.NONE)
+        .map(HostView::new);
+  }
+}
