@@ -391,7 +391,9 @@ public final class FakeApi implements AutoCloseable {
     List<ObjectNode> found = new ArrayList<>();
     String plural = collection.substring(collection.lastIndexOf('/'));
     for (Map.Entry<String, ObjectNode> entry : objects.entrySet()) {
-      boolean inNamespace = entry.getKey().startsWith(collection + "/");
+      boolean inNamespace =
+          entry.getKey().startsWith(collection + "/")
+              && entry.getKey().indexOf('/', collection.length() + 1) < 0;
       boolean anyNamespace =
           !collection.contains("/namespaces/")
               && entry

@@ -88,6 +88,8 @@ class MoveTest {
       }
       moveThroughAnArchive();
       assertThat(objects(source)).isEqualTo(objects);
+      moveOneClusterThereAndBack();
+      assertThat(objects(source)).isEqualTo(objects);
       assertThat(ledgerAtRest()).as("the clouds' ledger").isEqualTo(atRest);
 
       scaleAndDelete();
@@ -161,6 +163,19 @@ class MoveTest {
     succeeds(clusterctl(source, List.of("--to-directory", directory, "--remove-from-source")));
     succeeds(clusterctl(target, List.of("--from-directory", directory)));
     moved();
+  }
+
+  private void moveOneClusterThereAndBack() throws Exception {
+    String name = names.get(0);
+    succeeds(move("--cluster", name));
+    new TestCluster(target, NAMESPACE, name).awaitReady(1, 1);
+    assertThat(source.api().names(TestCluster.CORE, "Cluster", NAMESPACE))
+        .containsExactlyInAnyOrderElementsOf(names.subList(1, names.size()));
+    succeeds(
+        clusterctl(
+            target,
+            List.of("--cluster", name, "--to-kubeconfig", source.local().kubeconfig().toString())));
+    cluster(name).awaitReady(1, 1);
   }
 
   /** This needs the keys of the clusters and what the providers remember of each part. */

@@ -24,7 +24,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> poolProblems
   /**
    * @param wanted the namespaces; empty for all
    */
-  static Departure read(Plane source, List<String> wanted) {
+  private static Departure read(Plane source, List<String> wanted) {
     List<MoveEntry> entries = source.entries();
     List<String> namespaces =
         wanted.isEmpty()
@@ -63,14 +63,35 @@ record Departure(MovePlan plan, List<String> problems, List<String> poolProblems
       }
     }
     MovePlan plan = MovePlan.of(namespaces, entries, uses, stored);
-    plan.moved().stream()
-        .filter(MoveEntry::blocks)
-        .forEach(
-            entry ->
-                problems.add(
-                    "%s has the annotation\n%s. Remove it when the object may move."
-                        .formatted(entry.key(), MoveEntry.BLOCK_MOVE)));
+    problems.addAll(findBlocks(plan));
     return new Departure(plan, problems, GlobalPools.problems(plan, entries, uses, pausedPools));
+  }
+
+  /**
+   * @param clusters as {@code namespace/name}; empty for all that the namespaces have
+   */
+  static Departure read(Plane source, List<String> namespaces, List<String> clusters) {
+    if (clusters.isEmpty()) {
+      return read(source, namespaces);
+    }
+    PlaneObjects objects = PlaneObjects.of(source);
+    Selection selection = Selection.read(objects, clusters);
+    MovePlan plan = MovePlan.ofEntries(selection, objects.entries(), clusters);
+    List<String> problems = new ArrayList<>(findBlocks(plan));
+    Pages.of(plan.moved().stream().filter(MovePlan::isCluster).toList()).stream()
+        .flatMap(page -> source.read(page).stream())
+        .forEach(cluster -> missingProvider(source, cluster).ifPresent(problems::add));
+    return new Departure(plan, problems, selection.problems());
+  }
+
+  private static List<String> findBlocks(MovePlan plan) {
+    return plan.moved().stream()
+        .filter(MoveEntry::blocks)
+        .map(
+            entry ->
+                "%s has the annotation\n%s. Remove it when the object may move."
+                    .formatted(entry.key(), MoveEntry.BLOCK_MOVE))
+        .toList();
   }
 
   /** The plan, unless something forbids it. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MovingObjects;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,6 +54,14 @@ record MovePlan(
     Set<String> staying = copied.stream().map(MoveEntry::uid).collect(Collectors.toSet());
     List<MoveEntry> moved =
         inside.get(true).stream().filter(entry -> !staying.contains(entry.uid())).toList();
+    return of(namespaces, moved, copied, stored);
+  }
+
+  private static MovePlan of(
+      List<String> namespaces,
+      List<MoveEntry> moved,
+      List<MoveEntry> copied,
+      Map<String, JsonNode> stored) {
     return new MovePlan(
         namespaces,
         moved,
@@ -62,6 +72,61 @@ record MovePlan(
             .distinct()
             .map(name -> namespace(name, stored.get(name)))
             .toList());
+  }
+
+  /** The plan of chosen clusters of one of our planes. */
+  static MovePlan ofEntries(Selection selection, List<MoveEntry> entries, List<String> clusters) {
+    Set<String> going = uids(selection.going());
+    Set<String> staying = uids(selection.copied());
+    // Records and operations follow their cluster. So do objects whose owners are removed already.
+    Predicate<MoveEntry> goes =
+        entry ->
+            going.contains(entry.uid())
+                || (clusters.contains(entry.namespace() + "/" + entry.cluster())
+                    && !staying.contains(entry.uid())
+                    && !(entry.type() == MoveEntry.Type.OBJECT
+                        && Selection.isShareable(entry.kind())));
+    return of(
+        Selection.namespacesOf(clusters),
+        entries.stream().filter(goes).toList(),
+        entries.stream()
+            .filter(entry -> entry.type() == MoveEntry.Type.OBJECT && staying.contains(entry.uid()))
+            .toList(),
+        selection.namespaceObjects());
+  }
+
+  /** The plan of a selection's objects, after their translation from or for upstream. */
+  static MovePlan ofObjects(Selection selection, MovingObjects objects) {
+    Set<String> staying = uids(selection.copied());
+    Map<Boolean, List<MoveEntry>> copied =
+        objects.all().stream()
+            .map(
+                object ->
+                    new MoveEntry(
+                        Imported.typeOf(object).orElseThrow().owner(),
+                        MoveEntry.Type.OBJECT,
+                        "",
+                        MovingObjects.kind(object),
+                        MovingObjects.namespace(object),
+                        selection.clusterOf(object),
+                        MovingObjects.name(object),
+                        MovingObjects.uid(object),
+                        Mapper.toBytes(object).length,
+                        false,
+                        false))
+            .collect(Collectors.partitioningBy(entry -> staying.contains(entry.uid())));
+    return of(
+        copied.get(false).stream().map(MoveEntry::namespace).distinct().sorted().toList(),
+        copied.get(false),
+        copied.get(true),
+        selection.namespaceObjects());
+  }
+
+  private static Set<String> uids(List<ObjectNode> objects) {
+    return objects.stream()
+        .map(MovingObjects::uid)
+        .filter(uid -> !uid.isEmpty())
+        .collect(Collectors.toSet());
   }
 
   List<MoveEntry> all() {

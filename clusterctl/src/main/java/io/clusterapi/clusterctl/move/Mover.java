@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs a move as a two-phase commit that the target decides. It stores nothing itself: each call
@@ -21,19 +22,28 @@ import java.util.stream.Collectors;
 public final class Mover {
   private final Consumer<String> out;
   private final boolean dryRun;
+  private final List<String> clusters;
 
   /**
    * @param out takes lines for the user
    * @param dryRun whether to check and print the plan only
    */
   public Mover(Consumer<String> out, boolean dryRun) {
+    this(out, dryRun, List.of());
+  }
+
+  /**
+   * @param clusters those to move, as {@code namespace/name}; empty for whole namespaces
+   */
+  public Mover(Consumer<String> out, boolean dryRun, List<String> clusters) {
+    this.clusters = clusters.stream().distinct().sorted().toList();
     this.out = out;
     this.dryRun = dryRun;
   }
 
   /** Prints what would leave the source, whatever the target. */
   public void preview(Plane source, List<String> namespaces) {
-    announce(nonEmpty(source, Departure.read(source, namespaces).checked()), List.of());
+    announce(nonEmpty(source, depart(source, namespaces).checked()), List.of());
   }
 
   /**
@@ -47,7 +57,7 @@ public final class Mover {
           "The source and the target are the same management plane.",
           "Name another one with --to-kubeconfig.");
     }
-    Optional<Move> open = open(source, Side.SOURCE, target.id(), namespaces);
+    Optional<Move> open = openAtSource(source, target.id(), namespaces);
     Optional<Move> incoming = open(target, Side.TARGET, source.id(), List.of());
     if (!resumes(open.or(() -> incoming))) {
       return;
@@ -71,7 +81,13 @@ public final class Mover {
   }
 
   private Optional<Move> begin(Plane source, Plane target, List<String> namespaces) {
-    MovePlan plan = Departure.read(source, namespaces).checked();
+    if (!clusters.isEmpty()
+        && findClusters(source).noneMatch(clusters::contains)
+        && findClusters(target).toList().containsAll(clusters)) {
+      out.accept("Nothing is left to move.");
+      return Optional.empty();
+    }
+    MovePlan plan = depart(source, namespaces).checked();
     if (plan.moved().isEmpty()
         && (namespaces.isEmpty()
             || target.entries().stream()
@@ -81,6 +97,44 @@ public final class Mover {
     }
     announce(nonEmpty(source, plan), Arrival.checked(source, target, plan).notes());
     return created(Side.SOURCE, target.id(), target.name(), plan);
+  }
+
+  private Departure depart(Plane source, List<String> namespaces) {
+    List<String> existing = clusters.isEmpty() ? List.of() : findClusters(source).toList();
+    Refusal.ifAny(
+        clusters.stream()
+            .filter(cluster -> !existing.contains(cluster))
+            .map(
+                cluster ->
+                    "%s has no Cluster %s.\nCheck --cluster and -n with kubectl get clusters -A."
+                        .formatted(source.name(), cluster))
+            .toList());
+    return Departure.read(source, namespaces, clusters);
+  }
+
+  private static Stream<String> findClusters(Plane plane) {
+    return plane.entries().stream()
+        .filter(MovePlan::isCluster)
+        .map(entry -> entry.namespace() + "/" + entry.name());
+  }
+
+  /** The source's open move, which must concern the clusters that the command names. */
+  private Optional<Move> openAtSource(Plane source, String peer, List<String> namespaces) {
+    Optional<Move> open = open(source, Side.SOURCE, peer, namespaces);
+    open.filter(move -> !move.clusters().equals(clusters))
+        .ifPresent(
+            move -> {
+              throw new Failure(
+                  "%s has not ended %s (%s)."
+                      .formatted(
+                          source.name(),
+                          move.title(),
+                          move.clusters().isEmpty()
+                              ? "without --cluster"
+                              : String.join(", ", move.clusters())),
+                  "Run that command again, or with --abort.");
+            });
+    return open;
   }
 
   private void handOver(Plane source, Plane target, Move begun) {
@@ -112,7 +166,7 @@ public final class Mover {
   public void toDirectory(
       Plane source, Path directory, String passphrase, List<String> namespaces, boolean remove) {
     Path file = Archive.file(directory);
-    Optional<Move> open = open(source, Side.SOURCE, file.toString(), namespaces);
+    Optional<Move> open = openAtSource(source, file.toString(), namespaces);
     if (!resumes(open)) {
       return;
     }
@@ -124,7 +178,7 @@ public final class Mover {
           "Name another folder with --to-directory.");
     }
     if (open.isEmpty()) {
-      MovePlan plan = nonEmpty(source, Departure.read(source, namespaces).checked(remove));
+      MovePlan plan = nonEmpty(source, depart(source, namespaces).checked(remove));
       announce(plan, List.of());
       open = created(Side.SOURCE, file.toString(), file.toString(), plan);
     }
@@ -228,7 +282,7 @@ public final class Mover {
     out.accept("Stopping the source's work on the clusters");
     source.hold(move);
     source.settle(move);
-    return Departure.read(source, move.namespaces()).checked(leaves);
+    return Departure.read(source, move.namespaces(), move.clusters()).checked(leaves);
   }
 
   private void copy(Store source, Plane target, Move move, MovePlan plan) {
@@ -237,14 +291,15 @@ public final class Mover {
     Arrival.checked(source, target, plan).copy(move);
   }
 
-  private void finish(Plane plane, Move move) {
+  void finish(Plane plane, Move move) {
     if (move.ended()) {
       return;
     }
     if (move.side() == Side.SOURCE) {
       out.accept(
           move.givesUp() ? "Removing the clusters from the source" : "Resuming the source's work");
-      plane.finish(move, () -> Departure.read(plane, move.namespaces()).plan().moved());
+      plane.finish(
+          move, () -> Departure.read(plane, move.namespaces(), move.clusters()).plan().moved());
     } else {
       out.accept(
           move.givesUp()
@@ -255,7 +310,7 @@ public final class Mover {
   }
 
   /** Aborts after a refusal. After other failures the move stays open, and the user has to know. */
-  private static void guarded(Runnable steps, Runnable abort) {
+  static void guarded(Runnable steps, Runnable abort) {
     try {
       steps.run();
     } catch (Refusal refusal) {
@@ -269,7 +324,7 @@ public final class Mover {
     }
   }
 
-  private static void requireCommitted(Move move) {
+  static void requireCommitted(Move move) {
     if (move.phase() != Phase.COMMITTED) {
       Refusal.ifAny(
           List.of("Somebody has aborted this move.\nRun the command again to begin a new one."));
@@ -277,7 +332,7 @@ public final class Mover {
   }
 
   /** The plane's open move, which must be the one that the command describes. */
-  private static Optional<Move> open(Plane plane, Side side, String peer, List<String> namespaces) {
+  static Optional<Move> open(Plane plane, Side side, String peer, List<String> namespaces) {
     Optional<Move> open = plane.open();
     open.filter(
             move ->
@@ -328,7 +383,8 @@ public final class Mover {
                 peerName,
                 plan.namespaces(),
                 Phase.HELD,
-                false));
+                false,
+                clusters));
   }
 
   private static MovePlan nonEmpty(Plane source, MovePlan plan) {

@@ -15,6 +15,10 @@ final class Pages {
 
   /** Each page is of one service. Clusters come first, since they own objects of other services. */
   static List<List<MoveEntry>> of(Collection<MoveEntry> entries) {
+    return of(entries, MOST_ENTRIES);
+  }
+
+  static List<List<MoveEntry>> of(Collection<MoveEntry> entries, int most) {
     List<List<MoveEntry>> pages = new ArrayList<>();
     List<MoveEntry> page = List.of();
     int bytes = 0;
@@ -22,7 +26,7 @@ final class Pages {
         entries.stream().sorted(Comparator.comparing(MoveEntry::service)).toList()) {
       if (page.isEmpty()
           || page.get(0).service() != entry.service()
-          || page.size() == MOST_ENTRIES
+          || page.size() == most
           || bytes + entry.bytes() > MOST_BYTES) {
         page = new ArrayList<>();
         pages.add(page);

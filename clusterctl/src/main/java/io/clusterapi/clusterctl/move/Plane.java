@@ -6,6 +6,8 @@ import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -17,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The services of one management plane, as one side of a move. cluster-svc speaks for the plane: it
@@ -31,6 +35,12 @@ public final class Plane implements Store {
   private static final Comparator<Owner> STOPPING =
       Comparator.<Owner, Boolean>comparing(owner -> owner == Owner.CONTROLPLANE)
           .thenComparing(Comparator.naturalOrder());
+
+  private static final Set<String> MACHINE_OWNERS =
+      Set.of("KubeadmControlPlane", "MachineDeployment", "MachineSet");
+
+  /** Each object costs calls to a cloud, and a step has some seconds. */
+  private static final int SURVEYED_AT_ONCE = 10;
 
   private final String name;
   private final NavigableMap<Owner, MoveParticipant> services = new TreeMap<>(STOPPING);
@@ -168,6 +178,71 @@ public final class Plane implements Store {
     services.forEach(
         (owner, service) ->
             patience.until(at(owner) + " to end its calls", () -> service.hold(move)));
+    // An older service forgets the choice, and a later command would remove the whole namespace.
+    if (move.side() == Move.Side.SOURCE && !move.clusters().isEmpty()) {
+      Refusal.ifAny(
+          services.entrySet().stream()
+              .filter(entry -> entry.getValue().state(move.id()).move().clusters().isEmpty())
+              .map(
+                  entry ->
+                      at(entry.getKey())
+                          + " cannot move chosen clusters.\nUpgrade it with clusterctl upgrade apply.")
+              .toList());
+    }
+  }
+
+  /**
+   * Asks the services what they would do with the clusters that have arrived from upstream. The
+   * machines of a cluster are looked up only if its infrastructure was found.
+   */
+  List<Finding> survey(Move move) {
+    Map<String, List<MoveEntry>> byCluster =
+        entries().stream()
+            .filter(
+                entry ->
+                    entry.arrived()
+                        && entry.type() == MoveEntry.Type.OBJECT
+                        && !entry.cluster().isEmpty())
+            .filter(
+                entry ->
+                    ProviderCatalog.of(entry.service()).isPresent()
+                        || MACHINE_OWNERS.contains(entry.kind()))
+            .collect(
+                Collectors.groupingBy(
+                    entry -> entry.namespace() + "/" + entry.cluster(),
+                    TreeMap::new,
+                    Collectors.toList()));
+    List<Finding> findings = new ArrayList<>();
+    for (List<MoveEntry> entries : byCluster.values()) {
+      List<Finding> first =
+          survey(
+              move, entries.stream().filter(entry -> !entry.kind().endsWith("Machine")).toList());
+      findings.addAll(first);
+      if (first.stream().noneMatch(Finding::refuses)) {
+        findings.addAll(
+            survey(
+                move, entries.stream().filter(entry -> entry.kind().endsWith("Machine")).toList()));
+      }
+    }
+    return findings;
+  }
+
+  private List<Finding> survey(Move move, List<MoveEntry> entries) {
+    List<Finding> findings = new ArrayList<>();
+    for (List<MoveEntry> page : Pages.of(entries, SURVEYED_AT_ONCE)) {
+      try {
+        findings.addAll(service(page.get(0).service()).survey(move.id(), page));
+      } catch (ApiFailure failure) {
+        if (failure.code() == 404) {
+          Refusal.ifAny(
+              List.of(
+                  at(page.get(0).service())
+                      + " cannot take over upstream's clusters.\nUpgrade it with clusterctl upgrade apply."));
+        }
+        throw failure;
+      }
+    }
+    return findings;
   }
 
   /**

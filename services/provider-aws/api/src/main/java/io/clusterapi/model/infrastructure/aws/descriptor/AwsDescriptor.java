@@ -11,6 +11,7 @@ import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.conversion.ProviderConversions;
 import io.clusterapi.model.conversion.VersionPair;
+import io.clusterapi.model.move.UpstreamLayout;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Describes the provider for Amazon Web Services. */
-public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, ProviderConversions {
+public final class AwsDescriptor
+    implements ProviderDescriptor, UpstreamLayout.Source, ProviderRules, ProviderConversions {
   public static final String NAME = "aws";
 
   @Override
@@ -153,6 +155,11 @@ public final class AwsDescriptor implements ProviderDescriptor, ProviderRules, P
               ? UsedObject.clusterScoped(reference.path("kind").asText(), reference.path("name"))
               : new UsedObject("AWSClusterControllerIdentity", "", "default"));
     };
+  }
+
+  @Override
+  public UpstreamLayout upstreamLayout() {
+    return new AwsLayout();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
+import io.clusterapi.model.move.UpstreamLayout;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,8 @@ import java.util.Optional;
  * Describes the provider for Microsoft Azure. It takes no credentials: each cluster names an
  * identity.
  */
-public final class AzureDescriptor implements ProviderDescriptor, ProviderRules {
+public final class AzureDescriptor
+    implements ProviderDescriptor, UpstreamLayout.Source, ProviderRules {
   public static final String NAME = "azure";
 
   @Override
@@ -106,6 +108,11 @@ public final class AzureDescriptor implements ProviderDescriptor, ProviderRules 
               UsedObject.secret(
                   other.isEmpty() ? namespace : other, spec.at("/clientSecret/name")));
         });
+  }
+
+  @Override
+  public UpstreamLayout upstreamLayout() {
+    return new AzureLayout();
   }
 
   @Override

@@ -6,13 +6,15 @@ import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
+import io.clusterapi.model.move.UpstreamLayout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Describes the provider for Canonical's MAAS. */
-public final class MaasDescriptor implements ProviderDescriptor, ProviderRules {
+public final class MaasDescriptor
+    implements ProviderDescriptor, UpstreamLayout.Source, ProviderRules {
   public static final String NAME = "maas";
 
   @Override
@@ -65,6 +67,11 @@ public final class MaasDescriptor implements ProviderDescriptor, ProviderRules {
   @Override
   public Optional<ProviderCredentials> credentials() {
     return Optional.of(ProviderCredentials.required("capi.maas.endpoint", "capi.maas.api-key"));
+  }
+
+  @Override
+  public UpstreamLayout upstreamLayout() {
+    return new MaasLayout();
   }
 
   @Override

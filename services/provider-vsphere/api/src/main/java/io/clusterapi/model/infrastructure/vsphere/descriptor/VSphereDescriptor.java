@@ -9,6 +9,7 @@ import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.conversion.ProviderConversions;
 import io.clusterapi.model.conversion.VersionPair;
+import io.clusterapi.model.move.UpstreamLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Describes the provider for VMware vSphere. */
 public final class VSphereDescriptor
-    implements ProviderDescriptor, ProviderRules, ProviderConversions {
+    implements ProviderDescriptor, UpstreamLayout.Source, ProviderRules, ProviderConversions {
   public static final String NAME = "vsphere";
 
   @Override
@@ -137,6 +138,11 @@ public final class VSphereDescriptor
         ofCluster,
         "VSphereDeploymentZone",
         ofZone);
+  }
+
+  @Override
+  public UpstreamLayout upstreamLayout() {
+    return new VSphereLayout();
   }
 
   @Override

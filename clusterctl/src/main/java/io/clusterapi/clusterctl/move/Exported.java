@@ -1,0 +1,106 @@
+package io.clusterapi.clusterctl.move;
+
+import static io.clusterapi.model.move.MovingObjects.owners;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.UsedSecrets;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.move.UpstreamLayout;
+import java.util.Set;
+
+/** Our objects as upstream's controllers would have stored them. Pure. */
+final class Exported {
+  static final String INFRASTRUCTURE_TEMPLATE = "machine.cluster.x-k8s.io/infrastructure-template";
+
+  /** Upstream's move leaves out an object that has no owner, unless it has this label. */
+  private static final String MOVE_LABEL = "clusterctl.cluster.x-k8s.io/move";
+
+  private static final Set<String> OWN_ANNOTATIONS =
+      Set.of(
+          INFRASTRUCTURE_TEMPLATE,
+          "machine.cluster.x-k8s.io/bootstrap-template",
+          "bootstrap.cluster.x-k8s.io/kubernetes-version",
+          "cluster.x-k8s.io/conversion-data");
+
+  private Exported() {}
+
+  /**
+   * @throws Refusal when upstream would change the clusters, or could not manage them
+   */
+  static MovingObjects of(Selection selection, PlaneObjects source) {
+    MovingObjects objects = new MovingObjects(selection.all());
+    Fitness.checkKinds(objects);
+    Refusal.ifAny(objects.problems());
+    Refusal.ifAny(selection.problems());
+    Fitness.checkRest(objects);
+    Fitness.checkCounts(objects);
+    objects.all().forEach(object -> check(object, source, objects));
+    Refusal.ifAny(objects.problems());
+    UpstreamLayout.all().forEach(layout -> layout.depart(objects));
+    KubeadmSpelling.spellAsUpstream(objects);
+    Fitness.dropOtherOwners(objects);
+    objects.all().forEach(Exported::clean);
+    Refusal.ifAny(objects.problems());
+    return objects;
+  }
+
+  private static void check(ObjectNode object, PlaneObjects source, MovingObjects objects) {
+    if (object.at("/metadata/annotations").has(MoveEntry.BLOCK_MOVE)) {
+      objects.refuse(
+          object,
+          "has the annotation\n%s. Remove it when the object may move."
+              .formatted(MoveEntry.BLOCK_MOVE));
+    }
+    Kind type = Imported.typeOf(object).orElseThrow();
+    ProviderCatalog.of(type.owner())
+        .filter(
+            provider ->
+                provider.usesIdentityNamespace(type)
+                    && !provider.namespace().equals(source.identityNamespaces().get(type.owner())))
+        .ifPresent(
+            provider ->
+                objects.refuse(
+                    object,
+                    "has its Secret in %s, and upstream reads it in %s.\nMove the Secret, and set capi.%s.identity-namespace."
+                        .formatted(
+                            source.identityNamespaces().get(type.owner()),
+                            provider.namespace(),
+                            provider.name())));
+  }
+
+  /** Upstream would never finish the cloud calls that a provider has begun. */
+  static void checkOperations(MovePlan plan) {
+    Refusal.ifAny(
+        plan.moved().stream()
+            .filter(
+                entry ->
+                    entry.type() == MoveEntry.Type.OPERATION
+                        && ProviderCatalog.of(entry.service()).isPresent())
+            .map(
+                entry ->
+                    "%s has not finished a call for Cluster %s/%s.\nRun the command again; clusterctl describe cluster shows a lasting problem."
+                        .formatted(entry.service().service(), entry.namespace(), entry.cluster()))
+            .distinct()
+            .toList());
+  }
+
+  private static void clean(ObjectNode object) {
+    object.withObject("/metadata").remove("resourceVersion");
+    if (object.at("/metadata/annotations") instanceof ObjectNode annotations) {
+      annotations.properties().removeIf(annotation -> isOwn(annotation.getKey()));
+    }
+    if (owners(object).findAny().isEmpty() && !Selection.isCluster(object)) {
+      object.withObject("/metadata/labels").put(MOVE_LABEL, "");
+    }
+  }
+
+  /** A restriction stays, in case the cluster comes back. */
+  private static boolean isOwn(String annotation) {
+    return OWN_ANNOTATIONS.contains(annotation)
+        || (annotation.startsWith("capi.clusterapi.io/")
+            && !annotation.equals(UsedSecrets.RESTRICTED_BY));
+  }
+}

@@ -1,0 +1,218 @@
+package io.clusterapi.clusterctl.move;
+
+import static io.clusterapi.model.move.MovingObjects.name;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.move.UpstreamLayout;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What clusters must be like to come from upstream or to go there. Pure. */
+final class Fitness {
+  private static final List<String> REFERENCES =
+      List.of("infrastructureRef", "controlPlaneRef", "configRef");
+
+  private Fitness() {}
+
+  /** Refuses the kinds that cannot change hands. Other checks make no sense for their clusters. */
+  static void checkKinds(MovingObjects objects) {
+    List<String> fit =
+        UpstreamLayout.all().stream().map(UpstreamLayout::clusterKind).sorted().toList();
+    for (ObjectNode cluster : objects.ofKind("Cluster")) {
+      String infrastructure = cluster.at("/spec/infrastructureRef/kind").asText();
+      if (!fit.contains(infrastructure)) {
+        objects.refuse(
+            cluster,
+            "has spec.infrastructureRef.kind \"%s\".\nOnly %s can move from or to upstream. Leave it out with --cluster."
+                .formatted(infrastructure, String.join(", ", fit)));
+      }
+      String controlPlane = cluster.at("/spec/controlPlaneRef/kind").asText("KubeadmControlPlane");
+      if (!controlPlane.equals("KubeadmControlPlane")) {
+        objects.refuse(
+            cluster,
+            "has spec.controlPlaneRef.kind %s.\nOnly a KubeadmControlPlane can move from or to upstream."
+                .formatted(controlPlane));
+      }
+    }
+    objects
+        .ofKind("MachinePool")
+        .forEach(
+            pool ->
+                objects.refuse(
+                    pool,
+                    "is a pool, and pools cannot move from or to upstream.\nReplace it by a MachineDeployment first."));
+    for (String user :
+        List.of("Machine", "MachineDeployment", "MachineSet", "KubeadmControlPlane")) {
+      objects.ofKind(user).forEach(object -> checkReferences(object, objects));
+    }
+  }
+
+  private static void checkReferences(ObjectNode object, MovingObjects objects) {
+    for (String field : REFERENCES) {
+      object.path("spec").findValues(field).stream()
+          .map(reference -> reference.path("kind").asText())
+          .filter(named -> Kinds.findByArgument(named).isEmpty())
+          .forEach(
+              named ->
+                  objects.refuse(
+                      object,
+                      "has a %s of the kind %s, which is not supported.\nLeave its cluster out with --cluster."
+                          .formatted(field, named)));
+    }
+  }
+
+  /** Refuses clusters that are incomplete, or whose Machines are coming or going. */
+  static void checkRest(MovingObjects objects) {
+    objects.all().stream()
+        .filter(object -> object.path("metadata").has("deletionTimestamp"))
+        .forEach(object -> objects.refuse(object, "is being deleted.\nWait until it is gone."));
+    objects.ofKind("Cluster").forEach(cluster -> checkCluster(cluster, objects));
+    Map<String, String> hosts = new HashMap<>();
+    for (ObjectNode machine : objects.ofKind("Machine")) {
+      checkMachine(machine, objects);
+      String host = machine.at("/spec/providerID").asText();
+      String other = hosts.put(host, name(machine));
+      if (other != null && !host.isEmpty()) {
+        objects.refuse(
+            machine,
+            "has the spec.providerID of Machine %s.\nTwo Machines cannot share a host."
+                .formatted(other));
+      }
+    }
+  }
+
+  private static void checkCluster(ObjectNode cluster, MovingObjects objects) {
+    for (String field : List.of("infrastructureRef", "controlPlaneRef")) {
+      if (cluster.path("spec").has(field)
+          && objects.referredTo(cluster, "/spec/" + field).isEmpty()) {
+        objects.refuse(
+            cluster,
+            "has a spec.%s whose object is missing.\nRestore that object.".formatted(field));
+      }
+    }
+    if (!cluster.at("/status/initialization/controlPlaneInitialized").asBoolean()) {
+      objects.refuse(cluster, "has no initialized control plane.\nWait until it has.");
+      return;
+    }
+    boolean externalEtcd =
+        objects
+            .referredTo(cluster, "/spec/controlPlaneRef")
+            .filter(
+                plane ->
+                    plane.at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd").has("external"))
+            .isPresent();
+    checkAuthority(cluster, "ca", true, objects);
+    if (cluster.path("spec").has("controlPlaneRef")) {
+      checkAuthority(cluster, "sa", true, objects);
+      checkAuthority(cluster, "proxy", true, objects);
+      checkAuthority(cluster, "etcd", !externalEtcd, objects);
+    }
+    if (externalEtcd) {
+      checkAuthority(cluster, "apiserver-etcd-client", true, objects);
+    }
+  }
+
+  private static void checkAuthority(
+      ObjectNode cluster, String suffix, boolean withKey, MovingObjects objects) {
+    String secret = name(cluster) + "-" + suffix;
+    List<String> keys = withKey ? List.of("tls.crt", "tls.key") : List.of("tls.crt");
+    if (objects
+        .beside(cluster, "Secret", secret)
+        .filter(
+            found ->
+                keys.stream().noneMatch(key -> found.path("data").path(key).asText().isEmpty()))
+        .isEmpty()) {
+      objects.refuse(
+          cluster,
+          "lacks Secret %s with %s.\nRestore it: the machines trust it, so no new one can replace it."
+              .formatted(secret, String.join(" and ", keys)));
+    }
+  }
+
+  private static void checkMachine(ObjectNode machine, MovingObjects objects) {
+    boolean hosted =
+        objects
+            .referredTo(machine, "/spec/infrastructureRef")
+            .filter(
+                host ->
+                    !host.at("/spec/providerID").asText().isEmpty()
+                        && host.at("/spec/providerID").equals(machine.at("/spec/providerID")))
+            .filter(
+                host ->
+                    host.at("/metadata/labels")
+                        .path(Groups.CLUSTER_NAME_LABEL)
+                        .equals(machine.at("/spec/clusterName")))
+            .isPresent();
+    if (!machine.path("status").has("nodeRef")) {
+      objects.refuse(machine, "has no Node.\nWait until it has joined, or delete it.");
+    } else if (!hosted) {
+      objects.refuse(
+          machine,
+          "has no infrastructure machine with its spec.providerID and its cluster's label.\nRestore that object, or delete the Machine.");
+    } else if (isFalse(machine, "HealthCheckSucceeded")
+        || machine.at("/metadata/annotations").has("cluster.x-k8s.io/remediate-machine")) {
+      objects.refuse(machine, "is unhealthy, and would be replaced.\nWait for its replacement.");
+    }
+  }
+
+  /** Upstream would go on with a rollout or a scaling. */
+  static void checkCounts(MovingObjects objects) {
+    for (String counted : List.of("KubeadmControlPlane", "MachineDeployment", "MachineSet")) {
+      for (ObjectNode owner : objects.ofKind(counted)) {
+        int wanted = owner.at("/spec/replicas").asInt(1);
+        int existing = owner.at("/status/replicas").asInt();
+        int current =
+            counted.equals("MachineSet") ? existing : owner.at("/status/upToDateReplicas").asInt();
+        if (existing != wanted || current != wanted) {
+          objects.refuse(
+              owner,
+              "wants %d Machines and has %d, %d of them up to date.\nWait until this change has ended."
+                  .formatted(wanted, existing, current));
+        } else if (owner.at("/status/observedGeneration").asLong()
+            != owner.at("/metadata/generation").asLong()) {
+          objects.refuse(
+              owner,
+              "has a change that was not planned yet.\nWait a moment, or resume it if it is paused.");
+        }
+      }
+    }
+  }
+
+  private static boolean isFalse(JsonNode object, String type) {
+    return object
+        .at("/status/conditions")
+        .valueStream()
+        .anyMatch(
+            condition ->
+                condition.path("type").asText().equals(type)
+                    && condition.path("status").asText().equals("False"));
+  }
+
+  /**
+   * Drops the references to owners that do not come along. Kubernetes would delete such an object.
+   */
+  static void dropOtherOwners(MovingObjects objects) {
+    Set<String> uids = objects.all().stream().map(MovingObjects::uid).collect(Collectors.toSet());
+    for (ObjectNode object : objects.all()) {
+      retain(object, "ownerReferences", owner -> uids.contains(owner.path("uid").asText()));
+    }
+  }
+
+  /** Keeps some elements of a list in the metadata, and no empty list. */
+  static void retain(ObjectNode object, String field, Predicate<JsonNode> kept) {
+    ObjectNode metadata = object.withObject("/metadata");
+    List<JsonNode> elements = metadata.path(field).valueStream().filter(kept).toList();
+    metadata.remove(field);
+    if (!elements.isEmpty()) {
+      metadata.putArray(field).addAll(elements);
+    }
+  }
+}

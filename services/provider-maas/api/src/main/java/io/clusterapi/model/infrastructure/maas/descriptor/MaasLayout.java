@@ -1,0 +1,34 @@
+package io.clusterapi.model.infrastructure.maas.descriptor;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.move.UpstreamLayout;
+
+/**
+ * Upstream needs only the providerIDs and the endpoint, whose host it takes for its name in MAAS.
+ */
+final class MaasLayout implements UpstreamLayout {
+  @Override
+  public String clusterKind() {
+    return "MaasCluster";
+  }
+
+  @Override
+  public void depart(MovingObjects objects) {
+    for (ObjectNode cluster : objects.ofKind(clusterKind())) {
+      if (cluster.at("/status/network/dnsName").asText().isEmpty()) {
+        objects.refuse(
+            cluster,
+            "has a spec.controlPlaneEndpoint of your own, %s.\nUpstream would point that name to the machines, so this cluster cannot go there."
+                .formatted(cluster.at("/spec/controlPlaneEndpoint/host").asText()));
+      }
+    }
+    objects
+        .ofKind("MaasClusterTemplate")
+        .forEach(
+            template ->
+                objects.refuse(
+                    template,
+                    "has a kind that upstream lacks.\nA MAAS cluster of a class cannot go there."));
+  }
+}
