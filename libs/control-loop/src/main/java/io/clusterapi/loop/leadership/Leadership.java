@@ -4,14 +4,11 @@ import io.clusterapi.loop.database.Database;
 import io.quarkus.runtime.Quarkus;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
-import io.smallrye.mutiny.subscription.UniEmitter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -42,22 +39,14 @@ public class Leadership {
    */
   private static final Duration LEADER_FIRST = Duration.ofSeconds(2);
 
-  /**
-   * An answer of the server stands for this long. The server frees the lock a second later at the
-   * earliest.
-   */
-  private static final Duration TRUST = LockSession.SILENCE.minusSeconds(1);
-
   private final Database database;
   private final OwnAddress address;
   private final Runnable end;
   private final LockSession session;
   private final CompletableFuture<Void> taken = new CompletableFuture<>();
-  private final Queue<UniEmitter<? super Void>> waiting = new ConcurrentLinkedQueue<>();
+  private final Permit permit = new Permit();
   private final AtomicBoolean superseded = new AtomicBoolean();
   private volatile Thread thread;
-  private volatile boolean held;
-  private volatile long trustedUntil;
   private volatile long term;
   private volatile boolean serving;
   private volatile boolean ended;
@@ -134,6 +123,23 @@ public class Leadership {
     }
   }
 
+  /**
+   * Lets the active replicas of this service work, or ends their work and waits until they have
+   * stopped. Called after {@link #raise}, when the tables are complete. Blocking.
+   */
+  public void share(boolean withReplicas) throws SQLException {
+    if (withReplicas) {
+      session.openEpoch(term);
+      return;
+    }
+    if (!session.closeEpoch(term)) {
+      LOG.info("active replicas of this service still work; this process waits until they stop");
+      while (!session.closeEpoch(term)) {
+        LockSupport.parkNanos(ASK_AGAIN.toNanos());
+      }
+    }
+  }
+
   /** Whether the tables have another term than this process. Blocking. */
   private boolean hasLostTerm() throws SQLException {
     synchronized (session) {
@@ -164,7 +170,7 @@ public class Leadership {
 
   /** Whether this process may act: no other one can have the lock. */
   public boolean isHeld() {
-    return held && System.nanoTime() - trustedUntil < 0;
+    return permit.isValid();
   }
 
   /**
@@ -172,28 +178,21 @@ public class Leadership {
    * lost.
    */
   public Uni<Void> held() {
-    if (isHeld()) {
-      return Uni.createFrom().voidItem();
-    }
-    return Uni.createFrom()
-        .<Void>emitter(
-            emitter -> {
-              waiting.add(emitter);
-              if (isHeld()) {
-                wake();
-              }
-            })
-        .emitOn(Infrastructure.getDefaultWorkerPool());
+    return permit.await();
   }
 
   /** Called when the tables show a newer term. Ends this process, and answers what to fail with. */
   public RuntimeException superseded() {
-    held = false;
+    return superseded(
+        "another process of this service took over from this one (term %d), which was cut off from the database"
+            .formatted(term));
+  }
+
+  RuntimeException superseded(String reason) {
+    permit.withdraw();
     serving = false;
     if (!ended && superseded.compareAndSet(false, true)) {
-      LOG.errorf(
-          "another process of this service took over from this one (term %d), which was cut off from the database; this one ends, and waits for its turn once it is started again",
-          term);
+      LOG.errorf("%s; this one ends, and waits for its turn once it is started again", reason);
       end.run();
     }
     return new Superseded();
@@ -212,7 +211,7 @@ public class Leadership {
   /** Frees the lock. The next process leads at once. */
   public void release() {
     ended = true;
-    held = false;
+    permit.withdraw();
     session.close();
     LockSupport.unpark(thread);
   }
@@ -235,14 +234,12 @@ public class Leadership {
           session.close();
           return;
         }
-        if (has && !ended) {
-          trustedUntil = asked + TRUST.toNanos();
-          held = true;
+        if (has && !ended && !superseded.get()) {
+          permit.grant(asked);
           taken.complete(null);
-          wake();
         }
       } catch (SQLException e) {
-        held = false;
+        permit.withdraw();
         if (awaySince == null && !ended) {
           awaySince = System.nanoTime();
           database.closeIdleConnections();
@@ -251,14 +248,8 @@ public class Leadership {
               e.getMessage());
         }
       }
-      LockSupport.parkNanos((held ? KEEP : ASK_AGAIN).toNanos());
+      LockSupport.parkNanos((permit.isValid() ? KEEP : ASK_AGAIN).toNanos());
     }
     session.close();
-  }
-
-  private void wake() {
-    for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-      next.complete(null);
-    }
   }
 }

@@ -25,7 +25,7 @@ final class LockSession {
   private static final String ASK =
       "select pg_try_advisory_lock(hashtextextended('capi leader of ' || ?, 0))";
 
-  private static final String NO_CONNECTION = "08003";
+  static final String NO_CONNECTION = "08003";
 
   private final Database database;
   private Connection connection;
@@ -37,15 +37,20 @@ final class LockSession {
 
   /** Connects, if there is no session. Blocking. */
   synchronized void open() throws SQLException {
-    if (connection != null) {
-      return;
+    if (connection == null) {
+      connection = connect(database);
     }
-    connection = database.jdbc(SILENCE).getConnection();
+  }
+
+  /** A new session that the server ends after {@link #SILENCE}. */
+  static Connection connect(Database database) throws SQLException {
+    Connection connection = database.jdbc(SILENCE).getConnection();
     try (Statement statement = connection.createStatement()) {
       statement.execute(database.preparation());
       statement.execute(LIMIT_SILENCE);
+      return connection;
     } catch (SQLException e) {
-      close();
+      connection.close();
       throw e;
     }
   }
@@ -87,9 +92,7 @@ final class LockSession {
    * @return the new term; 0 when the tables do not exist yet
    */
   synchronized long raise(String url) throws SQLException {
-    if (!held) {
-      throw new SQLException("the lock of this service was lost", NO_CONNECTION);
-    }
+    requireLock();
     if (number(
             "select count(*) from pg_tables where schemaname = current_schema() and tablename = 'leadership'")
         == 0) {
@@ -103,6 +106,32 @@ final class LockSession {
         row.next();
         return row.getLong(1);
       }
+    }
+  }
+
+  /** Begins an epoch of active replicas, unless the former leader had one. */
+  synchronized void openEpoch(long term) throws SQLException {
+    setEpoch(term, "epoch = 0", term);
+  }
+
+  /** Ends the epoch of active replicas. Answers whether all have freed their partitions. */
+  synchronized boolean closeEpoch(long term) throws SQLException {
+    setEpoch(0, "epoch <> 0", term);
+    return number("select drop_partitions()::int") == 1;
+  }
+
+  private void setEpoch(long epoch, String condition, long term) throws SQLException {
+    requireLock();
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(
+          "update sharing set epoch = %d where %s and (select term from leadership) = %d"
+              .formatted(epoch, condition, term));
+    }
+  }
+
+  private void requireLock() throws SQLException {
+    if (!held) {
+      throw new SQLException("the lock of this service was lost", NO_CONNECTION);
     }
   }
 

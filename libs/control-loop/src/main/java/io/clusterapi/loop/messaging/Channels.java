@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.schemas.Topic;
 import io.smallrye.common.annotation.Identifier;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -31,10 +31,12 @@ class Channels {
 
   private final ServiceDefinition definition;
   private final Config config;
+  private final Ownership ownership;
 
-  Channels(ServiceDefinition definition, Config config) {
+  Channels(ServiceDefinition definition, Config config, Ownership ownership) {
     this.definition = definition;
     this.config = config;
+    this.ownership = ownership;
   }
 
   @Produces
@@ -56,25 +58,34 @@ class Channels {
     return channel(definition.commandTopics(), definition.name() + "-commands");
   }
 
-  /** The consumer groups of this service. */
+  /** The channels that only the leader reads. Active replicas divide states and commands. */
+  List<String> ofLeader() {
+    return ownership.isDivided() ? List.of(HISTORY) : List.of(STATES, COMMANDS, HISTORY);
+  }
+
+  /** The consumer groups in which the leader is the only member. */
   List<String> groups() {
-    return Stream.of(
-            group(STATES, definition.name()),
-            group(COMMANDS, definition.name() + "-commands"),
-            group(HISTORY, ""))
-        .filter(group -> !group.isEmpty())
-        .toList();
+    Map<String, String> groups =
+        Map.of(STATES, statesGroup(), COMMANDS, commandsGroup(), HISTORY, group(HISTORY, ""));
+    return ofLeader().stream().map(groups::get).filter(group -> !group.isEmpty()).toList();
+  }
+
+  String statesGroup() {
+    return group(STATES, definition.name());
+  }
+
+  String commandsGroup() {
+    return group(COMMANDS, definition.name() + "-commands");
   }
 
   /** The topics of each consumer group that planners depend on. */
   Map<String, Set<Topic>> topics() {
-    List<String> groups = groups();
     Map<String, Set<Topic>> topics = new HashMap<>();
     topics
-        .computeIfAbsent(groups.get(0), group -> new HashSet<>())
+        .computeIfAbsent(statesGroup(), group -> new HashSet<>())
         .addAll(definition.subscriptions());
     topics
-        .computeIfAbsent(groups.get(1), group -> new HashSet<>())
+        .computeIfAbsent(commandsGroup(), group -> new HashSet<>())
         .addAll(definition.commandTopics());
     topics.values().removeIf(Set::isEmpty);
     return topics;

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.schemas.EventCodec;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -26,18 +28,25 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 @ApplicationScoped
 public class CommandsConsumer {
   /** Commands that may wait in the work queue before the consumer stops reading. */
-  private static final int MOST_AT_ONCE = 2_000;
+  static final int MOST_AT_ONCE = 2_000;
 
   private final Map<Class<?>, CommandHandler<?>> handlers = new HashMap<>();
   private final Intake queue;
   private final DeadLetters deadLetters;
   private final SchemaLearning schemas;
+  private final Ownership ownership;
   private final EventCodec codec = new EventCodec();
   private final AcknowledgedInOrder acknowledged = new AcknowledgedInOrder(MOST_AT_ONCE);
+  private CompletableFuture<?> lastQueued = CompletableFuture.completedFuture(null);
 
   public CommandsConsumer(
-      ServiceDefinition definition, Intake queue, DeadLetters deadLetters, SchemaLearning schemas) {
+      ServiceDefinition definition,
+      Intake queue,
+      DeadLetters deadLetters,
+      SchemaLearning schemas,
+      Ownership ownership) {
     this.schemas = schemas;
+    this.ownership = ownership;
     this.queue = queue;
     this.deadLetters = deadLetters;
     definition.commandHandlers().forEach(handler -> handlers.put(handler.command(), handler));
@@ -51,6 +60,16 @@ public class CommandsConsumer {
         .learn(records)
         .subscribeAsCompletionStage()
         .thenCompose(learned -> acknowledged.take(batch, records.count(), take(records)));
+  }
+
+  /** For an active replica, whose one thread hands over the next batch at any time. */
+  Uni<Void> consumeInOrder(ConsumerRecords<String, byte[]> records) {
+    CompletableFuture<CompletableFuture<Void>> queued =
+        lastQueued
+            .thenCompose(earlier -> schemas.learn(records).subscribeAsCompletionStage())
+            .thenApply(learned -> take(records).subscribeAsCompletionStage());
+    lastQueued = queued;
+    return Uni.createFrom().completionStage(queued.thenCompose(applied -> applied));
   }
 
   private Uni<Void> take(ConsumerRecords<String, byte[]> records) {
@@ -79,12 +98,13 @@ public class CommandsConsumer {
       throw new EventCodec.UnreadableEvent(
           command.getSchema().getName() + " is not a command of this service");
     }
-    return hand(handler, command);
+    return hand(handler, command, record);
   }
 
   private <C extends SpecificRecord> Uni<Void> hand(
-      CommandHandler<C> handler, SpecificRecord command) {
+      CommandHandler<C> handler, SpecificRecord command, ConsumerRecord<?, ?> record) {
     C typed = handler.command().cast(command);
+    Placement.require(ownership, handler.clusterKey(typed), record);
     return queue.command(
         handler.clusterKey(typed), handler.id(typed), snapshot -> handler.apply(typed, snapshot));
   }

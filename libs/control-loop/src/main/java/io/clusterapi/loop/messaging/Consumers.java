@@ -11,13 +11,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 @ApplicationScoped
 public class Consumers {
   private final ChannelRegistry channels;
+  private final Channels names;
 
-  public Consumers(ChannelRegistry channels) {
+  Consumers(ChannelRegistry channels, Channels names) {
+    this.names = names;
     this.channels = channels;
   }
 
   public void start() {
-    for (String name : new String[] {Channels.STATES, Channels.COMMANDS, Channels.HISTORY}) {
+    for (String name : names.ofLeader()) {
       PausableChannel channel = channels.getPausable(name);
       // A service may take no commands, and only one service keeps the history.
       if (channel != null) {

@@ -56,6 +56,7 @@ final class RecordFactory {
       case DELETED -> entry.isResource() ? tombstones(entry) : List.of();
       case PUBLISHED -> List.of(observation(entry));
       case RETRACTED -> List.of(outgoing(entry, entry.topic(), entry.key(), null, "tombstone", 0));
+      case RECEIVED, REMEMBERED -> List.of();
       case COMMAND ->
           List.of(
               new Outgoing(

@@ -61,6 +61,7 @@ public class Relay {
   // Set before the first wake.
   private Context context;
   private final AtomicBoolean running = new AtomicBoolean();
+  private volatile boolean started;
   private volatile boolean again;
   private volatile boolean stopped;
   private volatile long sent;
@@ -88,7 +89,7 @@ public class Relay {
         Counter.builder("capi.relay.skipped")
             .description("Events that cannot be published because Kafka refuses them as they are")
             .register(metrics);
-    Gauge.builder("capi.relay.lag", () -> Math.max(0, journal.newest() - sent))
+    Gauge.builder("capi.relay.lag", () -> started ? Math.max(0, journal.newest() - sent) : 0)
         .description("Journal entries committed and not yet published")
         .register(metrics);
   }
@@ -97,6 +98,7 @@ public class Relay {
   public void start(long position) {
     sent = position;
     saved = position;
+    started = true;
     context = vertx.getOrCreateContext();
     topics
         .done()

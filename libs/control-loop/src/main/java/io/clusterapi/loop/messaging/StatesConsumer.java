@@ -1,9 +1,11 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.events.Meta;
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.ReceivedStates;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.persistence.Refusals;
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
@@ -31,6 +33,7 @@ public class StatesConsumer {
   private final ReceivedStates states;
   private final Intake queue;
   private final DeadLetters deadLetters;
+  private final Ownership ownership;
   private final ServiceDefinition definition;
   private final SchemaLearning schemas;
   private final EventCodec codec = new EventCodec();
@@ -40,8 +43,10 @@ public class StatesConsumer {
       Intake queue,
       DeadLetters deadLetters,
       ServiceDefinition definition,
-      SchemaLearning schemas) {
+      SchemaLearning schemas,
+      Ownership ownership) {
     this.schemas = schemas;
+    this.ownership = ownership;
     this.states = states;
     this.queue = queue;
     this.deadLetters = deadLetters;
@@ -105,6 +110,7 @@ public class StatesConsumer {
       throw new EventCodec.UnreadableEvent("no key; wanted namespace/cluster/kind/name");
     }
     RecordKey key = RecordKey.parse(record.key());
+    Placement.require(ownership, new ClusterKey(key.namespace(), key.cluster()), record);
     String infrastructure = CloudEvents.text(record.headers(), Relay.INFRASTRUCTURE_HEADER);
     boolean relevant = infrastructure == null || definition.usesInfrastructure(infrastructure);
     if (record.value() == null) {

@@ -97,8 +97,7 @@ public class ServiceMoves implements MoveParticipant {
     if (move.ended()) {
       return 0;
     }
-    standstill.flush();
-    return get(moves.relayed(move.namespaces()));
+    return standstill.flush() ? get(moves.relayed(move.namespaces())) : -1;
   }
 
   @Override

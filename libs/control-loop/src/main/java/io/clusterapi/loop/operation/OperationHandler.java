@@ -1,6 +1,8 @@
 package io.clusterapi.loop.operation;
 
+import io.clusterapi.loop.plan.ClusterKey;
 import io.smallrye.mutiny.Uni;
+import java.util.function.Predicate;
 
 /**
  * Runs operations of one type: the only place where a service acts on the outside. At least once:
@@ -18,6 +20,12 @@ public interface OperationHandler {
   default int atOnce() {
     return Integer.MAX_VALUE;
   }
+
+  /**
+   * Drops what this handler remembers of earlier tries, since another replica goes on with these
+   * clusters. No try of them is under way.
+   */
+  default void forget(Predicate<ClusterKey> clusters) {}
 
   /**
    * Does it. A failed Uni with {@link OperationFailure} says how it failed; any other failure

@@ -18,8 +18,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
 import org.jboss.logging.Logger;
@@ -135,6 +137,23 @@ public class ClusterRows {
               Set<ClusterKey> keys = new LinkedHashSet<>();
               rows.forEach(row -> keys.add(new ClusterKey(row.getString(0), row.getString(1))));
               return keys;
+            });
+  }
+
+  /** The clusters of the deleted objects that the journal still has, by UID. */
+  public Uni<Map<String, ClusterKey>> deletions() {
+    return pool.preparedQuery(
+            "select uid, namespace, cluster from journal"
+                + " where (change = 'DELETED' and not notes::jsonb @> $1::text::jsonb)"
+                + " or (change = 'RECEIVED' and uid <> '')")
+        .execute(Tuple.of("[{\"reason\": \"%s\"}]".formatted(MoveReason.MovedAway)))
+        .map(
+            rows -> {
+              Map<String, ClusterKey> deleted = new HashMap<>();
+              for (Row row : rows) {
+                deleted.put(row.getString(0), new ClusterKey(row.getString(1), row.getString(2)));
+              }
+              return deleted;
             });
   }
 

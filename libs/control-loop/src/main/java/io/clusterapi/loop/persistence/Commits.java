@@ -9,7 +9,6 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Tuple;
-import io.vertx.pgclient.PgException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -29,13 +28,13 @@ import org.jboss.logging.Logger;
  * of the log instead of 64.
  *
  * <p>The statements of one process follow each other, and the clock row orders them across
- * processes. So the journal entries leave this class in the order of their revisions.
+ * processes. So the journal entries leave this class in the order of their revisions. An active
+ * replica reads the entries of the other replicas between its own statements.
  */
 @ApplicationScoped
 public class Commits {
   private static final Logger LOG = Logger.getLogger(Commits.class);
   private static final int MOST_IN_ONE = 64;
-  private static final String UNIQUE_VIOLATION = "23505";
   private static final Duration LOOK_AGAIN = Duration.ofMillis(300);
 
   /** No row when another process leads. The lock on the row makes a new leader wait for us. */
@@ -48,6 +47,7 @@ public class Commits {
   private final SecretSeal seal;
   private final Clock clock;
   private final Leadership leadership;
+  private final ReplicaCommits replica;
   private final EventCodec codec = new EventCodec();
   private final Counter transitions;
   private final Counter conflicts;
@@ -64,12 +64,18 @@ public class Commits {
 
   private boolean looksAgain;
 
+  /** The newest revision that another replica is known to have committed. */
+  private long announced;
+
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   private record Waiting(
-      Transition transition, ClusterKey origin, UniEmitter<? super List<JournalEntry>> answer) {}
+      Transition transition,
+      ClusterKey origin,
+      boolean request,
+      UniEmitter<? super List<JournalEntry>> answer) {}
 
-  /** Called after every commit of this process, in order. */
+  /** Called after every commit of this process or of another active replica, in order. */
   @FunctionalInterface
   public interface Listener {
     /**
@@ -85,12 +91,14 @@ public class Commits {
       SecretSeal seal,
       Clock clock,
       Leadership leadership,
+      ReplicaCommits replica,
       MeterRegistry metrics) {
     this.pool = pool;
     this.journal = journal;
     this.seal = seal;
     this.clock = clock;
     this.leadership = leadership;
+    this.replica = replica;
     this.transitions =
         Counter.builder("capi.transitions").description("Transitions committed").register(metrics);
     this.conflicts =
@@ -100,9 +108,9 @@ public class Commits {
   }
 
   /**
-   * Commits a transition and answers its journal entries, with revisions. Fails with {@link
-   * ResourceStore.Conflict}, {@link ResourceStore.AlreadyExists} or {@link AlreadyTaken}, and
-   * writes nothing then.
+   * Commits a transition of the leader and answers its journal entries, with revisions. Fails with
+   * {@link ResourceStore.Conflict}, {@link ResourceStore.AlreadyExists} or {@link AlreadyTaken},
+   * and writes nothing then.
    */
   public Uni<List<JournalEntry>> commit(Transition transition) {
     return commit(transition, null);
@@ -110,14 +118,46 @@ public class Commits {
 
   /** As {@link #commit(Transition)}, for the planning of a cluster. */
   public Uni<List<JournalEntry>> commit(Transition transition, ClusterKey origin) {
-    if (transition.isEmpty()) {
-      return Uni.createFrom().item(List.of());
+    return enqueue(transition, origin, false);
+  }
+
+  /** As {@link #commit(Transition)}, for the write of a client. Every active replica may do it. */
+  Uni<List<JournalEntry>> commitRequest(Transition transition) {
+    return enqueue(transition, null, true);
+  }
+
+  /** Reads the entries of other replicas up to a revision that one of them has committed. */
+  public void follow(long revision) {
+    synchronized (queue) {
+      announced = Math.max(announced, revision);
+      if (busy) {
+        return;
+      }
+      busy = true;
     }
+    next();
+  }
+
+  /** Completes when the listeners know all that any replica has committed or is committing. */
+  public Uni<Void> followAll() {
+    // A replica reads the entries before each commit of its own, even an empty one.
+    return submit(Transition.EMPTY, null, true).replaceWithVoid();
+  }
+
+  private Uni<List<JournalEntry>> enqueue(
+      Transition transition, ClusterKey origin, boolean request) {
+    return transition.isEmpty()
+        ? Uni.createFrom().item(List.of())
+        : submit(transition, origin, request);
+  }
+
+  private Uni<List<JournalEntry>> submit(
+      Transition transition, ClusterKey origin, boolean request) {
     return Uni.createFrom()
         .emitter(
             emitter -> {
               synchronized (queue) {
-                queue.add(new Waiting(transition, origin, emitter));
+                queue.add(new Waiting(transition, origin, request, emitter));
                 if (busy) {
                   return;
                 }
@@ -133,17 +173,19 @@ public class Commits {
 
   private void next() {
     List<Waiting> batch = new ArrayList<>();
+    long behind;
     synchronized (queue) {
+      behind = announced;
       if (!parts.isEmpty()) {
         batch.addAll(parts.poll());
-      } else if (queue.isEmpty() && !unsure) {
+      } else if (queue.isEmpty() && !unsure && behind <= journal.newest()) {
         busy = false;
         return;
       }
       Set<String> touched = new HashSet<>();
       boolean open = batch.isEmpty();
       while (open && !queue.isEmpty() && batch.size() < MOST_IN_ONE) {
-        Set<String> more = touches(queue.peek().transition());
+        Set<String> more = queue.peek().transition().touches();
         if (more.stream().anyMatch(touched::contains)) {
           break;
         }
@@ -153,9 +195,24 @@ public class Commits {
     }
     if (unsure) {
       catchUp(batch);
+    } else if (batch.isEmpty()) {
+      readOthers(behind).subscribe().with(read -> next(), this::skipAnnounced);
     } else {
       write(batch);
     }
+  }
+
+  private Uni<Void> readOthers(long revision) {
+    return replica.readUpTo(revision, entries -> tell(entries, null));
+  }
+
+  /** The replica hears the newest revision again within a second. */
+  private void skipAnnounced(Throwable failure) {
+    LOG.warnf("the journal could not be read: %s", failure.getMessage());
+    synchronized (queue) {
+      announced = 0;
+    }
+    next();
   }
 
   /**
@@ -164,8 +221,9 @@ public class Commits {
    * change.
    */
   private void catchUp(List<Waiting> batch) {
-    journal
-        .missed()
+    (replica.isUsed()
+            ? replica.awaitClock().chain(this::readOthers).replaceWith(List.<JournalEntry>of())
+            : journal.missed())
         .subscribe()
         .with(
             entries -> {
@@ -230,6 +288,10 @@ public class Commits {
       failed(batch, e, true);
       return;
     }
+    if (replica.isUsed()) {
+      writeAsReplica(batch, json);
+      return;
+    }
     pool.preparedQuery(COMMIT)
         .execute(Tuple.of(json.text(journal.newest()), leadership.term()))
         .subscribe()
@@ -238,9 +300,34 @@ public class Commits {
               if (rows.size() == 0) {
                 superseded(batch);
               } else {
-                committed(batch, json, rows.iterator().next().getLong(0));
+                answer(batch, committed(batch, json, rows.iterator().next().getLong(0)));
               }
             },
+            failure -> failed(batch, failure, Refusals.isRefused(failure)));
+  }
+
+  /** If the entries around the commit cannot be read, its answer counts as lost. */
+  private void writeAsReplica(List<Waiting> batch, TransitionJson json) {
+    ReplicaCommits.Conditions conditions = new ReplicaCommits.Conditions();
+    for (Waiting waiting : batch) {
+      if (waiting.origin() != null) {
+        conditions.addPlan(waiting.transition(), waiting.origin());
+      } else if (waiting.request()) {
+        conditions.addRequest(waiting.transition());
+      } else {
+        conditions.addMove(leadership.term());
+      }
+    }
+    replica
+        .write(json.text(journal.newest()), conditions)
+        .chain(
+            written ->
+                readOthers(written.base())
+                    .map(read -> committed(batch, json, written.base()))
+                    .call(() -> readOthers(written.newest())))
+        .subscribe()
+        .with(
+            entries -> answer(batch, entries),
             failure -> failed(batch, failure, Refusals.isRefused(failure)));
   }
 
@@ -250,8 +337,10 @@ public class Commits {
     next();
   }
 
-  private void committed(List<Waiting> batch, TransitionJson json, long base) {
+  /** Tells the listeners, and answers the entries of each transition. */
+  private List<List<JournalEntry>> committed(List<Waiting> batch, TransitionJson json, long base) {
     transitions.increment(batch.size());
+    List<List<JournalEntry>> all = new ArrayList<>();
     List<JournalEntry> entries = json.entries(base, clock.instant());
     journal.append(entries);
     // The entries of the whole batch are ordered: resources, records, commands. Each transition
@@ -266,7 +355,14 @@ public class Commits {
       own.addAll(entries.subList(record, record += transition.records().size()));
       own.addAll(entries.subList(command, command += transition.commands().size()));
       tell(own, waiting.origin());
-      waiting.answer().complete(own);
+      all.add(own);
+    }
+    return all;
+  }
+
+  private void answer(List<Waiting> batch, List<List<JournalEntry>> entries) {
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).answer().complete(entries.get(i));
     }
     next();
   }
@@ -306,7 +402,7 @@ public class Commits {
       next();
       return;
     }
-    Throwable answer = translate(batch.get(0).transition(), failure);
+    Throwable answer = Refusals.translate(batch.get(0).transition(), failure);
     if (answer instanceof ResourceStore.Conflict) {
       conflicts.increment();
     } else if (answer == failure) {
@@ -330,7 +426,8 @@ public class Commits {
       }
     }
     conflicts.increment(refused.size());
-    refused.forEach(waiting -> waiting.answer().fail(translate(waiting.transition(), failure)));
+    refused.forEach(
+        waiting -> waiting.answer().fail(Refusals.translate(waiting.transition(), failure)));
     next();
   }
 
@@ -339,47 +436,6 @@ public class Commits {
             .anyMatch(
                 write -> write.change() != ResourceChange.Type.ADDED && uids.contains(write.uid()))
         || waiting.transition().memories().stream().anyMatch(write -> uids.contains(write.uid()));
-  }
-
-  private static Throwable translate(Transition transition, Throwable failure) {
-    if (failure instanceof PgException pg) {
-      if (Refusals.CONFLICT.equals(pg.getSqlState())) {
-        return new ResourceStore.Conflict(
-            "the object has been modified; read it again and apply the change to what you find");
-      }
-      if (UNIQUE_VIOLATION.equals(pg.getSqlState())) {
-        if ("inbox_pkey".equals(pg.getConstraint())) {
-          return new AlreadyTaken();
-        }
-        return transition.resources().stream()
-            .filter(write -> write.change() == ResourceChange.Type.ADDED)
-            .findFirst()
-            .<Throwable>map(
-                write ->
-                    new ResourceStore.AlreadyExists(
-                        write.kind().kind(), write.namespace(), write.name()))
-            .orElse(failure);
-      }
-    }
-    return failure;
-  }
-
-  private static Set<String> touches(Transition transition) {
-    Set<String> touched = new HashSet<>();
-    transition
-        .resources()
-        .forEach(
-            write -> {
-              touched.add("uid " + write.uid());
-              touched.add(write.kind() + " " + write.namespace() + "/" + write.name());
-            });
-    transition.memories().forEach(write -> touched.add("uid " + write.uid()));
-    transition.records().forEach(write -> touched.add(write.topic() + " " + write.key()));
-    transition.commands().forEach(write -> touched.add("command " + write.id()));
-    transition.begin().forEach(begun -> touched.add("operation " + begun.intent().id()));
-    transition.end().forEach(id -> touched.add("operation " + id));
-    transition.inbox().forEach(id -> touched.add("inbox " + id));
-    return touched;
   }
 
   /** An earlier transition already applied the command. */

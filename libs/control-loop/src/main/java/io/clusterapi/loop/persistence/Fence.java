@@ -20,10 +20,13 @@ public class Fence {
   public static final class Moving extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    Moving(String namespace, Move move) {
+    /**
+     * @param move names the move for people
+     */
+    Moving(String namespace, String move) {
       super(
           "the namespace %s takes no changes during %s. Wait for its end; if it was interrupted, run the same clusterctl move again, or add --abort"
-              .formatted(namespace, move.title()));
+              .formatted(namespace, move));
     }
   }
 
@@ -87,7 +90,7 @@ public class Fence {
 
   private synchronized CompletableFuture<Void> enter(String namespace) {
     if (stopsActs(namespace)) {
-      throw new Moving(namespace, move);
+      throw new Moving(namespace, move.title());
     }
     CompletableFuture<Void> ended = new CompletableFuture<>();
     writes.add(ended);

@@ -33,6 +33,9 @@ import org.jboss.logging.Logger;
 public class Journal {
   private static final Logger LOG = Logger.getLogger(Journal.class);
   private static final int MISSED_AT_ONCE = 500;
+  private static final String COLUMNS =
+      "revision, change, topic, kind, namespace, name, cluster, former_cluster, uid, object,"
+          + " payload, notes, aspects, committed_at";
 
   private final Pool pool;
   private final SecretSeal seal;
@@ -43,6 +46,7 @@ public class Journal {
   private final long[] weights;
   private long weight;
   private long newest = -1;
+  private long packed;
   private long oldestInRing = Long.MAX_VALUE;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final JournalFollowers followers = new JournalFollowers();
@@ -179,17 +183,42 @@ public class Journal {
 
   private Uni<List<JournalEntry>> stored(long revision, int limit) {
     return pool.preparedQuery(
-            "select revision, change, topic, kind, namespace, name, cluster, former_cluster, uid, object,"
-                + " payload, notes, aspects, committed_at"
-                + " from journal where revision > $1 order by revision limit $2")
+            "select " + COLUMNS + " from journal where revision > $1 order by revision limit $2")
         .execute(Tuple.of(revision, limit))
         .call(new SchemaTable(pool)::learnPayloads)
         .map(
             rows -> {
               List<JournalEntry> entries = new ArrayList<>(rows.size());
-              rows.forEach(row -> entries.add(entry(row)));
+              rows.forEach(row -> entries.add(entry(row, false)));
               return entries;
             });
+  }
+
+  /** Entries of other replicas, with the previous state of each modified object. */
+  Uni<List<JournalEntry>> followed(long after, long upTo) {
+    return pool.preparedQuery(
+            "select "
+                + COLUMNS
+                + ", (select object from journal_previous p where p.revision = j.revision) as previous"
+                + " from journal j where revision > $1 and revision <= $2 order by revision")
+        .execute(Tuple.of(after, Math.min(upTo, after + MISSED_AT_ONCE)))
+        .call(new SchemaTable(pool)::learnPayloads)
+        .map(
+            rows -> {
+              List<JournalEntry> entries = new ArrayList<>(rows.size());
+              rows.forEach(row -> entries.add(entry(row, true)));
+              return entries;
+            });
+  }
+
+  /** Packs the objects that were appended since the last call. For one thread. */
+  public void pack() {
+    List<JournalEntry> entries;
+    synchronized (ring) {
+      entries = inMemoryAfter(Math.max(packed, oldestInRing - 1), kept).orElse(List.of());
+      packed = newest;
+    }
+    entries.forEach(JournalEntry::pack);
   }
 
   /**
@@ -232,10 +261,12 @@ public class Journal {
    */
   public Uni<Integer> prune(Duration age) {
     return pool.preparedQuery(
-            "delete from journal where committed_at < clock_timestamp() - $1::int * interval '1 second'"
-                + " and revision <= (select least(position, history) from relay)")
+            "with gone as (delete from journal where committed_at < clock_timestamp() - $1::int * interval '1 second'"
+                + " and revision <= (select least(position, history) from relay) returning revision),"
+                + " previous as (delete from journal_previous where revision <= (select max(revision) from gone))"
+                + " select count(*)::int from gone")
         .execute(Tuple.of((int) age.toSeconds()))
-        .map(rows -> rows.rowCount())
+        .map(rows -> rows.iterator().next().getInteger(0))
         .call(
             () ->
                 pool.query(
@@ -243,7 +274,7 @@ public class Journal {
                     .execute());
   }
 
-  private JournalEntry entry(Row row) {
+  private JournalEntry entry(Row row, boolean withPrevious) {
     JournalEntry.Change change = JournalEntry.Change.valueOf(row.getString("change"));
     RecordKey key =
         new RecordKey(
@@ -270,7 +301,9 @@ public class Journal {
         revision,
         change,
         resource,
-        null,
+        withPrevious && resource != null && change == JournalEntry.Change.MODIFIED
+            ? previous(resource, row.getString("previous"))
+            : null,
         row.getString("former_cluster"),
         row.getString("topic"),
         key,
@@ -279,6 +312,22 @@ public class Journal {
         acts(row.getString("notes")),
         row.getInteger("aspects"),
         row.getOffsetDateTime("committed_at").withOffsetSameInstant(ZoneOffset.UTC).toInstant());
+  }
+
+  /** Without a stored text, only the status has changed, and no reader compares that. */
+  private StoredResource previous(StoredResource now, String text) {
+    if (text == null) {
+      return now;
+    }
+    ObjectNode object = read(now.kind(), text, seal);
+    return new StoredResource(
+        now.kind(),
+        now.uid(),
+        now.namespace(),
+        now.name(),
+        ObjectShape.cluster(now.kind(), object),
+        now.revision() - 1,
+        ObjectShape.fillIn(object, now.revision() - 1));
   }
 
   static ObjectNode read(Kind kind, String text, SecretSeal seal) {

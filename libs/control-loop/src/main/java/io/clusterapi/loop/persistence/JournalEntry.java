@@ -47,7 +47,11 @@ public record JournalEntry(
     DELETED,
     PUBLISHED,
     RETRACTED,
-    COMMAND
+    COMMAND,
+    /** An active replica stored a shared state of another service, or removed it. */
+    RECEIVED,
+    /** An active replica changed the value that a planner keeps with a shared object. */
+    REMEMBERED
   }
 
   /** Reason and message of one act, as stored. */

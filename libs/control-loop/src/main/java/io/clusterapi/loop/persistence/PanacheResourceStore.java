@@ -252,7 +252,7 @@ public class PanacheResourceStore implements ResourceStore {
 
   private Uni<StoredResource> commit(Transition.ResourceWrite write) {
     return fence
-        .admit(write.namespace(), commits.commit(Transition.of(write)))
+        .admit(write.namespace(), commits.commitRequest(Transition.of(write)))
         .map(entries -> entries.get(0).resource());
   }
 

@@ -34,9 +34,13 @@ public class ReceivedStates {
 
   private final Pool pool;
   private final Leadership leadership;
+  private final ReplicaCommits replica;
+  private final Commits commits;
 
-  public ReceivedStates(Pool pool, Leadership leadership) {
+  public ReceivedStates(Pool pool, Leadership leadership, ReplicaCommits replica, Commits commits) {
     this.pool = pool;
+    this.replica = replica;
+    this.commits = commits;
     this.leadership = leadership;
   }
 
@@ -74,7 +78,7 @@ public class ReceivedStates {
   /**
    * Stores a batch and answers the states that were new, in order. After a failure, subscribing
    * again also answers states that the failed try may have stored: the tables have them, but the
-   * clusters in memory do not.
+   * clusters in memory do not. An active replica gets shared states from the journal instead.
    */
   public Uni<List<ReceivedState>> accept(List<ReceivedState> batch) {
     if (batch.isEmpty()) {
@@ -99,6 +103,7 @@ public class ReceivedStates {
       row.put("cluster", received.key().cluster()).put("kind", received.key().kind());
       row.put("name", received.key().name()).put("revision", received.revision());
       row.put("heeded", received.relevant());
+      received.gone().ifPresent(uid -> row.put("gone", uid));
       row.put(
           "payload",
           received.payload() == null
@@ -110,13 +115,16 @@ public class ReceivedStates {
         .deferred(
             () -> {
               Uni<List<ReceivedState>> changes = store(states, argument.toString());
-              return unsure.get() ? changes.chain(() -> held(states)) : changes;
+              return unsure.get() ? changes.chain(() -> held(withoutShared(states))) : changes;
             })
         .onFailure()
         .invoke(() -> unsure.set(true));
   }
 
   private Uni<List<ReceivedState>> store(List<ReceivedState> states, String argument) {
+    if (replica.isUsed()) {
+      return replica.accept(states, argument, commits::follow);
+    }
     return pool.preparedQuery(ACCEPT)
         .execute(Tuple.of(argument, leadership.term()))
         .map(
@@ -170,6 +178,12 @@ public class ReceivedStates {
                               observation.payload() == null ? null : (Long) observation.revision()))
                   .toList();
             });
+  }
+
+  private List<ReceivedState> withoutShared(List<ReceivedState> states) {
+    return replica.isUsed()
+        ? states.stream().filter(state -> !state.key().cluster().isEmpty()).toList()
+        : states;
   }
 
   private static boolean isOlder(ReceivedState received, ReceivedState known) {

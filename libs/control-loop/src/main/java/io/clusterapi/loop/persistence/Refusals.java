@@ -15,7 +15,39 @@ public final class Refusals {
    */
   static final String CONFLICT = "CA409";
 
+  /** A client writes to a namespace that moves. {@code commit_as_replica} raises it. */
+  static final String MOVING = "CA423";
+
+  private static final String UNIQUE_VIOLATION = "23505";
+
   private Refusals() {}
+
+  /** The failure of a transition as its caller knows it. */
+  static Throwable translate(Transition transition, Throwable failure) {
+    if (failure instanceof PgException pg) {
+      if (CONFLICT.equals(pg.getSqlState())) {
+        return new ResourceStore.Conflict(
+            "the object has been modified; read it again and apply the change to what you find");
+      }
+      if (MOVING.equals(pg.getSqlState())) {
+        return new Fence.Moving(transition.resources().get(0).namespace(), "a move");
+      }
+      if (UNIQUE_VIOLATION.equals(pg.getSqlState())) {
+        if ("inbox_pkey".equals(pg.getConstraint())) {
+          return new Commits.AlreadyTaken();
+        }
+        return transition.resources().stream()
+            .filter(write -> write.change() == ResourceChange.Type.ADDED)
+            .findFirst()
+            .<Throwable>map(
+                write ->
+                    new ResourceStore.AlreadyExists(
+                        write.kind().kind(), write.namespace(), write.name()))
+            .orElse(failure);
+      }
+    }
+    return failure;
+  }
 
   /** UIDs of the objects that had changed, for a conflict; empty for other failures. */
   static Set<String> stale(Throwable failure) {
@@ -37,6 +69,7 @@ public final class Refusals {
     }
     String state = pg.getSqlState();
     return state.equals(CONFLICT)
+        || state.equals(MOVING)
         || state.startsWith("22")
         || state.startsWith("23")
         || state.startsWith("54");

@@ -7,7 +7,9 @@ import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.model.Kind;
 import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.RecordKey;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -30,6 +32,9 @@ public record Transition(
     List<String> end,
     List<String> inbox) {
 
+  static final Transition EMPTY =
+      new Transition(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+
   /** A transition of one object only. */
   public static Transition of(ResourceWrite write) {
     return new Transition(
@@ -44,6 +49,23 @@ public record Transition(
         && begin.isEmpty()
         && end.isEmpty()
         && inbox.isEmpty();
+  }
+
+  /** The rows that it writes. Transitions of one statement must have none in common. */
+  Set<String> touches() {
+    Set<String> touched = new HashSet<>();
+    resources.forEach(
+        write -> {
+          touched.add("uid " + write.uid());
+          touched.add(write.kind() + " " + write.namespace() + "/" + write.name());
+        });
+    memories.forEach(write -> touched.add("uid " + write.uid()));
+    records.forEach(write -> touched.add(write.topic() + " " + write.key()));
+    commands.forEach(write -> touched.add("command " + write.id()));
+    begin.forEach(begun -> touched.add("operation " + begun.intent().id()));
+    end.forEach(id -> touched.add("operation " + id));
+    inbox.forEach(id -> touched.add("inbox " + id));
+    return touched;
   }
 
   /**

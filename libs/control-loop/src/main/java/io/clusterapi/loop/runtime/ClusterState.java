@@ -91,18 +91,27 @@ final class ClusterState {
   private final Map<Class<?>, Map<String, Object>> observations = new ConcurrentHashMap<>();
 
   private final long readAt;
+  private final long tenure;
 
   ClusterState(ClusterKey key) {
-    this(key, 0);
+    this(key, 0, 0);
   }
 
-  private ClusterState(ClusterKey key, long readAt) {
+  private ClusterState(ClusterKey key, long readAt, long tenure) {
+    this.tenure = tenure;
     this.key = key;
     this.readAt = readAt;
   }
 
   static ClusterState of(ClusterRows.Rows rows) {
-    ClusterState state = new ClusterState(rows.key(), rows.revision());
+    return of(rows, 0);
+  }
+
+  /**
+   * @param tenure of the cluster before it was read
+   */
+  static ClusterState of(ClusterRows.Rows rows, long tenure) {
+    ClusterState state = new ClusterState(rows.key(), rows.revision(), tenure);
     rows.objects()
         .forEach(
             row -> {
@@ -129,6 +138,10 @@ final class ClusterState {
 
   ClusterKey key() {
     return key;
+  }
+
+  long tenure() {
+    return tenure;
   }
 
   /** Whether the objects were read after this commit. */

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.avro.specific.SpecificRecord;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -35,6 +37,7 @@ class ClusterStates {
   private final ClusterRows rows;
   private final Seniority seniority;
   private final SharedReaders readers;
+  private final Ownership ownership;
   private final Set<String> leftOut;
   private final Set<Class<?>> leftOutTypes;
   private final int limit;
@@ -52,10 +55,12 @@ class ClusterStates {
       ServiceDefinition definition,
       Seniority seniority,
       SharedReaders readers,
+      Ownership ownership,
       @ConfigProperty(name = "capi.reconcile.clusters-in-memory", defaultValue = "200") int limit) {
     this.rows = rows;
     this.seniority = seniority;
     this.readers = readers;
+    this.ownership = ownership;
     this.limit = limit;
     this.leftOutTypes = definition.leftOutOfSnapshots();
     this.unread = definition.unread();
@@ -63,6 +68,29 @@ class ClusterStates {
         leftOutTypes.stream()
             .map(type -> Kinds.of(type.asSubclass(HasMetadata.class)).toString())
             .collect(Collectors.toSet());
+  }
+
+  boolean isDivided() {
+    return ownership.isDivided();
+  }
+
+  /** Whether another replica has the cluster. Every replica keeps the shared ones. */
+  boolean isElsewhere(ClusterKey key) {
+    return !key.isShared() && ownership.tenure(key) == Ownership.ELSEWHERE;
+  }
+
+  /** Whether the cluster has changed its owner since it was read. */
+  boolean isOutdated(ClusterState state) {
+    return state.tenure() != ownership.tenure(state.key());
+  }
+
+  /** Forgets the clusters that another replica gets. None of them is being reconciled. */
+  void forget(Predicate<ClusterKey> leaving) {
+    synchronized (loaded) {
+      loaded.keySet().removeIf(leaving);
+    }
+    seniority.forgetAll(leaving);
+    readers.forgetAll(leaving);
   }
 
   /** Whether the clusters in memory include objects of this type. */
@@ -177,12 +205,13 @@ class ClusterStates {
   }
 
   private Uni<ClusterState> load(ClusterKey key) {
+    long tenure = ownership.tenure(key);
     return rows.read(key, leftOut)
-        .map(ClusterState::of)
+        .map(read -> ClusterState.of(read, tenure))
         .map(
             fresh -> {
               ClusterState before = held(key);
-              if (before != null) {
+              if (before != null && before.tenure() == tenure) {
                 fresh.adoptObservations(before);
                 fresh.adoptOutcomes(before);
               }

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.messaging.HistoryRelay;
 import io.clusterapi.loop.messaging.Relay;
 import io.clusterapi.loop.persistence.ClusterRows;
@@ -22,6 +23,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.interceptor.Interceptor;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
@@ -39,6 +41,8 @@ class ControlLoop {
   private final ServiceDefinition definition;
   private final Foundation foundation;
   private final Leadership leadership;
+  private final Ownership ownership;
+  private final Replica replica;
   private final Journal journal;
   private final JournalStart journalStart;
   private final Relay relay;
@@ -57,6 +61,8 @@ class ControlLoop {
       ServiceDefinition definition,
       Foundation foundation,
       Leadership leadership,
+      Ownership ownership,
+      Replica replica,
       Journal journal,
       JournalStart journalStart,
       Relay relay,
@@ -73,6 +79,8 @@ class ControlLoop {
     this.definition = definition;
     this.foundation = foundation;
     this.leadership = leadership;
+    this.ownership = ownership;
+    this.replica = replica;
     this.journal = journal;
     this.journalStart = journalStart;
     this.relay = relay;
@@ -94,10 +102,19 @@ class ControlLoop {
   /** Called after the channels connected. */
   void start(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent event) {
     Mapper.prepare(Kinds.ownedBy(definition.owner()).stream().map(Kind::type).toList());
-    if (!foundation.isLaid()) {
-      warm();
+    if (foundation.isReplica()) {
+      replica.start();
+      foundation.whenLaid(this::leadReplicas);
+      if (foundation.isLaid()) {
+        // Nobody else could answer the first requests.
+        replica.joined().completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+      }
+    } else {
+      if (!foundation.isLaid()) {
+        warm();
+      }
+      foundation.whenLaid(this::lead);
     }
-    foundation.whenLaid(this::lead);
     ready = true;
   }
 
@@ -134,12 +151,31 @@ class ControlLoop {
         "%s is up at revision %d with %d clusters", definition.name(), positions[0], keys.size());
   }
 
+  /** The leader of active replicas also publishes the journal, prunes it, and takes moves. */
+  private void leadReplicas() {
+    long[] positions = journal.positions().await().atMost(PATIENCE);
+    replica
+        .joined()
+        .thenRun(
+            () -> {
+              relay.start(positions[1]);
+              history.start(positions[0]);
+              vertx.setPeriodic(PRUNE_EVERY_MS, timer -> prune());
+              leadership.serve();
+              LOG.infof("%s is up at revision %d, and leads", definition.name(), positions[0]);
+            });
+  }
+
   void stop(@Observes ShutdownEvent event) {
     ready = false;
     leadership.stopServing();
+    ownership.stopServing();
     queue.stop();
     operations.stop();
     run.stop();
+    if (foundation.isReplica()) {
+      replica.stop();
+    }
     try {
       relay.stop().await().atMost(Duration.ofSeconds(2));
     } catch (RuntimeException e) {

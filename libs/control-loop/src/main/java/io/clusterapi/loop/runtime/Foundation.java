@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime;
 import io.clusterapi.loop.database.Database;
 import io.clusterapi.loop.database.Outage;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.messaging.Consumers;
 import io.clusterapi.loop.messaging.TopicSetup;
 import io.clusterapi.loop.persistence.Migration;
@@ -37,6 +38,7 @@ class Foundation {
 
   private final Database database;
   private final Leadership leadership;
+  private final Ownership ownership;
   private final Migration migration;
   private final TopicSetup topics;
   private final Consumers consumers;
@@ -46,6 +48,7 @@ class Foundation {
   Foundation(
       Database database,
       Leadership leadership,
+      Ownership ownership,
       Migration migration,
       TopicSetup topics,
       Consumers consumers,
@@ -54,6 +57,7 @@ class Foundation {
     this.candidate = candidate;
     this.database = database;
     this.leadership = leadership;
+    this.ownership = ownership;
     this.migration = migration;
     this.topics = topics;
     this.consumers = consumers;
@@ -101,6 +105,11 @@ class Foundation {
     }
   }
 
+  /** Whether this process is to work as one of several active replicas. */
+  boolean isReplica() {
+    return candidate && ownership.isDivided();
+  }
+
   /** Whether this process leads from its start on. */
   boolean isLaid() {
     return laid;
@@ -123,7 +132,10 @@ class Foundation {
       }
       return;
     }
-    LOG.info("another process of this service leads; this one waits, and forwards requests to it");
+    LOG.info(
+        isReplica()
+            ? "another process of this service leads; this one works as an active replica if that one does"
+            : "another process of this service leads; this one waits, and forwards requests to it");
     leadership.onceTaken(() -> takeOver(lead));
   }
 
@@ -162,5 +174,6 @@ class Foundation {
     if (!raised) {
       leadership.raise();
     }
+    leadership.share(ownership.isDivided());
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Function;
 /** An event that causes a reconciliation of a cluster. */
 sealed interface Input {
 
-  /** An own object was changed by a user or by another cluster's planning. */
+  /** A user, another cluster's planning or another replica has changed this cluster. */
   record Committed(JournalEntry entry) implements Input {}
 
   /** Another service published a state of this cluster. */
@@ -33,6 +33,9 @@ sealed interface Input {
   record Commanded(
       String id, Function<ClusterSnapshot, List<Effect>> apply, UniEmitter<? super Void> answer)
       implements Input {}
+
+  /** An object was deleted before this replica got the cluster. */
+  record OwnerGone(String uid) implements Input {}
 
   /** The deadline of an object has come. */
   record Due(String uid) implements Input {}

@@ -1,6 +1,6 @@
 package io.clusterapi.loop.runtime;
 
-import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -48,11 +49,11 @@ class OperationRunner {
   private final Vertx vertx;
   private final Clock clock;
   private final Seniority seniority;
-  private final Leadership leadership;
+  private final Ownership ownership;
   private final Fence fence;
 
-  /** The tries under way, also of forgotten operations, each with its namespace. */
-  private final Map<CompletableFuture<Void>, String> underWay = new ConcurrentHashMap<>();
+  /** The tries under way, also of forgotten operations, each with its cluster. */
+  private final Map<CompletableFuture<Void>, ClusterKey> underWay = new ConcurrentHashMap<>();
 
   private final Map<String, Tried> known = new HashMap<>();
   private final OperationQueue<Tried> waiting;
@@ -86,14 +87,14 @@ class OperationRunner {
       Vertx vertx,
       Clock clock,
       Seniority seniority,
-      Leadership leadership,
+      Ownership ownership,
       MeterRegistry metrics,
       @ConfigProperty(name = "capi.operations.at-once", defaultValue = "64") int atOnce) {
     handlers.forEach(handler -> this.handlers.put(handler.type(), handler));
     this.vertx = vertx;
     this.clock = clock;
     this.seniority = seniority;
-    this.leadership = leadership;
+    this.ownership = ownership;
     this.fence = fence;
     this.waiting = new OperationQueue<>(atOnce, this::atOnceOf);
     Gauge.builder("capi.operations.in.flight", () -> size())
@@ -108,7 +109,7 @@ class OperationRunner {
    */
   synchronized void start(
       ClusterKey clusterKey, OperationIntent intent, int attempt, Outcomes outcomes) {
-    if (stopped || known.containsKey(intent.id()) || fence.stopsActs(clusterKey.namespace())) {
+    if (stopped || known.containsKey(intent.id()) || !mayAct(clusterKey)) {
       return;
     }
     Tried tried = new Tried(clusterKey, intent, attempt, outcomes);
@@ -129,20 +130,25 @@ class OperationRunner {
     }
   }
 
-  /** Completes when the tries behind the fence have ended and their outcomes are reported. */
-  synchronized CompletableFuture<Void> drain() {
+  /** Completes when the tries of these clusters have ended and their outcomes are reported. */
+  synchronized CompletableFuture<Void> drain(Predicate<ClusterKey> clusters) {
     return CompletableFuture.allOf(
         underWay.entrySet().stream()
-            .filter(one -> fence.stopsActs(one.getValue()))
+            .filter(one -> clusters.test(one.getValue()))
             .map(Map.Entry::getKey)
             .toArray(CompletableFuture[]::new));
   }
 
-  /** Drops the retries behind the fence. The side that gets the clusters starts them again. */
-  synchronized void forgetFenced() {
+  /** Drops the retries of these clusters. Whoever gets the clusters starts them again. */
+  synchronized void forgetClusters(Predicate<ClusterKey> clusters) {
     List.copyOf(known.values()).stream()
-        .filter(tried -> fence.stopsActs(tried.clusterKey.namespace()))
+        .filter(tried -> clusters.test(tried.clusterKey))
         .forEach(tried -> forget(tried.intent.id()));
+    handlers.values().forEach(handler -> handler.forget(clusters));
+  }
+
+  private boolean mayAct(ClusterKey clusterKey) {
+    return !fence.stopsActs(clusterKey.namespace()) && ownership.mayAct(clusterKey);
   }
 
   synchronized void stop() {
@@ -157,13 +163,13 @@ class OperationRunner {
   private synchronized void next() {
     for (Optional<Tried> next = waiting.poll(); next.isPresent(); next = waiting.poll()) {
       Tried tried = next.get();
-      if (fence.stopsActs(tried.clusterKey.namespace())) {
+      if (!mayAct(tried.clusterKey)) {
         waiting.ended(tried.intent.type());
         forget(tried.intent.id());
         continue;
       }
       tried.reported = new CompletableFuture<>();
-      underWay.put(tried.reported, tried.clusterKey.namespace());
+      underWay.put(tried.reported, tried.clusterKey);
       tried.active = true;
       tried.attempt++;
       // On a worker: the first call of a client library loads thousands of classes (EC2: 2-4 s of
@@ -181,7 +187,7 @@ class OperationRunner {
     try {
       OperationHandler handler = handler(tried.intent.type());
       run =
-          leadership
+          ownership
               .held()
               .chain(
                   () ->

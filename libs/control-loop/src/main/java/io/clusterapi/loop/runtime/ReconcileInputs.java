@@ -45,7 +45,16 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
     Set<String> uids = new LinkedHashSet<>();
     boolean everything = anew;
     for (Input input : inputs) {
-      if (input instanceof Input.Committed committed) {
+      if (input instanceof Input.Committed committed && !committed.entry().isResource()) {
+        JournalEntry entry = committed.entry();
+        boolean held = fresh || state.wasReadWith(entry);
+        if (entry.change() != JournalEntry.Change.REMEMBERED) {
+          Input.Viewed viewed = new Input.Viewed(SharedEntries.toState(entry));
+          viewed(state, viewed, held, goneOwners, clusters, queue).ifPresent(changes::add);
+        } else if (!held) {
+          SharedEntries.remember(state, entry);
+        }
+      } else if (input instanceof Input.Committed committed) {
         changes.addAll(taken(state, committed.entry(), fresh, goneOwners, clusters));
         wakeReaders(state, committed.entry(), queue);
       } else if (input instanceof Input.Viewed viewed) {
@@ -61,6 +70,8 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
           state.put(ended.operation());
           changes.add(ended.operation());
         }
+      } else if (input instanceof Input.OwnerGone gone) {
+        goneOwners.add(gone.uid());
       } else if (input instanceof Input.Due due) {
         uids.add(due.uid());
       } else if (input instanceof Input.Replan) {

@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.FeatureLevel;
 import io.clusterapi.loop.persistence.Fence;
@@ -175,18 +176,27 @@ class Reconciler {
 
   private Uni<Void> attempt(Attempts attempts, WorkQueue queue) {
     ClusterKey key = attempts.key;
+    if (clusters.isElsewhere(key)) {
+      attempts.take(queue);
+      // The cluster may have come back, and inputs of its new tenure with it.
+      if (clusters.isElsewhere(key)) {
+        return Uni.createFrom().voidItem();
+      }
+      attempts.anew = true;
+    }
     boolean fresh = attempts.anew || !clusters.use(key);
     if (fresh) {
       // The state read from here on includes these inputs. It may lack later ones.
       attempts.take(queue);
     }
-    return (attempts.anew ? clusters.reload(key) : clusters.get(key))
+    return (fresh ? clusters.reload(key) : clusters.get(key))
         .emitOn(planners.of(key))
         .flatMap(
             snapshot -> {
               if (!fresh) {
                 attempts.take(queue);
-                if (ReconcileInputs.bringsFromElsewhere(snapshot, attempts.inputs, clusters)
+                if (clusters.isOutdated(snapshot)
+                    || ReconcileInputs.bringsFromElsewhere(snapshot, attempts.inputs, clusters)
                     || !ReconcileInputs.reloads(attempts.inputs).isEmpty()) {
                   attempts.anew = true;
                   return attempt(attempts, queue);
@@ -221,7 +231,10 @@ class Reconciler {
     if (failure instanceof ResourceStore.Conflict
         || failure instanceof ResourceStore.AlreadyExists) {
       if (attempts.conflicts++ < MOST_CONFLICTS) {
-        return Uni.createFrom().item(true);
+        // A shared object that another replica has changed takes a moment to arrive.
+        return clusters.isDivided() && attempts.conflicts > 1
+            ? pause(Duration.ofMillis(2L << attempts.conflicts))
+            : Uni.createFrom().item(true);
       }
       fault("").increment();
       LOG.errorf(
@@ -295,6 +308,10 @@ class Reconciler {
     ReconcileInputs taken =
         ReconcileInputs.take(
             state, inputs, fresh, attempts.anew, attempts.goneOwners, clusters, queue);
+    if (state.tenure() == Ownership.ELSEWHERE) {
+      // Another replica plans these shared objects.
+      return Uni.createFrom().voidItem();
+    }
     if (taken.everything()) {
       // Operations that an earlier process had begun, and those of a commit whose answer was lost.
       restart(state, queue);

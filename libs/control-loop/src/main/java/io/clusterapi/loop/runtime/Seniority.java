@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * The age of clusters. Work of an older cluster goes first: new workers of an old cluster do not
@@ -39,6 +40,10 @@ class Seniority {
     return clusterKey.isShared()
         ? SHARED
         : ranks.computeIfAbsent(clusterKey, key -> next.getAndIncrement());
+  }
+
+  void forgetAll(Predicate<ClusterKey> clusters) {
+    ranks.keySet().removeIf(clusters);
   }
 
   /** Forgets a cluster that no longer exists. A later one of the same name is another cluster. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Which clusters read which shared objects. A changed template wakes the clusters that use it and
@@ -58,6 +59,10 @@ class SharedReaders {
                     return those.isEmpty() ? null : those;
                   }));
     }
+  }
+
+  void forgetAll(Predicate<ClusterKey> clusters) {
+    looks.keySet().stream().filter(clusters).toList().forEach(this::forget);
   }
 
   /** The key of what a cluster read. */

@@ -1,9 +1,11 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.JournalEntry;
+import io.clusterapi.loop.persistence.MoveRounds;
 import io.clusterapi.loop.persistence.MoveRows;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.move.Move;
@@ -12,21 +14,33 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 
-/** Stops and resumes the work in the namespaces of a move. Its methods block. */
+/**
+ * Stops and resumes the work in the namespaces of a move. With active replicas, the leader begins a
+ * round for each step, and every replica follows it by {@link #align}. Its methods block.
+ */
 @ApplicationScoped
 public class Standstill {
   private static final Logger LOG = Logger.getLogger(Standstill.class);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  /** The longest wait for the calls and the other replicas in one round. */
+  private static final Duration ROUND = Duration.ofSeconds(4);
+
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(25);
+
+  private final Ownership ownership;
+  private final MoveRounds rounds;
+  private final Commits commits;
   private final Fence fence;
   private final MoveRows moves;
   private final ClusterRows rows;
@@ -34,8 +48,11 @@ public class Standstill {
   private final WorkQueue queue;
   private final OperationRunner operations;
   private final List<WatchRequestListener> listeners;
+  private volatile long alignedRound;
 
   Standstill(
+      Ownership ownership,
+      MoveRounds rounds,
       Fence fence,
       MoveRows moves,
       ClusterRows rows,
@@ -45,6 +62,9 @@ public class Standstill {
       @All List<WatchRequestListener> listeners,
       Commits commits,
       MeterRegistry metrics) {
+    this.ownership = ownership;
+    this.rounds = rounds;
+    this.commits = commits;
     this.fence = fence;
     this.moves = moves;
     this.rows = rows;
@@ -80,35 +100,92 @@ public class Standstill {
    * @return false if calls are still under way after the wait
    */
   public boolean begin(Move move, Duration wait) {
+    return ownership.isDivided() ? awaitRound(wait) : beginHere(move, wait);
+  }
+
+  /**
+   * Waits until the inputs that have reached the fenced clusters are committed.
+   *
+   * @return false if a replica has not said so in time
+   */
+  public boolean flush() {
+    if (ownership.isDivided()) {
+      return awaitRound(ROUND);
+    }
+    flushHere();
+    return true;
+  }
+
+  /** Lifts the fence, and plans its clusters from what the tables hold. */
+  public void end() {
+    if (ownership.isDivided()) {
+      // A late replica finds by itself that the move has ended.
+      awaitRound(ROUND);
+    } else {
+      endHere();
+    }
+  }
+
+  /**
+   * Makes the fence of this replica match the stored move, and commits the inputs behind it.
+   *
+   * @return false if calls are still under way
+   */
+  boolean align(long round) {
+    Optional<Move> open = moves.open().await().atMost(PATIENCE);
+    if (open.isPresent() || fence.move().isPresent()) {
+      commits.followAll().await().atMost(PATIENCE);
+    }
+    if (fence.move().isPresent() && !fence.move().map(Move::id).equals(open.map(Move::id))) {
+      endHere();
+    }
+    if (open.isPresent() && !beginHere(open.get(), ROUND)) {
+      return false;
+    }
+    alignedRound = round;
+    return true;
+  }
+
+  private boolean awaitRound(Duration wait) {
+    long deadline = System.nanoTime() + wait.toNanos();
+    long round = rounds.begin().await().atMost(PATIENCE);
+    while (alignedRound < round || !rounds.isComplete(round).await().atMost(PATIENCE)) {
+      if (System.nanoTime() - deadline > 0) {
+        return false;
+      }
+      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+    }
+    return true;
+  }
+
+  private boolean beginHere(Move move, Duration wait) {
     if (!fence.isClosed()) {
       boolean drained =
-          CompletableFuture.allOf(fence.raise(move), operations.drain())
+          CompletableFuture.allOf(fence.raise(move), operations.drain(this::isFenced))
               .thenApply(done -> true)
               .completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS)
               .join();
       if (!drained) {
         return false;
       }
-      operations.forgetFenced();
-      flush();
+      operations.forgetClusters(this::isFenced);
+      flushHere();
       fence.close();
       LOG.infof("namespaces %s stand still for %s", move.namespaces(), move.title());
     }
-    flush();
+    flushHere();
     return true;
   }
 
-  /** Waits until the inputs that have reached the fenced clusters are committed. */
-  public void flush() {
+  private void flushHere() {
     reload(queue.busy());
   }
 
-  /** Lifts the fence, and plans its clusters from what the tables hold. */
-  public void end() {
+  private void endHere() {
     Set<ClusterKey> keys = new LinkedHashSet<>(rows.keys().await().atMost(PATIENCE));
     keys.removeIf(key -> !fence.stopsActs(key.namespace()));
     // A move writes memories, records and operations past the clusters in memory.
-    flush();
+    flushHere();
     reload(clusters.inMemory());
     fence.move().ifPresent(move -> LOG.infof("%s has ended", move.title()));
     fence.lift();
@@ -116,17 +193,14 @@ public class Standstill {
   }
 
   private void reload(Set<ClusterKey> keys) {
-    List<CompletableFuture<Void>> all = new ArrayList<>();
-    for (ClusterKey key : keys) {
-      if (fence.stopsActs(key.namespace())) {
-        Input.Reload reload = new Input.Reload(new CompletableFuture<>());
-        all.add(reload.done());
-        queue.submit(key, reload);
-      }
-    }
-    CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+    queue
+        .reload(keys.stream().filter(this::isFenced).toList())
         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
         .join();
+  }
+
+  private boolean isFenced(ClusterKey key) {
+    return fence.stopsActs(key.namespace());
   }
 
   /** No planner sees an object move away, so none takes its watch requests back. */

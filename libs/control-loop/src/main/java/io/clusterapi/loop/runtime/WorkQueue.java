@@ -13,11 +13,13 @@ import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -116,7 +118,22 @@ public class WorkQueue implements Intake {
 
   /** Plans every object of a cluster, as background work. */
   void replan(ClusterKey clusterKey) {
-    submit(clusterKey, new Input.Replan(), false);
+    submitLater(clusterKey, new Input.Replan());
+  }
+
+  void submitLater(ClusterKey clusterKey, Input input) {
+    submit(clusterKey, input, false);
+  }
+
+  /** Reads the clusters again. Completes when all their earlier inputs are committed. */
+  CompletableFuture<Void> reload(Collection<ClusterKey> keys) {
+    List<CompletableFuture<Void>> all = new ArrayList<>();
+    for (ClusterKey key : keys) {
+      Input.Reload reload = new Input.Reload(new CompletableFuture<>());
+      all.add(reload.done());
+      submit(key, reload);
+    }
+    return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
   }
 
   /** The clusters that are being reconciled or wait for it. */
@@ -130,6 +147,10 @@ public class WorkQueue implements Intake {
 
   private void submit(ClusterKey clusterKey, Input input, boolean soon) {
     synchronized (this) {
+      // A replica that gets a cluster reads and plans all of it. A reload waits for a running turn.
+      if (clusters.isElsewhere(clusterKey) && !(input instanceof Input.Reload)) {
+        return;
+      }
       QueuedCluster queued = queue.computeIfAbsent(clusterKey, QueuedCluster::new);
       queued.inputs.add(input);
       queue(queued, soon);
@@ -205,7 +226,7 @@ public class WorkQueue implements Intake {
   /** Passes commits to the clusters they affect, except the cluster that made them. */
   private void committed(List<JournalEntry> entries, ClusterKey origin) {
     for (JournalEntry entry : entries) {
-      if (!entry.isResource()) {
+      if (!entry.isResource() && !(clusters.isDivided() && SharedEntries.isShared(entry))) {
         continue;
       }
       ClusterKey target = entry.clusterKey();

@@ -143,7 +143,8 @@ class LostAnswersTest {
   /** Repeated, the statement finds all of it stored: nothing of it is news to the database. */
   @Test
   void whatWasStoredOfOthersAllTheSameIsStillNewsToTheSlices() {
-    ReceivedStates intake = new ReceivedStates(pool, new AlwaysLeading());
+    ReceivedStates intake =
+        new ReceivedStates(pool, new AlwaysLeading(), AlwaysLeading.withoutReplicas(), null);
     ReceivedState heard = observation("c1", 7, new byte[] {1});
     ReceivedState old = observation("c2", 3, new byte[] {1});
     ReceivedState gone = observation("c3", 9, null);
@@ -175,6 +176,7 @@ class LostAnswersTest {
         new SecretSeal(Optional.empty()),
         Clock.systemUTC(),
         new AlwaysLeading(),
+        AlwaysLeading.withoutReplicas(),
         new SimpleMeterRegistry());
   }
 

@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationIntent;
@@ -29,6 +30,7 @@ class ClusterStatesTest {
           new TestService(Owner.CLUSTER, List.of(), List.of()),
           seniority,
           readers,
+          AlwaysLeading.alone(),
           LIMIT);
 
   private final class Tables extends ClusterRows {

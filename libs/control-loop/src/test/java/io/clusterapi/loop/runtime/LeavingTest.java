@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.FeatureLevel;
@@ -42,7 +43,7 @@ class LeavingTest {
   private final Seniority seniority = new Seniority();
   private final SharedReaders readers = new SharedReaders();
   private final ClusterStates clusters =
-      new ClusterStates(new Tables(), service, seniority, readers, 10);
+      new ClusterStates(new Tables(), service, seniority, readers, AlwaysLeading.alone(), 10);
   private final Planners planners = new Planners(seniority, 1);
   private final WorkQueue queue =
       new WorkQueue(
@@ -64,7 +65,7 @@ class LeavingTest {
           clusters,
           readers,
           seniority,
-          new Commits(null, null, null, null, null, metrics),
+          new Commits(null, null, null, null, null, null, metrics),
           metrics,
           2);
   private final List<Optional<String>> remembered = new CopyOnWriteArrayList<>();

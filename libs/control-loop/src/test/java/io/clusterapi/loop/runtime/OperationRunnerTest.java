@@ -62,7 +62,7 @@ class OperationRunnerTest {
             vertx,
             Clock.systemUTC(),
             new Seniority(),
-            new AlwaysLeading(),
+            AlwaysLeading.alone(),
             new SimpleMeterRegistry(),
             2);
     List<Phase> told = new CopyOnWriteArrayList<>();
@@ -110,7 +110,7 @@ class OperationRunnerTest {
             vertx,
             Clock.systemUTC(),
             new Seniority(),
-            new AlwaysLeading(),
+            AlwaysLeading.alone(),
             new SimpleMeterRegistry(),
             1);
     List<String> ended = new CopyOnWriteArrayList<>();
@@ -124,11 +124,11 @@ class OperationRunnerTest {
 
     fence.raise(
         new Move("m", Move.Side.SOURCE, "peer", "peer", List.of("team"), Move.Phase.HELD, false));
-    CompletableFuture<Void> drained = runner.drain();
+    CompletableFuture<Void> drained = runner.drain(key -> fence.stopsActs(key.namespace()));
     assertThat(drained).isNotDone();
     answer.complete(OperationResult.done());
     drained.get(20, TimeUnit.SECONDS);
-    runner.drain().get(20, TimeUnit.SECONDS);
+    runner.drain(key -> fence.stopsActs(key.namespace())).get(20, TimeUnit.SECONDS);
 
     assertThat(ended).containsExactly("under-way");
   }

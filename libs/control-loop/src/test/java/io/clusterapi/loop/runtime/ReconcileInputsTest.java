@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.Meta;
+import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
@@ -42,6 +43,7 @@ class ReconcileInputsTest {
               Map.of(ClusterObserved.class, Set.of("phase", "conditions"))),
           new Seniority(),
           new SharedReaders(),
+          AlwaysLeading.alone(),
           10);
   private long revision;
 

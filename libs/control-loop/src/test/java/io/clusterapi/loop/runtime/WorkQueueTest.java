@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.Meta;
+import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.Fence;
@@ -41,7 +42,7 @@ class WorkQueueTest {
   private final Seniority seniority = new Seniority();
   private final SharedReaders readers = new SharedReaders();
   private final ClusterStates clusters =
-      new ClusterStates(new Tables(), service, seniority, readers, 10);
+      new ClusterStates(new Tables(), service, seniority, readers, AlwaysLeading.alone(), 10);
   private final HeldReconciler reconciler = new HeldReconciler();
   private final WorkQueue queue =
       new WorkQueue(
@@ -49,7 +50,7 @@ class WorkQueueTest {
           clusters,
           readers,
           seniority,
-          new Commits(null, null, null, null, null, metrics),
+          new Commits(null, null, null, null, null, null, metrics),
           metrics,
           2);
   private Supplier<List<ClusterRows.ViewRow>> whileRead = List::of;

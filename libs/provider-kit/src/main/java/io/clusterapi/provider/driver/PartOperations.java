@@ -5,6 +5,7 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver.Uniqueness;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -70,6 +72,7 @@ public final class PartOperations implements OperationHandler {
                   "This provider has no driver for parts of kind " + request.kind()));
     }
     String address = request.owner().uid() + "/" + request.key();
+    outcomes.belongs(address, attempt.clusterKey());
     switch (outcomes.enter(address, request.serial())) {
       case SUPERSEDED:
         return Uni.createFrom()
@@ -108,6 +111,11 @@ public final class PartOperations implements OperationHandler {
         .deferred(() -> inheritance.claim(part, request.id()))
         .onFailure(failure -> request.verb() == PartRequest.Verb.DELETE && gone(failure))
         .recoverWithNull();
+  }
+
+  @Override
+  public void forget(Predicate<ClusterKey> clusters) {
+    outcomes.forget(clusters);
   }
 
   private Uni<PartOutcome> dispatch(PartDriver driver, PartTry part, String address) {

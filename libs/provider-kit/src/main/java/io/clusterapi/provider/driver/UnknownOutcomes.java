@@ -1,11 +1,14 @@
 package io.clusterapi.provider.driver;
 
+import io.clusterapi.loop.plan.ClusterKey;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Attempts of this process that ended without an answer, by part: since when it looks for the
@@ -23,6 +26,7 @@ final class UnknownOutcomes {
   private final Map<String, String> created = new Recent<>(KEPT);
   private final Map<String, Boolean> clean = new Recent<>(KEPT);
   private final Map<String, Integer> latest = new Recent<>(KEPT);
+  private final Map<String, ClusterKey> clusters = new Recent<>(KEPT);
   private final Set<String> running = new HashSet<>();
 
   UnknownOutcomes(Clock clock, Duration settle) {
@@ -100,6 +104,18 @@ final class UnknownOutcomes {
       missingSince.remove(part);
     }
     return running.add(part) ? Entry.YES : Entry.BUSY;
+  }
+
+  synchronized void belongs(String part, ClusterKey cluster) {
+    clusters.put(part, cluster);
+  }
+
+  /** Another process goes on with these clusters. If they come back, it may have made calls. */
+  synchronized void forget(Predicate<ClusterKey> leaving) {
+    clusters.values().removeIf(leaving);
+    for (Map<String, ?> known : List.of(lookedUpSince, missingSince, created, clean, latest)) {
+      known.keySet().retainAll(clusters.keySet());
+    }
   }
 
   synchronized void leave(String part) {

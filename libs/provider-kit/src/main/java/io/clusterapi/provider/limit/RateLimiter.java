@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,24 +23,30 @@ public final class RateLimiter {
   /** Vert.x refuses shorter timers with an exception. */
   private static final Duration SHORTEST = Duration.ofMillis(1);
 
+  /** A bucket counts in fractions of a call, so that a call can cost more than one. */
+  private static final long UNITS = 1_000;
+
   private record Key(Account account, CallClass callClass) {}
 
   private final ScheduledExecutorService scheduler;
   private final Clock clock;
   private final boolean lifted;
   private final Supplier<Uni<Void>> permission;
+  private final DoubleSupplier share;
   private final Map<Key, Bucket> buckets = new ConcurrentHashMap<>();
   private final Map<Key, Instant> closedUntil = new ConcurrentHashMap<>();
 
   public RateLimiter(ScheduledExecutorService scheduler, Clock clock) {
-    this(scheduler, clock, false, () -> Uni.createFrom().voidItem());
+    this(scheduler, clock, false, () -> Uni.createFrom().voidItem(), () -> 1);
   }
 
   private RateLimiter(
       ScheduledExecutorService scheduler,
       Clock clock,
       boolean lifted,
-      Supplier<Uni<Void>> permission) {
+      Supplier<Uni<Void>> permission,
+      DoubleSupplier share) {
+    this.share = share;
     this.scheduler = scheduler;
     this.clock = clock;
     this.lifted = lifted;
@@ -52,7 +59,16 @@ public final class RateLimiter {
    * @param permission completes when this process may make calls at all
    */
   public RateLimiter withPermission(Supplier<Uni<Void>> permission) {
-    return new RateLimiter(scheduler, clock, lifted, permission);
+    return new RateLimiter(scheduler, clock, lifted, permission, share);
+  }
+
+  /**
+   * A new one for a replica that divides the limits with others.
+   *
+   * @param share the part of each rate and burst that this process may use, above 0 and at most 1
+   */
+  public RateLimiter withShare(DoubleSupplier share) {
+    return new RateLimiter(scheduler, clock, lifted, permission, share);
   }
 
   /**
@@ -62,7 +78,7 @@ public final class RateLimiter {
    * again.
    */
   public static RateLimiter lifted(ScheduledExecutorService scheduler, Clock clock) {
-    return new RateLimiter(scheduler, clock, true, () -> Uni.createFrom().voidItem());
+    return new RateLimiter(scheduler, clock, true, () -> Uni.createFrom().voidItem(), () -> 1);
   }
 
   /** Completes when a call may be made. */
@@ -132,7 +148,7 @@ public final class RateLimiter {
   }
 
   private static boolean isFull(Key key, Bucket bucket) {
-    return bucket.getAvailableTokens() >= key.callClass().burst();
+    return bucket.getAvailableTokens() >= key.callClass().burst() * UNITS;
   }
 
   /** The number of buckets. */
@@ -145,10 +161,11 @@ public final class RateLimiter {
       return Uni.createFrom().voidItem();
     }
     Bucket bucket = bucket(key);
-    if (bucket.tryConsume(1)) {
+    long cost = (long) Math.ceil(UNITS / share.getAsDouble());
+    if (bucket.tryConsume(cost)) {
       return Uni.createFrom().voidItem();
     }
-    return Uni.createFrom().completionStage(() -> bucket.asScheduler().consume(1, scheduler));
+    return Uni.createFrom().completionStage(() -> bucket.asScheduler().consume(cost, scheduler));
   }
 
   /** Whether the bucket has not filled up since the cloud throttled. */
@@ -167,8 +184,8 @@ public final class RateLimiter {
             Bucket.builder()
                 .addLimit(
                     Bandwidth.builder()
-                        .capacity(key.callClass().burst())
-                        .refillGreedy(key.callClass().perSecond(), Duration.ofSeconds(1))
+                        .capacity(key.callClass().burst() * UNITS)
+                        .refillGreedy(key.callClass().perSecond() * UNITS, Duration.ofSeconds(1))
                         .build())
                 .build());
   }

@@ -1,7 +1,7 @@
 package io.clusterapi.provider.service;
 
 import io.clusterapi.http.ServiceClient;
-import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.Observations;
@@ -23,13 +23,13 @@ import java.util.concurrent.ScheduledExecutorService;
 public class ProviderBeans {
   @Produces
   @Singleton
-  RateLimiter limiter(ProviderSettings settings, Leadership leadership) {
+  RateLimiter limiter(ProviderSettings settings, Ownership ownership) {
     Clock steady = new SteadyClock(Clock.systemUTC());
     RateLimiter limiter =
         settings.rateLimits()
             ? new RateLimiter(scheduler(), steady)
             : RateLimiter.lifted(scheduler(), steady);
-    return limiter.withPermission(leadership::held);
+    return limiter.withPermission(ownership::held).withShare(ownership::share);
   }
 
   @Produces

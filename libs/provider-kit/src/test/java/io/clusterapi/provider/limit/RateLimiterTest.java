@@ -30,6 +30,16 @@ class RateLimiterTest {
   }
 
   @Test
+  void aReplicaWithAQuarterOfThePartitionsGetsAQuarterOfTheCalls() {
+    RateLimiter limiter = new RateLimiter(scheduler, Clock.systemUTC()).withShare(() -> 0.25);
+    CallClass eight = new CallClass("eight", 1, 8);
+
+    assertThat(limiter.acquire(account(), eight).subscribeAsCompletionStage()).isDone();
+    assertThat(limiter.acquire(account(), eight).subscribeAsCompletionStage()).isDone();
+    assertThat(limiter.acquire(account(), eight).subscribeAsCompletionStage()).isNotDone();
+  }
+
+  @Test
   void aLiftedLimiterAdmitsEveryCall() {
     RateLimiter limiter = RateLimiter.lifted(scheduler, Clock.systemUTC());
 

@@ -20,8 +20,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * A limit on the objects of one namespace. The writes that it checks run one after the other in
- * each namespace, so concurrent requests cannot exceed it together. Only the leading process
- * writes.
+ * each namespace, so concurrent requests cannot exceed it together. Only the leader takes them,
+ * also among active replicas.
  */
 public final class NamespaceQuota {
   /** Begins the message of a refusal, as in Kubernetes. */

@@ -34,6 +34,11 @@ public interface ObjectRules {
     return Optional.empty();
   }
 
+  /** Whether {@link #quota} may answer one. */
+  default boolean hasQuota() {
+    return false;
+  }
+
   /** Fails with an {@code ApiFailure} when others still need an object that is to be deleted. */
   default Uni<Void> deletable(Kind kind, ObjectNode object) {
     return Uni.createFrom().voidItem();

@@ -20,6 +20,7 @@ import io.clusterapi.model.Kind;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,6 +56,7 @@ public final class ResourceApi {
   private final Eventing eventing;
   private final Supplier<Duration> outage;
   private final OpenWatches watches = new OpenWatches();
+  private final boolean hasQuota;
   private final List<ExtraResource> extras = new CopyOnWriteArrayList<>();
 
   /**
@@ -97,6 +99,7 @@ public final class ResourceApi {
     this.outage = outage;
     this.vertx = vertx;
     this.store = store;
+    this.hasQuota = rules.hasQuota();
     this.token = token;
     this.maxBody = maxBody;
     kinds.forEach(kind -> this.kinds.put(kind.group() + "/" + kind.plural(), kind));
@@ -158,6 +161,17 @@ public final class ResourceApi {
     } catch (RuntimeException e) {
       ResponseWriter.failure(request.response(), representation, explain(e));
     }
+  }
+
+  /** Whether only one process may answer: the leader counts quotas and keeps extra resources. */
+  boolean needsLeader(HttpServerRequest request) {
+    if (hasQuota && !request.method().equals(HttpMethod.GET)) {
+      return true;
+    }
+    return !extras.isEmpty()
+        && ApiPath.parse(request.path())
+            .filter(path -> extras.stream().anyMatch(extra -> extra.serves(path)))
+            .isPresent();
   }
 
   void add(ExtraResource extra) {

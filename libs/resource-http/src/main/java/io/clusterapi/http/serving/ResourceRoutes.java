@@ -10,14 +10,17 @@ import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.loop.leadership.LeaderAddress;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.EventLog;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.move.MoveParticipant;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.Router;
@@ -27,6 +30,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Serves the kinds of the service this runs in. */
@@ -97,6 +101,7 @@ public class ResourceRoutes {
       @Observes Router router,
       MoveParticipant participant,
       LeaderAddress leader,
+      Ownership ownership,
       Instance<InternalCall> offered,
       Instance<ExtraResource> extras) {
     ServiceInfo.mount(router, service.name(), version);
@@ -117,23 +122,31 @@ public class ResourceRoutes {
     MoveApi moves = new MoveApi(vertx, participant, InternalToken.read(tokenFile), maxBody);
     InternalCalls calls =
         new InternalCalls(offered.stream().toList(), InternalToken.read(tokenFile), maxBody);
-    LeaderForwarding forwarding =
+    Handler<HttpServerRequest> own =
+        request -> {
+          if (request.path().startsWith(MoveApi.PATH)) {
+            moves.handle(request);
+          } else if (request.path().startsWith(InternalCall.PATH)) {
+            calls.handle(request);
+          } else {
+            api.handle(request);
+          }
+        };
+    Handler<HttpServerRequest> viaLeader =
         new LeaderForwarding(
-            vertx,
-            leadership,
-            leader::find,
-            watches,
-            tls.client(vertx, CONNECTIONS, MOST_CONNECTIONS),
-            request -> {
-              if (request.path().startsWith(MoveApi.PATH)) {
-                moves.handle(request);
-              } else if (request.path().startsWith(InternalCall.PATH)) {
-                calls.handle(request);
-              } else {
-                api.handle(request);
-              }
-            },
-            LeaderForwarding.PATIENCE);
+                vertx,
+                leadership,
+                leader::find,
+                watches,
+                tls.client(vertx, CONNECTIONS, MOST_CONNECTIONS),
+                own,
+                LeaderForwarding.PATIENCE)
+            ::handle;
+    Predicate<HttpServerRequest> needsLeader =
+        request ->
+            !ownership.isServing()
+                || request.path().startsWith(MoveApi.PATH)
+                || api.needsLeader(request);
     for (String path :
         new String[] {
           "/api/*",
@@ -152,7 +165,7 @@ public class ResourceRoutes {
                   context.response().putHeader("Connection", "close");
                 }
                 if (tls.admits(context.request())) {
-                  forwarding.handle(context.request());
+                  (needsLeader.test(context.request()) ? viaLeader : own).handle(context.request());
                 } else {
                   ResponseWriter.failure(
                       context.response(), Representation.JSON, ApiFailure.unauthorized());

@@ -63,6 +63,11 @@ class TopologyAdmission extends ModelRules {
   }
 
   @Override
+  public boolean hasQuota() {
+    return clusterQuota.isPresent();
+  }
+
+  @Override
   public Optional<NamespaceQuota> quota(
       Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     return clusterQuota.filter(quota -> kind.equals(CLUSTER) && existing.isEmpty());

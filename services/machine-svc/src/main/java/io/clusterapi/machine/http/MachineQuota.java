@@ -41,6 +41,11 @@ class MachineQuota extends ModelRules {
   }
 
   @Override
+  public boolean hasQuota() {
+    return quota.isPresent();
+  }
+
+  @Override
   public Optional<NamespaceQuota> quota(
       Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     return quota.filter(

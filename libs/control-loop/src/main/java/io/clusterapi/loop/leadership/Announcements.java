@@ -1,0 +1,131 @@
+package io.clusterapi.loop.leadership;
+
+import io.clusterapi.loop.database.Database;
+import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.Tuple;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+import org.jboss.logging.Logger;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
+
+/**
+ * Wakes the other replicas of a service by PostgreSQL's notifications. One may get lost: each
+ * replica also reads the {@link SharedStatus} every second.
+ *
+ * <p>A notification follows its commit in a statement of its own. Within the commit, it would hold
+ * a lock of the whole server while the log is flushed.
+ */
+@Singleton
+public class Announcements {
+  private static final Logger LOG = Logger.getLogger(Announcements.class);
+  private static final Duration QUIET = Duration.ofSeconds(5);
+  private static final Duration CONNECT_AGAIN = Duration.ofMillis(500);
+
+  private final Database database;
+  private final Pool pool;
+  private final String channel;
+  private long announced;
+  private boolean sending;
+  private volatile boolean stopped;
+
+  public Announcements(Database database, Pool pool) {
+    this.database = database;
+    this.pool = pool;
+    // A channel's name has at most 63 characters, as a schema's has.
+    this.channel =
+        "capi " + UUID.nameUUIDFromBytes(database.schema().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Says that the journal has reached a revision. Calls during a statement share the next one. */
+  public void announce(long revision) {
+    synchronized (this) {
+      if (revision <= announced) {
+        return;
+      }
+      announced = revision;
+      if (sending) {
+        return;
+      }
+      sending = true;
+    }
+    send(revision);
+  }
+
+  /** Says that the round has changed. */
+  public void announceRound() {
+    publish("", () -> {});
+  }
+
+  /** Passes on the announcements of all replicas until {@link #stop}. No listener may block. */
+  public void listen(LongConsumer revisions, Runnable rounds) {
+    Thread thread = new Thread(() -> run(revisions, rounds), "capi-announcements");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  public void stop() {
+    stopped = true;
+  }
+
+  private void send(long revision) {
+    publish(
+        Long.toString(revision),
+        () -> {
+          long next;
+          synchronized (this) {
+            next = announced;
+            sending = next > revision;
+          }
+          if (next > revision) {
+            send(next);
+          }
+        });
+  }
+
+  private void publish(String text, Runnable then) {
+    pool.preparedQuery("select pg_notify($1, $2)")
+        .execute(Tuple.of(channel, text))
+        .subscribe()
+        .with(sent -> then.run(), lost -> then.run());
+  }
+
+  private void run(LongConsumer revisions, Runnable rounds) {
+    while (!stopped) {
+      try (Connection connection = database.jdbc().getConnection();
+          Statement statement = connection.createStatement()) {
+        statement.execute("listen \"" + channel + "\"");
+        while (!stopped) {
+          PGNotification[] heard =
+              connection.unwrap(PGConnection.class).getNotifications((int) QUIET.toMillis());
+          if (heard == null || heard.length == 0) {
+            // A lost host closes no connection.
+            statement.execute(Database.REQUIRE_PRIMARY);
+          } else if (!stopped) {
+            pass(heard, revisions, rounds);
+          }
+        }
+      } catch (SQLException | NumberFormatException e) {
+        LOG.debugf("no announcements for now: %s", e.getMessage());
+        LockSupport.parkNanos(CONNECT_AGAIN.toNanos());
+      }
+    }
+  }
+
+  private static void pass(PGNotification[] heard, LongConsumer revisions, Runnable rounds) {
+    for (PGNotification notification : heard) {
+      if (notification.getParameter().isEmpty()) {
+        rounds.run();
+      } else {
+        revisions.accept(Long.parseLong(notification.getParameter()));
+      }
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package io.clusterapi.loop.persistence;
+
+import io.clusterapi.loop.leadership.Announcements;
+import io.clusterapi.loop.leadership.Ownership;
+import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
+import io.clusterapi.loop.plan.ClusterKey;
+import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.Row;
+import io.vertx.mutiny.sqlclient.Tuple;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * The statements of {@link Commits} and {@link ReceivedStates} in one of several active replicas.
+ */
+@Singleton
+public class ReplicaCommits {
+  private static final String COMMIT =
+      "select base, newest from commit_as_replica($1::text::jsonb, $2, $3, $4, $5, $6)";
+
+  private static final String ACCEPT =
+      "select fresh, newest from accept_as_replica($1::text::jsonb, $2, $3)";
+
+  private final Pool pool;
+  private final Journal journal;
+  private final Ownership ownership;
+  private final Announcements announcements;
+
+  /**
+   * @param base the revision before the first entry of the commit; 0 if it has none
+   * @param newest the revision of the journal after the commit
+   */
+  record Written(long base, long newest) {}
+
+  /** What the database checks and keeps for the transitions of one statement. */
+  static final class Conditions {
+    private final List<ClusterKey> planned = new ArrayList<>();
+    private final Set<String> requested = new HashSet<>();
+    private final List<String> compared = new ArrayList<>();
+    private long leaderTerm;
+
+    /** The plan of a cluster needs the term of its partition. */
+    void addPlan(Transition transition, ClusterKey origin) {
+      planned.add(origin);
+      compare(transition);
+    }
+
+    /** A client's write needs no term. The revisions of its objects protect it. */
+    void addRequest(Transition transition) {
+      transition.resources().forEach(write -> requested.add(write.namespace()));
+      compare(transition);
+    }
+
+    /** The step of a move needs the term of the leader. */
+    void addMove(long term) {
+      // No leader has the term of a process that never led.
+      leaderTerm = term == 0 ? Long.MAX_VALUE : term;
+    }
+
+    /** Selectors compare labels, and the history compares specs. */
+    private void compare(Transition transition) {
+      for (Transition.ResourceWrite write : transition.resources()) {
+        if (write.change() == ResourceChange.Type.MODIFIED
+            && ((write.aspects() & JournalEntry.DESIRED) != 0
+                || !ObjectShape.sameIdentity(write.previous().object(), write.object()))) {
+          compared.add(write.uid());
+        }
+      }
+    }
+  }
+
+  public ReplicaCommits(
+      Pool pool, Journal journal, Ownership ownership, Announcements announcements) {
+    this.pool = pool;
+    this.journal = journal;
+    this.ownership = ownership;
+    this.announcements = announcements;
+  }
+
+  boolean isUsed() {
+    return ownership.isDivided();
+  }
+
+  Uni<Written> write(String transitions, Conditions conditions) {
+    Tuple values =
+        Tuple.of(transitions, ownership.epoch())
+            .addArrayOfLong(ownership.terms(conditions.planned))
+            .addLong(conditions.leaderTerm)
+            .addArrayOfString(conditions.requested.toArray(String[]::new))
+            .addArrayOfString(conditions.compared.toArray(String[]::new));
+    return pool.preparedQuery(COMMIT)
+        .execute(values)
+        .map(
+            rows -> {
+              if (rows.size() == 0) {
+                throw ownership.superseded("the database refused a commit for its term");
+              }
+              Row row = rows.iterator().next();
+              if (row.getLong(0) > 0 || row.getLong(1) > journal.newest()) {
+                announcements.announce(row.getLong(1));
+              }
+              return new Written(row.getLong(0), row.getLong(1));
+            });
+  }
+
+  /**
+   * Stores received states, and answers the new ones of single clusters.
+   *
+   * @param follower gets the revision of the journal that has the new shared states
+   */
+  Uni<List<ReceivedState>> accept(
+      List<ReceivedState> states, String argument, LongConsumer follower) {
+    List<ClusterKey> keys =
+        states.stream()
+            .map(state -> new ClusterKey(state.key().namespace(), state.key().cluster()))
+            .toList();
+    return pool.preparedQuery(ACCEPT)
+        .execute(Tuple.of(argument, ownership.epoch()).addArrayOfLong(ownership.terms(keys)))
+        .map(
+            rows -> {
+              if (rows.size() == 0) {
+                throw ownership.superseded("the database refused received states for their term");
+              }
+              Row row = rows.iterator().next();
+              announcements.announce(row.getLong(1));
+              follower.accept(row.getLong(1));
+              return Arrays.stream(row.getArrayOfIntegers(0)).map(n -> states.get(n - 1)).toList();
+            });
+  }
+
+  /** The newest revision, once a running commit has ended. */
+  Uni<Long> awaitClock() {
+    return pool.query("select revision from clock for share")
+        .execute()
+        .map(rows -> rows.iterator().next().getLong(0));
+  }
+
+  /** Reads the entries that this process lacks up to a committed revision, in order. */
+  Uni<Void> readUpTo(long revision, Consumer<List<JournalEntry>> reader) {
+    long known = journal.newest();
+    if (known >= revision) {
+      return Uni.createFrom().voidItem();
+    }
+    return journal
+        .followed(known, revision)
+        .chain(
+            entries -> {
+              if (entries.isEmpty()
+                  || entries.get(entries.size() - 1).revision() != known + entries.size()) {
+                throw ownership.superseded(
+                    "the journal lacks entries after revision %d, which this replica has not read"
+                        .formatted(known));
+              }
+              journal.append(entries);
+              reader.accept(entries);
+              return readUpTo(revision, reader);
+            });
+  }
+}

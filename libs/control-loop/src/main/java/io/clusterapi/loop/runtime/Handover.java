@@ -1,0 +1,127 @@
+package io.clusterapi.loop.runtime;
+
+import io.clusterapi.loop.leadership.Ownership;
+import io.clusterapi.loop.persistence.ClusterRows;
+import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.JournalEntry;
+import io.clusterapi.loop.plan.ClusterKey;
+import io.quarkus.arc.All;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jboss.logging.Logger;
+
+/** Begins and ends the work of a replica on the clusters of some partitions. Its methods block. */
+@ApplicationScoped
+class Handover {
+  private static final Logger LOG = Logger.getLogger(Handover.class);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** The next owner tries an operation again whose outcome was not stored within this time. */
+  private static final Duration OUTCOMES = Duration.ofSeconds(5);
+
+  /** Tries may wait for a cloud's rate limit. A replica that waits longer for one ends. */
+  private static final Duration LONGEST_TRY = Duration.ofMinutes(5);
+
+  private final Ownership ownership;
+  private final ClusterRows rows;
+  private final ClusterStates clusters;
+  private final Seniority seniority;
+  private final WorkQueue queue;
+  private final OperationRunner operations;
+  private final WatchedObjects watched;
+  private final List<WatchRequestListener> listeners;
+
+  Handover(
+      Ownership ownership,
+      ClusterRows rows,
+      ClusterStates clusters,
+      Seniority seniority,
+      WorkQueue queue,
+      OperationRunner operations,
+      WatchedObjects watched,
+      @All List<WatchRequestListener> listeners,
+      Commits commits) {
+    this.ownership = ownership;
+    this.rows = rows;
+    this.clusters = clusters;
+    this.seniority = seniority;
+    this.queue = queue;
+    this.operations = operations;
+    this.watched = watched;
+    this.listeners = listeners;
+    commits.onCommit((entries, origin) -> entries.forEach(this::stopObservingIfMoved));
+  }
+
+  /** Plans the clusters of open partitions, as after a restart. */
+  void begin(Set<Integer> partitions) {
+    Predicate<ClusterKey> own = within(partitions);
+    Set<ClusterKey> keys = new LinkedHashSet<>(rows.keys().await().atMost(PATIENCE));
+    keys.removeIf(own.negate());
+    // Clients go on deleting while a partition has no owner.
+    rows.deletions()
+        .await()
+        .atMost(PATIENCE)
+        .forEach(
+            (uid, key) -> {
+              if (keys.contains(key)) {
+                queue.submitLater(key, new Input.OwnerGone(uid));
+              }
+            });
+    seniority.stood(keys);
+    keys.forEach(queue::replan);
+    LOG.infof("this replica takes partitions %s with %d clusters", partitions, keys.size());
+  }
+
+  /** Lets the tries of draining partitions end, stores their outcomes, and forgets the clusters. */
+  void end(Set<Integer> partitions) {
+    Predicate<ClusterKey> leaving = within(partitions);
+    if (!completes(operations.drain(leaving), LONGEST_TRY)) {
+      throw ownership.superseded(
+          "a try of an operation keeps this replica from giving up partitions " + partitions);
+    }
+    operations.forgetClusters(leaving);
+    completes(queue.reload(select(queue.busy(), leaving)), OUTCOMES);
+    ownership.close(partitions);
+    Set<ClusterKey> last = new HashSet<>(queue.busy());
+    // The shared ones stay in memory, without their operations and observations.
+    clusters.allShared().forEach(state -> last.add(state.key()));
+    queue.reload(select(last, leaving)).join();
+    watched.select(leaving).forEach(this::stopObserving);
+    clusters.forget(leaving);
+    LOG.infof("this replica gives up partitions %s", partitions);
+  }
+
+  /** An object has joined a cluster of another replica, so no planner here sees it again. */
+  private void stopObservingIfMoved(JournalEntry entry) {
+    if (entry.isResource() && ownership.tenure(entry.clusterKey()) == Ownership.ELSEWHERE) {
+      String uid = entry.resource().uid();
+      watched.findCluster(uid).ifPresent(key -> stopObserving(uid, key));
+    }
+  }
+
+  private void stopObserving(String uid, ClusterKey key) {
+    listeners.forEach(listener -> listener.observe(key, uid, Map.of()));
+  }
+
+  private Predicate<ClusterKey> within(Set<Integer> partitions) {
+    return key -> partitions.contains(ownership.partitionOf(key));
+  }
+
+  private static List<ClusterKey> select(Set<ClusterKey> keys, Predicate<ClusterKey> test) {
+    return keys.stream().filter(test).toList();
+  }
+
+  private static boolean completes(CompletableFuture<Void> work, Duration wait) {
+    return work.thenApply(done -> true)
+        .completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+}

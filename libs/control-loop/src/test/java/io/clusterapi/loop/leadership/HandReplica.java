@@ -1,0 +1,113 @@
+package io.clusterapi.loop.leadership;
+
+import io.clusterapi.loop.database.Database;
+import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.Journal;
+import io.clusterapi.loop.persistence.JournalStart;
+import io.clusterapi.loop.persistence.ReceivedStates;
+import io.clusterapi.loop.persistence.ReplicaCommits;
+import io.clusterapi.loop.persistence.SecretSeal;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.mutiny.sqlclient.Pool;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** An active replica with real locks and commits. It plans nothing: the test writes for it. */
+public final class HandReplica implements PartitionLocks.Work, AutoCloseable {
+  public final Leadership leadership;
+  public final Ownership ownership;
+  public final Journal journal;
+  public final Commits commits;
+  public final ReceivedStates states;
+
+  /** Whether it has asked to end its process. */
+  public final AtomicBoolean ended = new AtomicBoolean();
+
+  /** It gives up a partition once this is complete. */
+  public volatile CompletableFuture<Void> lastTry = CompletableFuture.completedFuture(null);
+
+  /** Whether it tells the leader that it has followed a round. */
+  public volatile boolean acknowledges = true;
+
+  private final PartitionLocks locks;
+  private final Announcements announcements;
+  private final CompletableFuture<Void> still = new CompletableFuture<>();
+  private final CompletableFuture<Void> resumed = new CompletableFuture<>();
+  private volatile boolean pauses;
+
+  public HandReplica(Database database, Pool pool) {
+    OwnAddress address = new OwnAddress("127.0.0.1", 1, Optional.empty(), Optional.empty());
+    SecretSeal seal = new SecretSeal(Optional.empty());
+    leadership = new Leadership(database, address, () -> ended.set(true));
+    ownership = new Ownership(leadership, true);
+    locks = new PartitionLocks(database, ownership);
+    announcements = new Announcements(database, pool);
+    journal = new Journal(pool, seal, 100, 1 << 20);
+    ReplicaCommits statements = new ReplicaCommits(pool, journal, ownership, announcements);
+    commits =
+        new Commits(
+            pool,
+            journal,
+            seal,
+            Clock.systemUTC(),
+            leadership,
+            statements,
+            new SimpleMeterRegistry());
+    states = new ReceivedStates(pool, leadership, statements, commits);
+    new JournalStart(journal).at(journal.positions().await().atMost(Duration.ofSeconds(20))[0]);
+    announcements.listen(commits::follow, locks::wake);
+    locks.start(this);
+  }
+
+  /** Lets the thread that keeps the locks stand still, as in a paused process. */
+  public void pause() {
+    pauses = true;
+    locks.wake();
+    still.join();
+  }
+
+  public void resume() {
+    resumed.complete(null);
+  }
+
+  @Override
+  public void join() {}
+
+  @Override
+  public void notice(SharedStatus status) {
+    if (pauses) {
+      still.complete(null);
+      resumed.join();
+    }
+    commits.follow(status.revision());
+    Set<Integer> claimed = ownership.claimed();
+    if (!claimed.isEmpty()) {
+      ownership.open(claimed);
+    }
+    var terms = ownership.termsByPartition();
+    if (acknowledges
+        && terms.keySet().stream()
+            .map(status.partitions()::get)
+            .anyMatch(stored -> stored != null && stored.round() < status.round())) {
+      locks.acknowledge(status.round(), terms.values());
+    }
+  }
+
+  @Override
+  public CompletionStage<Void> end(Set<Integer> partitions) {
+    return lastTry.thenRun(() -> ownership.close(partitions));
+  }
+
+  @Override
+  public void close() {
+    resume();
+    announcements.stop();
+    locks.stop();
+    leadership.release();
+  }
+}
