@@ -48,6 +48,12 @@ final class StackChoice {
 
   private final Map<String, String> versions = new HashMap<>();
   private int usedHeap = heapFor(0);
+  private int replicas = 1;
+
+  /** The stacks that are opened from now on have so many replicas of each service. */
+  void useReplicas(int count) {
+    replicas = count;
+  }
 
   /** Versions of what the stack runs on, once there was one. */
   Map<String, String> versions() {
@@ -128,6 +134,7 @@ final class StackChoice {
             usedHeap,
             rateLimits,
             services,
-            simulator));
+            simulator),
+        replicas);
   }
 }

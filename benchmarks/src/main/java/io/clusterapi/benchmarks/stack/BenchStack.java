@@ -92,9 +92,12 @@ public final class BenchStack implements AutoCloseable {
   }
 
   /** Starts one with its data below {@code benchmarks/target}. */
-  public static BenchStack start(Path project, Wish wish) {
+  public static BenchStack start(Path project, Wish wish, int replicas) {
     return start(
-        project, project.resolve("benchmarks/target/stack-" + ProcessHandle.current().pid()), wish);
+        project,
+        project.resolve("benchmarks/target/stack-" + ProcessHandle.current().pid()),
+        wish,
+        replicas);
   }
 
   /**
@@ -103,6 +106,10 @@ public final class BenchStack implements AutoCloseable {
    * @param folder for its data, which goes with it; emptied before
    */
   public static BenchStack start(Path project, Path folder, Wish wish) {
+    return start(project, folder, wish, 1);
+  }
+
+  private static BenchStack start(Path project, Path folder, Wish wish, int replicas) {
     Path state = folder.toAbsolutePath();
     deleteTree(state);
     Options free = Options.onFreePorts(project, state);
@@ -127,7 +134,8 @@ public final class BenchStack implements AutoCloseable {
             wish.heapMegabytes(),
             services,
             simulator,
-            false);
+            false,
+            replicas);
     for (String infrastructure : wish.infrastructures()) {
       options = options.withInfrastructure(infrastructure);
     }

@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
  * @param startWithin how long a starting component may show no progress ({@code
  *     capi.local.start-timeout}, seconds, default 90)
  * @param heapMegabytes maximum heap of a service ({@code capi.local.heap}, default 192)
+ * @param replicas active processes of each service ({@code capi.local.replicas}, default 1)
  * @param providers providers to run ({@code capi.local.providers}, separated by commas, or {@code
  *     all}); empty without a choice
  * @param handedOn all other {@code capi.*} keys of the file: settings of the services
@@ -34,6 +35,7 @@ public record LocalSettings(
     Map<Component, Integer> ports,
     Duration startWithin,
     int heapMegabytes,
+    int replicas,
     Set<String> providers,
     Map<String, String> handedOn) {
   private static final String PREFIX = "capi.local.";
@@ -84,6 +86,7 @@ public record LocalSettings(
         ports,
         Duration.ofSeconds(number(value, PREFIX + "start-timeout", 90, 1, 3600)),
         number(value, PREFIX + "heap", 192, 32, 65_536),
+        number(value, PREFIX + "replicas", 1, 1, Replica.MOST),
         providers(value.apply(PREFIX + "providers")),
         handedOn);
   }
@@ -100,6 +103,7 @@ public record LocalSettings(
               || key.equals(PREFIX + "state")
               || key.equals(PREFIX + "start-timeout")
               || key.equals(PREFIX + "heap")
+              || key.equals(PREFIX + "replicas")
               || key.equals(PREFIX + "port-offset")
               || key.equals(PREFIX + "providers")
               || Component.named(key.replaceAll("^capi\\.local\\.(.*)\\.port$", "$1")).isPresent();

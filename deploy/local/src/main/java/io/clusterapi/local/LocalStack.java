@@ -90,6 +90,7 @@ public final class LocalStack implements AutoCloseable {
       stack.requireProgramsAndPorts(missing);
       stack.pki.ensure(stack.port(Component.GATEWAY), Instant.now());
       stack.startAll(missing, Together::all);
+      FurtherReplicas.startMissing(options.components(), stack.options);
     }
   }
 
@@ -109,6 +110,7 @@ public final class LocalStack implements AutoCloseable {
     pki.ensure(port(Component.GATEWAY), Instant.now());
     try {
       startAll(components, Together::allOrNone);
+      FurtherReplicas.startMissing(components, options);
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -225,7 +227,9 @@ public final class LocalStack implements AutoCloseable {
 
   private PostgresSettings postgresSettings() {
     StateFolder state = options.state();
-    return PostgresSettings.in(state.data(Component.POSTGRES))
+    PostgresSettings usual = PostgresSettings.in(state.data(Component.POSTGRES));
+    return usual
+        .withMaxConnections(usual.maxConnections() * options.replicas())
         .withFiles(state.log(Component.POSTGRES), state.record(Component.POSTGRES))
         .withCache(options.cache())
         .withPort(port(Component.POSTGRES), Component.POSTGRES.portSetting())
@@ -303,6 +307,15 @@ public final class LocalStack implements AutoCloseable {
       throw new IllegalStateException(component.id() + " runs already");
     }
     startOne(component);
+  }
+
+  /** Restarts a replica that has ended. */
+  public void startReplica(Replica replica) {
+    if (replica.number() == 1) {
+      startOne(replica.service());
+    } else {
+      FurtherReplicas.start(replica, Ports.free(), options);
+    }
   }
 
   /** Stops the broker gracefully. */
@@ -385,6 +398,7 @@ public final class LocalStack implements AutoCloseable {
   }
 
   private void stopOne(Component component) {
+    FurtherReplicas.stop(component, options.state());
     Running process = running.get(component);
     if (process == null || !process.isAlive()) {
       return;

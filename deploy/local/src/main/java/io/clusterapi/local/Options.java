@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param simulatorSettings {@code capi.simulator.*} settings of the simulator
  * @param training whether programs without a class-data archive write one when they first stop,
  *     which takes some seconds each
+ * @param replicas active processes of each service but the gateway
  */
 @RecordBuilder
 public record Options(
@@ -37,7 +38,8 @@ public record Options(
     int heapMegabytes,
     Map<String, String> serviceSettings,
     Map<String, String> simulatorSettings,
-    boolean training)
+    boolean training,
+    int replicas)
     implements OptionsBuilder.With {
 
   // Such a start has no archive and records classes. On a busy machine it takes longer than any
@@ -56,7 +58,8 @@ public record Options(
         settings.heapMegabytes(),
         handedOn(settings, false),
         simulatorSettings(settings),
-        false);
+        false,
+        settings.replicas());
   }
 
   // Simulators on one machine need different load balancer addresses.
@@ -88,7 +91,8 @@ public record Options(
         128,
         Map.of(),
         Map.of(),
-        false);
+        false,
+        1);
   }
 
   private static Map<Component, Integer> freePorts() {

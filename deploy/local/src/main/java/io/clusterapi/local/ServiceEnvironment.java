@@ -20,9 +20,12 @@ final class ServiceEnvironment {
     keys.put(
         "capi.postgres.url",
         "postgresql://127.0.0.1:%d/capi".formatted(port(options, Component.POSTGRES)));
-    // The stack runs one process of each service, so more partitions would only cost the broker
+    // With one process of each service, more partitions would only cost the broker
     // files to open at each start (57 topics with 6 partitions are 342 folders).
-    keys.put("capi.kafka.partitions", "3");
+    keys.put("capi.kafka.partitions", options.replicas() == 1 ? "3" : "6");
+    if (options.replicas() > 1) {
+      keys.put("capi.replicas.active", "true");
+    }
     // Enough keys for one cluster. Each takes 70 ms of CPU time, for which all starting processes
     // compete.
     keys.put("capi.pki.key-pool-size", "5");

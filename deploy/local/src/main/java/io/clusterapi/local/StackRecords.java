@@ -114,6 +114,7 @@ public record StackRecords(StateFolder state) {
           if (!components.contains(component)) {
             return;
           }
+          FurtherReplicas.stop(component, state);
           Instant start = Instant.now();
           boolean runs = left.containsKey(component);
           if (runs) {

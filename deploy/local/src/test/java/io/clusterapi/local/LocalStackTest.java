@@ -7,6 +7,7 @@ import static org.assertj.core.groups.Tuple.tuple;
 import io.clusterapi.embedded.CacheFolder;
 import io.clusterapi.embedded.PortTakenException;
 import io.clusterapi.embedded.ProcessIdentity;
+import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.embedded.StartException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,6 +70,24 @@ class LocalStackTest {
     try (LocalStack again = LocalStack.start(options)) {
       execute(again, "SELECT one FROM kept");
     }
+  }
+
+  @Test
+  void furtherReplicasHavePortsOfTheirOwnAndStopWithTheStack() throws Exception {
+    Options two = options.withComponents(Set.of(Component.CLUSTER)).withReplicas(2);
+    Replica second = new Replica(Component.CLUSTER, 2);
+    try (LocalStack stack = LocalStack.start(two)) {
+      ProcessRecord started = second.read(two.state()).orElseThrow();
+      assertThat(started.port()).isNotEqualTo(stack.port(Component.CLUSTER));
+      assertThat(ServiceEnvironment.of(Component.CLUSTER, two, stack.pki()))
+          .containsEntry("CAPI_REPLICAS_ACTIVE", "true");
+
+      started.running().orElseThrow().destroyForcibly();
+      started.running().ifPresent(process -> process.onExit().join());
+      LocalStack.complete(two, StackListener.NONE);
+      assertThat(second.runs(two.state())).isTrue();
+    }
+    assertThat(second.runs(two.state())).isFalse();
   }
 
   @Test
@@ -249,7 +268,8 @@ class LocalStackTest {
         128,
         Map.of(),
         Map.of(),
-        false);
+        false,
+        1);
   }
 
   private static List<ProcessIdentity> identities(LocalStack stack) {

@@ -2,8 +2,10 @@ package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.FurtherReplicas;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
+import io.clusterapi.local.Replica;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.Training;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Starts the stack, or the missing parts of one from an earlier run. */
 final class BringUp {
@@ -68,7 +71,8 @@ final class BringUp {
       return Optional.of(start(records));
     }
     refuseOtherClouds(records.recorded());
-    if (running.containsAll(options.components())) {
+    if (running.containsAll(options.components())
+        && FurtherReplicas.missing(running, options).isEmpty()) {
       terminal.line("The stack runs already.");
     } else {
       complete(running);
@@ -90,7 +94,12 @@ final class BringUp {
     missing.removeAll(running);
     terminal.line(
         "The stack runs without %s. Starting what is missing."
-            .formatted(missing.stream().map(Component::id).collect(Collectors.joining(", "))));
+            .formatted(
+                Stream.concat(
+                        missing.stream().map(Component::id),
+                        FurtherReplicas.missing(options.components(), options).stream()
+                            .map(Replica::id))
+                    .collect(Collectors.joining(", "))));
     try (StartProgress progress = progress(missing)) {
       LocalStack.complete(options, progress);
     }

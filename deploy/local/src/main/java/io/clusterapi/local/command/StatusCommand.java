@@ -6,9 +6,11 @@ import com.github.freva.asciitable.HorizontalAlign;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.ComponentStatus;
+import io.clusterapi.local.Replica;
 import io.clusterapi.local.StackStatus;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
@@ -46,7 +48,30 @@ final class StatusCommand implements Callable<Integer> {
     for (Component component : trouble) {
       capi.terminal().line("See its log: ./capi logs " + component.id());
     }
-    return trouble.isEmpty() ? 0 : 1;
+    return showReplicas() && trouble.isEmpty() ? 0 : 1;
+  }
+
+  /** Answers whether all further replicas run. */
+  private boolean showReplicas() {
+    boolean all = true;
+    for (Component service : Component.services()) {
+      for (Replica replica : Replica.further(service, Replica.MOST)) {
+        Optional<ProcessRecord> record = replica.read(capi.state());
+        if (record.flatMap(ProcessRecord::running).isPresent()) {
+          capi.terminal()
+              .line(
+                  "%s runs as process %s at %s."
+                      .formatted(replica.id(), pid(record.get()), address(record.get())));
+        } else if (record.isPresent()) {
+          all = false;
+          capi.terminal()
+              .line(
+                  "%s has ended. See its log: %s"
+                      .formatted(replica.id(), replica.log(capi.state())));
+        }
+      }
+    }
+    return all;
   }
 
   private static String table(List<ComponentStatus> all) {
