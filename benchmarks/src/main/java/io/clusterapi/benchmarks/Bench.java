@@ -61,6 +61,7 @@ public final class Bench implements Runnable {
         new ListBenchmark(),
         new FleetBenchmark(),
         new RestartBenchmark(),
+        new ReplicasBenchmark(),
         new IdleBenchmark(),
         new MachinesBenchmark(),
         new CostlyBenchmark(),
