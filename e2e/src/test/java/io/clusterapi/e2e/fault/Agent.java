@@ -32,14 +32,19 @@ public final class Agent {
 
   /** Installs rules in a service; they replace those it has. */
   public synchronized void install(Component service, Rule... rules) throws Exception {
-    Attached process = attach(service);
+    install(stack.pid(service), rules);
+  }
+
+  /** The same for one process of a service that has several. */
+  synchronized void install(long pid, Rule... rules) throws Exception {
+    Attached process = attach(pid);
     clear(process);
     List<ScriptText> scripts =
         Arrays.stream(rules).map(rule -> new ScriptText(rule.name(), rule.text())).toList();
     String answer = process.submit().addScripts(scripts);
     process.ruled().set(true);
     if (answer.contains("ERROR") || answer.contains("exception")) {
-      throw new IllegalStateException("%s refused a rule: %s".formatted(service.id(), answer));
+      throw new IllegalStateException("process %d refused a rule: %s".formatted(pid, answer));
     }
   }
 
@@ -67,11 +72,10 @@ public final class Agent {
 
   /** The service's rules with what happened to each: whether it was compiled, or why not. */
   public synchronized String rules(Component service) throws Exception {
-    return attach(service).submit().listAllRules();
+    return attach(stack.pid(service)).submit().listAllRules();
   }
 
-  private Attached attach(Component service) throws Exception {
-    long pid = stack.pid(service);
+  private Attached attach(long pid) throws Exception {
     Attached known = ATTACHED.get(pid);
     if (known != null) {
       return known;

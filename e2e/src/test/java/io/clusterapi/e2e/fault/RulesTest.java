@@ -41,6 +41,8 @@ class RulesTest {
         rules.computeIfAbsent(service, any -> new ArrayList<>()).addAll(protection.rules(service));
       }
     }
+    rules.get(Component.provider("aws")).addAll(ReplicasTest.withoutFence());
+    rules.get(Component.provider("aws")).add(ReplicasTest.stall(Path.of("stalled"), 0));
     return rules.entrySet().stream().map(each -> Arguments.of(each.getKey(), each.getValue()));
   }
 

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 
 /** The running system all tests of the suite share, and the ways to look at it. */
 public final class Stack implements AutoCloseable {
@@ -48,20 +49,32 @@ public final class Stack implements AutoCloseable {
   /** Starts a stack for a test that cannot use the shared stack. The caller closes it. */
   public static Stack start(
       Path state, List<String> infrastructures, Map<String, String> simulatorSettings) {
+    return start(state, infrastructures, simulatorSettings, options -> options);
+  }
+
+  /** The same with other options. */
+  public static Stack start(
+      Path state,
+      List<String> infrastructures,
+      Map<String, String> simulatorSettings,
+      UnaryOperator<Options> change) {
     // A chosen port stays free until its program listens. The suite's other JVM must not choose it.
     try (FileChannel file = FileChannel.open(START_LOCK, CREATE, WRITE)) {
       file.lock();
-      return startAlone(state, infrastructures, simulatorSettings);
+      return startAlone(state, infrastructures, simulatorSettings, change);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot lock " + START_LOCK, e);
     }
   }
 
   private static Stack startAlone(
-      Path state, List<String> infrastructures, Map<String, String> simulatorSettings) {
+      Path state,
+      List<String> infrastructures,
+      Map<String, String> simulatorSettings,
+      UnaryOperator<Options> change) {
     Map<String, String> simulator = new HashMap<>(simulatorSettings);
     simulator.put("capi.simulator.load-balancer.addresses", addresses());
-    Options options = Options.onFreePorts(Settings.root(), state);
+    Options options = change.apply(Options.onFreePorts(Settings.root(), state));
     for (String infrastructure : infrastructures) {
       options = options.withInfrastructure(infrastructure);
     }
