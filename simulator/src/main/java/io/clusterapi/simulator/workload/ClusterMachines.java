@@ -170,4 +170,25 @@ final class ClusterMachines {
     instances.keySet().retainAll(hosts.keySet());
     return forgotten;
   }
+
+  /** The machines without the stand-in for a hosted control plane. */
+  List<NodeHost> nodes() {
+    return hosts.values().stream().filter(one -> !one.machineId().equals(HostedPlane.ID)).toList();
+  }
+
+  boolean runs(String node) {
+    return hosts.values().stream().anyMatch(one -> one.nodeName().equals(node) && one.alive());
+  }
+
+  boolean listens(String machineId, int port) {
+    return instance(machineId).filter(one -> one.bindPort() == port && serves(one)).isPresent();
+  }
+
+  /** The version of this machine's API server, else of any. */
+  String version(String machineId) {
+    return instance(machineId)
+        .or(() -> instances.values().stream().findFirst())
+        .map(ControlPlaneInstance::version)
+        .orElseThrow();
+  }
 }

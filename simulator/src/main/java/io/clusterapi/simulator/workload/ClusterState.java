@@ -5,6 +5,9 @@ import io.clusterapi.simulator.workload.controllers.NodeHost;
 import io.clusterapi.simulator.workload.etcd.EtcdCluster;
 import io.clusterapi.simulator.workload.kubeadm.ControlPlanePart;
 import io.clusterapi.simulator.workload.kubeadm.InitPlan;
+import io.clusterapi.simulator.workload.pki.Authority;
+import java.security.InvalidKeyException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.UUID;
 
@@ -51,5 +54,17 @@ record ClusterState(
         List.of(ClusterMachines.host(part.machine(), part.node(), true)),
         List.of(ClusterMachines.instance(part, memberId)),
         first.state());
+  }
+
+  X509Certificate readAuthority() {
+    try {
+      return Authority.certificate(authority);
+    } catch (InvalidKeyException e) {
+      throw new IllegalStateException("the stored CA of cluster " + name + " is unreadable", e);
+    }
+  }
+
+  String findRegion() {
+    return hosts.isEmpty() ? "none" : hosts.get(0).region();
   }
 }

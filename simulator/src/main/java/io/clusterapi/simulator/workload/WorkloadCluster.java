@@ -22,14 +22,12 @@ import io.clusterapi.simulator.workload.kubeadm.KubeadmException;
 import io.clusterapi.simulator.workload.kubeadm.NodeObject;
 import io.clusterapi.simulator.workload.kubelet.ApiAddress;
 import io.clusterapi.simulator.workload.kubelet.Kubelet;
-import io.clusterapi.simulator.workload.pki.Authority;
 import io.clusterapi.simulator.workload.store.ObjectKey;
 import io.clusterapi.simulator.workload.store.ObjectStore;
 import io.clusterapi.simulator.workload.store.ResourceTypes;
 import io.vertx.core.Future;
 import io.vertx.core.net.SocketAddress;
 import java.nio.file.Path;
-import java.security.InvalidKeyException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -89,15 +87,10 @@ final class WorkloadCluster implements ServedCluster {
     this.keys = state.keys();
     this.initialized = state.initialized();
     this.changed = () -> changed.accept(endpoint());
-    try {
-      this.authority = Authority.certificate(authorityPem);
-    } catch (InvalidKeyException e) {
-      throw new IllegalStateException("the stored CA of cluster " + name + " is unreadable", e);
-    }
+    this.authority = state.readAuthority();
     this.machines = new ClusterMachines(state.hosts(), state.instances());
     this.hosted = machines.instance(HostedPlane.ID).isPresent();
-    String region = state.hosts().isEmpty() ? "none" : state.hosts().get(0).region();
-    this.etcdLedger = new EtcdLedger(around.ledger(), id, name, region);
+    this.etcdLedger = new EtcdLedger(around.ledger(), id, name, state.findRegion());
     this.etcd = EtcdCluster.restore(state.etcd(), this::etcdChanged);
     this.store = files.openStore();
     this.types = new ResourceTypes(store);
@@ -154,7 +147,7 @@ final class WorkloadCluster implements ServedCluster {
   /** Whether the machine of a node is on. */
   private boolean runs(String node) {
     synchronized (etcd) {
-      return machines.hosts().stream().anyMatch(one -> one.nodeName().equals(node) && one.alive());
+      return machines.runs(node);
     }
   }
 
@@ -166,8 +159,8 @@ final class WorkloadCluster implements ServedCluster {
   static WorkloadCluster create(
       Surroundings around, Path folder, InitPlan plan, Consumer<String> changed) {
     ClusterState state = ClusterState.first(plan);
-    WorkloadCluster cluster =
-        new WorkloadCluster(around, new ClusterFiles(folder.resolve(state.id())), state, changed);
+    ClusterFiles files = new ClusterFiles(folder.resolve(state.id()));
+    WorkloadCluster cluster = new WorkloadCluster(around, files, state, changed);
     cluster.etcdChanged();
     return cluster;
   }
@@ -224,23 +217,17 @@ final class WorkloadCluster implements ServedCluster {
     if (ended) {
       return Optional.empty();
     }
-    Set<String> targets =
-        hosting != null
-            ? Set.of(HostedPlane.ID)
-            : around.endpoints().targets(host, port).orElse(Set.of());
+    Set<String> targets = around.endpoints().targets(host, port).orElse(Set.of());
     String current = listener.servedBy();
     synchronized (etcd) {
-      return machines.toServe(targets, current);
+      return machines.toServe(hosting == null ? targets : Set.of(HostedPlane.ID), current);
     }
   }
 
   /** Whether the machine's API server answers on the port. */
   boolean listens(String machineId, int asked) {
     synchronized (etcd) {
-      return machines
-          .instance(machineId)
-          .filter(one -> one.bindPort() == asked && machines.serves(one))
-          .isPresent();
+      return machines.listens(machineId, asked);
     }
   }
 
@@ -276,9 +263,7 @@ final class WorkloadCluster implements ServedCluster {
 
   List<NodeHost> hosts() {
     synchronized (etcd) {
-      return machines.hosts().stream()
-          .filter(one -> !one.machineId().equals(HostedPlane.ID))
-          .toList();
+      return machines.nodes();
     }
   }
 
@@ -297,7 +282,6 @@ final class WorkloadCluster implements ServedCluster {
     changed.run();
   }
 
-  /** Empty for a cluster of kubeadm. */
   Optional<HostedCluster> hosting() {
     return Optional.ofNullable(hosting);
   }
@@ -453,11 +437,7 @@ final class WorkloadCluster implements ServedCluster {
   @Override
   public String version() {
     synchronized (etcd) {
-      return machines
-          .instance(listener.servedBy())
-          .or(() -> machines.instances().stream().findFirst())
-          .map(ControlPlaneInstance::version)
-          .orElseThrow();
+      return machines.version(listener.servedBy());
     }
   }
 

@@ -175,10 +175,7 @@ final class Link {
     }
   }
 
-  /**
-   * Takes up a changed kubeconfig, such as one with a renewed token, without reporting a broken
-   * link. If the Secret cannot be read now, the old one serves until the API server refuses it.
-   */
+  /** Takes up a changed kubeconfig, such as a renewed token, without reporting a broken link. */
   void reload() {
     secrets
         .secret(clusterKey.namespace(), secretName)

@@ -3,12 +3,15 @@ package io.clusterapi.cluster.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.events.Meta;
+import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -182,6 +185,29 @@ class ClusterControllerTest {
                 "c1-kubeconfig", "lb.example.org:6443", WorkloadWatchRequest.Known.NOTHING));
     world.noControlPlane();
     assertThat(world.reconcile().watchRequests().get("uid-c1")).isEmpty();
+  }
+
+  @Test
+  void aChangedKubeconfigChangesTheRequestForTheLink() {
+    available();
+    Meta secret =
+        Meta.newBuilder()
+            .setApiVersion("v1")
+            .setKind("Secret")
+            .setNamespace("default")
+            .setName("c1-kubeconfig")
+            .setUid("u")
+            .setCluster("c1")
+            .setResourceVersion(1)
+            .setCreatedAt(Instant.EPOCH)
+            .build();
+    world.cluster.publish(
+        ResourceChanged.newBuilder().setMeta(secret).setDigest("renewed").build());
+
+    Object request =
+        world.reconcile().watchRequests().get("uid-c1").get(ClusterController.WORKLOAD);
+
+    assertThat(((WorkloadWatchRequest) request).digest()).isEqualTo("renewed");
   }
 
   @Test
