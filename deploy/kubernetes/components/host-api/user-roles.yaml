@@ -12,6 +12,7 @@ rules:
   - infrastructure.cluster.x-k8s.io
   - addons.cluster.x-k8s.io
   - ipam.cluster.x-k8s.io
+  - runtime.cluster.x-k8s.io
   - clusterctl.cluster.x-k8s.io
   # This includes clusterhistories.
   resources: ["*"]
@@ -45,7 +46,7 @@ rules:
   resources: [
     awsmanagedclusters, awsmanagedclustertemplates, awsmanagedmachinepools, awsfargateprofiles,
     awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools,
-    azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates, azuremachinepools,
+    azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates, azuremachinepools, azuremachinepoolmachines,
     devclusters, devclustertemplates, devmachines, devmachinetemplates, devmachinepools, devmachinepooltemplates,
     maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,
     vsphereclusters, vsphereclustertemplates, vspheremachines, vspheremachinetemplates, vspherevms]
