@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  * capi.fault.rounds} set the numbers of clusters and faults: 200 and 100 in the long lane.
  */
 @Tag("long")
-@Tag("turn-12")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicasTest {
   private static final int CLUSTERS =
