@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
  * The EKS cluster of the manual, through all services: it gets a worker, upgrades, moves and goes.
  */
 @Tag("long")
-@Tag("turn-5")
 @OnTheStack
 class EksTest {
   private static final String NAME = "managed";
