@@ -102,6 +102,11 @@ final class AzureNetworksFixture extends AzureFixture {
   }
 
   @Override
+  public boolean covers(String call) {
+    return call.matches("(?i).* .*(bastionHosts|Peerings|privateDnsZones|loadBalancers).*");
+  }
+
+  @Override
   public void furnish(Simulator simulator) {
     URI base = simulator.uri();
     String form =
