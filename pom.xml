@@ -26,6 +26,7 @@
     <module>libs/workload-client</module>
     <module>libs/provider-kit</module>
     <module>simulator</module>
+    <module>libs/mirror</module>
     <module>services/cluster-svc</module>
     <module>services/machine-svc</module>
     <module>services/controlplane-svc</module>
@@ -163,6 +164,7 @@
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-mirror</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -9,6 +9,7 @@
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-mirror</artifactId></dependency>
     <!-- Plans of proposed changes. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-messaging-kafka</artifactId></dependency>

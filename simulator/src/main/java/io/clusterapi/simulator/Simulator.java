@@ -16,6 +16,7 @@ import io.clusterapi.simulator.machine.Endpoints;
 import io.clusterapi.simulator.machine.Kubeadm;
 import io.clusterapi.simulator.machine.MachineRegistry;
 import io.clusterapi.simulator.machine.Machines;
+import io.clusterapi.simulator.registry.RegistryApi;
 import io.clusterapi.simulator.vsphere.VSphereCloud;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -115,6 +116,7 @@ public final class Simulator implements AutoCloseable {
         kubernetes.create(vertx, data.resolve("workload"), endpoints, machines, ledger, clock);
     machines.connect(kubeadm);
     List<CloudApi> apis = new ArrayList<>(List.of(new EngineApi(world, faults, scheduler)));
+    apis.add(new RegistryApi(world, faults));
     clouds.forEach(cloud -> apis.add(cloud.api()));
     server = listen(settings, new SimulatorServer(apis, ledger, faults, machines));
   }

@@ -39,6 +39,7 @@ class ArchitectureTest {
   private static final Set<String> WITHOUT_QUARKUS =
       Set.of(
           "schemas",
+          "libs/mirror",
           "libs/planning",
           "libs/resource-model",
           "libs/topology",

@@ -32,7 +32,8 @@ class ConfigurationPageTest {
       Pattern.compile("@ConfigMapping\\(prefix = \"([^\"]+)\"\\)");
   private static final Pattern PREFIX = Pattern.compile("String PREFIX = \"(capi\\.[a-z.]+\\.)\"");
   private static final Pattern CONSTANT =
-      Pattern.compile("static final String \\w+ = \"(capi\\.simulator\\.[a-z.-]*[a-z])\"");
+      Pattern.compile(
+          "static final String \\w+ = \"(capi\\.(?:simulator|mirror)\\.[a-z.-]*[a-z])\"");
   private static final Pattern PREFIXED =
       Pattern.compile("(?:PREFIX \\+ |properties, )\"([a-z][a-z.-]*)\"");
   private static final Pattern COMPONENT =

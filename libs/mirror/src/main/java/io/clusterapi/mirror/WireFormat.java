@@ -1,0 +1,37 @@
+package io.clusterapi.mirror;
+
+import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.Topic;
+import java.nio.ByteBuffer;
+
+/** Replaces the header of a value: a zero byte and the schema's ID, in place of its fingerprint. */
+final class WireFormat {
+  private static final int OWN_HEADER = 10;
+  private static final int REGISTRY_HEADER = 5;
+
+  private final EventCodec codec = new EventCodec();
+  private final Registry registry;
+
+  WireFormat(Registry registry) {
+    this.registry = registry;
+  }
+
+  /**
+   * The body stays as it is, so it keeps the fields that only a newer build knows.
+   *
+   * @throws EventCodec.UnreadableEvent if the value is no record of this topic
+   */
+  byte[] convert(Topic topic, byte[] value) throws Registry.Failure, InterruptedException {
+    // A broken value would stop every consumer of the copy.
+    if (!topic.records().contains(codec.decode(value).getClass())) {
+      throw new EventCodec.UnreadableEvent("a record of another topic");
+    }
+    int id = registry.register(MirrorSettings.copyOf(topic.name()), codec.findWriter(value));
+    int length = value.length - OWN_HEADER;
+    return ByteBuffer.allocate(REGISTRY_HEADER + length)
+        .put((byte) 0)
+        .putInt(id)
+        .put(value, OWN_HEADER, length)
+        .array();
+  }
+}

@@ -1,0 +1,2 @@
+/** A simulated schema registry. */
+package io.clusterapi.simulator.registry;
