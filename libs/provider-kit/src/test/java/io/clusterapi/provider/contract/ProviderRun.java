@@ -32,6 +32,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class ProviderRun {
   private static final int MOST_TICKS = 800;
+  private static final Duration STRETCH = Duration.ofMinutes(10);
 
   /** A broken provider succeeds within so many ticks or never. */
   private static final int MOST_TICKS_WHEN_BROKEN = 450;
@@ -268,6 +269,11 @@ public final class ProviderRun {
   /** Runs for this length of simulated time. */
   public void during(Duration length) {
     Instant end = time.instant().plus(length);
+    // Each stretch has the limits of one wait, since every retry and observation takes ticks.
+    while (!variant.broken() && time.instant().plus(STRETCH).isBefore(end)) {
+      Instant next = time.instant().plus(STRETCH);
+      until("the time passes", () -> !time.instant().isBefore(next));
+    }
     until("the time passes", () -> !time.instant().isBefore(end));
   }
 
