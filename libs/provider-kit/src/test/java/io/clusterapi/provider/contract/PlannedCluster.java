@@ -85,6 +85,12 @@ final class PlannedCluster implements OptionalFields.Planners {
     }
     if (machine) {
       forgetMachine(object.getMetadata().getName());
+      // A machine that begins with a providerID gets no host, so that field comes second.
+      ObjectNode fresh = Mapper.toTree(object);
+      if (fresh.get("spec") instanceof ObjectNode spec && spec.remove("providerID") != null) {
+        put(Mapper.fromTree(fresh, type));
+        snapshot.settle();
+      }
     }
     put(object);
     snapshot.settle();
