@@ -1,0 +1,84 @@
+package io.clusterapi.clusterctl.move;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.admission.Admission;
+import io.clusterapi.model.conversion.Conversion;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.topology.proposal.PlannedCluster;
+import io.clusterapi.topology.proposal.Proposal;
+import io.clusterapi.topology.proposal.StoredObjects;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class TopologyRestTest {
+  private final MovingObjects objects = new MovingObjects(List.of());
+
+  /** A class and its cluster's objects, whose names do not follow from the Cluster's UID. */
+  @BeforeEach
+  void applyTheClass() throws IOException {
+    List<ObjectNode> manifests =
+        Manifests.read(Files.readString(Path.of("../examples/aws-topology.yaml")), Limits.DEFAULT)
+            .stream()
+            .map(ManifestObject::tree)
+            .toList();
+    for (ObjectNode manifest : manifests) {
+      ObjectNode stored = Conversion.toStorage(manifest);
+      stored.withObject("/metadata").put("namespace", "default");
+      objects.add(
+          Admission.admit(
+                  Imported.typeOf(stored).orElseThrow(),
+                  stored,
+                  Optional.empty(),
+                  FieldValidation.STRICT)
+              .object());
+    }
+    Proposal proposal = new Proposal(StoredObjects.NONE, manifests, "default");
+    PlannedCluster planned = proposal.plan(proposal.affected().get(0));
+    planned.after(StoredObjects.NONE).forEach(objects::add);
+    ObjectNode cluster = Mapper.toTree(planned.cluster());
+    cluster.withObject("/metadata").put("uid", "the-uid-in-upstream");
+    objects.add(cluster);
+  }
+
+  @Test
+  void aClusterThatIsAsItsClassSaysMayMove() {
+    objects
+        .ofKind("KubeadmControlPlane")
+        .get(0)
+        .withObject("/spec/kubeadmConfigSpec")
+        .put("format", "cloud-config");
+
+    TopologyRest.check(objects);
+
+    assertThat(objects.problems()).isEmpty();
+  }
+
+  @Test
+  void aControlPlaneThatOurRenderingWouldChangeIsRefused() {
+    objects
+        .ofKind("KubeadmControlPlane")
+        .get(0)
+        .withObject("/spec/kubeadmConfigSpec")
+        .putArray("postKubeadmCommands")
+        .add("true");
+
+    TopologyRest.check(objects);
+
+    assertThat(objects.problems())
+        .singleElement()
+        .asString()
+        .contains("spec.kubeadmConfigSpec.postKubeadmCommands", "its Machines are replaced");
+  }
+}
