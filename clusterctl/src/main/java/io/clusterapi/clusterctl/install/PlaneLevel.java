@@ -40,7 +40,10 @@ public record PlaneLevel(ApiClient api) {
             "This management plane has no feature level.",
             "Its version is older than feature levels. See clusterctl upgrade plan.");
       }
-      throw refusal;
+      // The usual advice for these codes is about manifests; the message has its own.
+      throw refusal.code() == 400 || refusal.code() == 409
+          ? Text.failure(refusal.getMessage(), "")
+          : refusal;
     }
   }
 }
