@@ -34,4 +34,15 @@
       <executions><execution><id>test-slice</id><goals><goal>test-jar</goal></goals>
         <configuration><includes><include>io/clusterapi/loop/runtime/TestCluster*</include><include>io/clusterapi/loop/runtime/ForwardingSnapshot*</include><include>io/clusterapi/loop/testing/*</include><include>archunit.properties</include></includes></configuration></execution></executions></plugin>
   </plugins></build>
+  <profiles>
+    <!-- The extension starts with every service that has it, also when it is switched off. -->
+    <profile><id>tracing</id>
+      <activation><property><name>env.CAPI_TRACING</name><value>true</value></property></activation>
+      <dependencies><dependency><groupId>io.quarkus</groupId><artifactId>quarkus-opentelemetry</artifactId></dependency></dependencies>
+      <build><resources>
+        <resource><directory>src/main/resources</directory></resource>
+        <resource><directory>src/main/tracing</directory></resource>
+      </resources></build>
+    </profile>
+  </profiles>
 </project>

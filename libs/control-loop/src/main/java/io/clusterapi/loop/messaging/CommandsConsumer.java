@@ -3,6 +3,7 @@ package io.clusterapi.loop.messaging;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.schemas.EventCodec;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -98,6 +99,7 @@ public class CommandsConsumer {
       throw new EventCodec.UnreadableEvent(
           command.getSchema().getName() + " is not a command of this service");
     }
+    Traces.get().receive(record);
     return hand(handler, command, record);
   }
 

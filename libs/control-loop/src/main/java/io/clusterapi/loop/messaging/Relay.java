@@ -4,6 +4,7 @@ import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.schemas.EventCodec;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -195,6 +196,16 @@ public class Relay {
     headers.add(header(REVISION_HEADER, Long.toString(record.revision())));
     record.infrastructure().ifPresent(kind -> headers.add(header(INFRASTRUCTURE_HEADER, kind)));
     record.deletedUid().ifPresent(uid -> headers.add(header(DELETED_UID_HEADER, uid)));
+    return Traces.get()
+        .send(
+            record.topic(),
+            record.key(),
+            record.revision(),
+            headers,
+            Uni.createFrom().deferred(() -> send(record, headers)));
+  }
+
+  private Uni<Void> send(Outgoing record, RecordHeaders headers) {
     return emitter.sendMessage(
         Message.of(record.value())
             .addMetadata(

@@ -7,6 +7,7 @@ import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.persistence.Refusals;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
@@ -66,6 +67,9 @@ public class StatesConsumer {
         ReceivedState received = read(record);
         if (definition.usesKind(received.topic(), received.key().kind())) {
           read.add(new Read(record, received));
+          if (received.relevant()) {
+            Traces.get().receive(record);
+          }
         }
       } catch (RuntimeException e) {
         unreadable.add(deadLetters.send(record, e.getMessage()));

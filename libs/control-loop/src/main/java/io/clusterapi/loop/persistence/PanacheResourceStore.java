@@ -2,7 +2,9 @@ package io.clusterapi.loop.persistence;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.database.Sessions;
+import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.model.Kind;
 import io.clusterapi.planning.Note;
 import io.smallrye.mutiny.Multi;
@@ -251,8 +253,14 @@ public class PanacheResourceStore implements ResourceStore {
   }
 
   private Uni<StoredResource> commit(Transition.ResourceWrite write) {
-    return fence
-        .admit(write.namespace(), commits.commitRequest(Transition.of(write)))
+    ClusterKey cluster =
+        new ClusterKey(write.namespace(), ObjectShape.cluster(write.kind(), write.object()));
+    return Traces.get()
+        .commit(
+            cluster,
+            write.kind().kind(),
+            write.name(),
+            fence.admit(write.namespace(), commits.commitRequest(Transition.of(write))))
         .map(entries -> entries.get(0).resource());
   }
 

@@ -11,6 +11,7 @@ import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.OperationState.Phase;
 import io.clusterapi.loop.plan.OperationState.Problem;
+import io.clusterapi.loop.trace.Traces;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.All;
@@ -196,7 +197,9 @@ class OperationRunner {
       run = Uni.createFrom().failure(e);
     }
     CompletableFuture<Void> reported = tried.reported;
-    run.onItemOrFailure()
+    Traces.get()
+        .operation(tried.clusterKey, tried.intent.type(), tried.attempt, run)
+        .onItemOrFailure()
         .invoke(
             (result, failure) -> {
               if (failure == null) {

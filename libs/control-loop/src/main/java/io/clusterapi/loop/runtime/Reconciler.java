@@ -13,6 +13,7 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.schemas.Topics;
 import io.micrometer.core.instrument.Counter;
@@ -158,7 +159,7 @@ class Reconciler {
     // Each subscription starts from nothing. Otherwise a database that is down for an hour would
     // leave 12,000 nested tries to unwind.
     return Uni.createFrom()
-        .deferred(() -> attempt(attempts, queue))
+        .deferred(() -> Traces.get().reconcile(key, attempt(attempts, queue)))
         .onFailure()
         .retry()
         .when(

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.driver;
 
+import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.limit.CallClass;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -149,7 +150,7 @@ public final class LimitedCalls {
       Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
     return limiter
         .acquire(account, callClass)
-        .flatMap(permitted -> call.get())
+        .flatMap(permitted -> Traces.get().call(action, call.get()))
         .onFailure()
         .transform(
             failure -> {

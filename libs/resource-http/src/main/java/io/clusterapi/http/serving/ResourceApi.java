@@ -16,6 +16,7 @@ import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.http.protocol.WatchConnection;
 import io.clusterapi.loop.persistence.EventLog;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.model.Kind;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
@@ -28,6 +29,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -41,6 +43,9 @@ public final class ResourceApi {
 
   /** Answers {@code {"namespaces": [...]}}: those this service holds objects in. */
   public static final String NAMESPACES_PATH = "/internal/v1/namespaces";
+
+  private static final Set<String> SERVICE_USERS =
+      Set.of("system:capi:topology", "system:capi:service", "system:capi:host");
 
   private final Vertx vertx;
   private final ResourceStore store;
@@ -202,8 +207,12 @@ public final class ResourceApi {
   }
 
   private void run(HttpServerRequest request, Call call, Context context, byte[] body) {
-    Uni.createFrom()
-        .deferred(() -> verb(request.method().name(), call, body))
+    String method = request.method().name();
+    Uni<Answer> work = Uni.createFrom().deferred(() -> verb(method, call, body));
+    // The writes of other services are effects of a change, and begin no trace.
+    boolean change =
+        !method.equals("GET") && !call.dryRun() && !SERVICE_USERS.contains(call.user());
+    (change ? Traces.get().request(method, call.kind().plural(), request::getHeader, work) : work)
         .subscribe()
         .with(
             answer -> context.runOnContext(v -> write(request, call, answer)),
