@@ -127,7 +127,7 @@ record Workloads(Host host) {
             .filter(id -> host.patch(id, none).isPresent())
             .toList();
     awaitRollout(services);
-    awaitEnd(pod -> true);
+    awaitEnd(pod -> !Readiness.ended(pod));
   }
 
   /** A Deployment does not count Pods that are shutting down. */
@@ -136,7 +136,7 @@ record Workloads(Host host) {
         List.of(TRIAL_POD),
         () ->
             host.pods(SERVICES).stream()
-                .filter(pod -> leaving.test(pod) && !Readiness.ended(pod))
+                .filter(leaving)
                 .map(pod -> ObjectId.of(pod) + " still runs")
                 .toList());
   }
