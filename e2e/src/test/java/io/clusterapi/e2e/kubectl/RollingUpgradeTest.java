@@ -34,7 +34,6 @@ import org.junit.jupiter.api.Timeout;
  * {@code kubectl apply -k} does. The Pods' logs stay in {@code target/rolling-*}.
  */
 @Tag("long")
-@Tag("turn-4")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class RollingUpgradeTest {
 
