@@ -5,7 +5,6 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.trace.Causes.Cause;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.RecordKey;
-import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
@@ -52,8 +51,8 @@ final class ExportedTraces extends Traces {
   private final Clock clock;
   private final Causes<SpanContext> causes;
 
-  ExportedTraces(OpenTelemetry telemetry, Clock clock) {
-    this.tracer = telemetry.getTracer("io.clusterapi");
+  ExportedTraces(Tracer tracer, Clock clock) {
+    this.tracer = tracer;
     this.clock = clock;
     this.causes = new Causes<>(clock);
   }

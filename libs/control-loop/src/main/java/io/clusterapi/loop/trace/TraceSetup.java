@@ -30,6 +30,6 @@ class TraceSetup {
       throw new ConfigurationException(
           "capi.tracing.endpoint is set, but this build has no tracing. Remove the setting, or build with: CAPI_TRACING=true ./capi build");
     }
-    Traces.set(new ExportedTraces(telemetry, Clock.systemUTC()));
+    Traces.set(new ExportedTraces(telemetry.getTracer("io.clusterapi"), Clock.systemUTC()));
   }
 }
