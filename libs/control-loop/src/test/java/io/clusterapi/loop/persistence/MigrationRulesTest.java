@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class MigrationRulesTest {
 
   /** The last migration of the first build with feature levels. No build rolls to that one. */
-  private static final int FIRST_ROLLING_BUILD = 10;
+  private static final int FIRST_ROLLING_BUILD = 9;
 
   private static final Pattern OLDEST =
       Pattern.compile("update compatibility set oldest_build = (\\d+);");
