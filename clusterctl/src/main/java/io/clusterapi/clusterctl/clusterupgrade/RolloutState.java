@@ -21,7 +21,7 @@ final class RolloutState {
     }
     for (ObjectNode machine : group.ready()) {
 
-      if (declares(machine, version) && !runs(group, machine, version)) {
+      if (declares(group, machine, version) && !runs(group, machine, version)) {
         return Optional.of(
             "Machine %s runs kubelet %s: check its image"
                 .formatted(MachineGroup.nameOf(machine), kubelet(machine)));
@@ -33,9 +33,11 @@ final class RolloutState {
     return Optional.of(
         "%d of %d new Machines ready, %d old left"
             .formatted(
-                group.ready().stream().filter(machine -> declares(machine, version)).count(),
+                group.ready().stream().filter(machine -> declares(group, machine, version)).count(),
                 group.replicas(),
-                group.machines().stream().filter(machine -> !declares(machine, version)).count()));
+                group.machines().stream()
+                    .filter(machine -> !declares(group, machine, version))
+                    .count()));
   }
 
   static boolean hasOtherVersion(MachineGroup group, String version) {
@@ -45,19 +47,18 @@ final class RolloutState {
     }
     return !group.declares(version)
         || group.machines().stream()
-            .anyMatch(machine -> !declares(machine, version) || !runs(group, machine, version));
+            .anyMatch(
+                machine -> !declares(group, machine, version) || !runs(group, machine, version));
   }
 
   private static String reported(MachineGroup controlPlane) {
     return controlPlane.object().at("/status/version").asText("no version yet");
   }
 
-  private static boolean declares(JsonNode machine, String version) {
+  private static boolean declares(MachineGroup group, JsonNode machine, String version) {
     // The Machines of a pool without a version declare none.
-    return machine
-        .at("/spec/version")
-        .asText(kubelet(machine).isEmpty() ? "" : MachineGroup.firstRelease(kubelet(machine)))
-        .equals(version);
+    return group.isSame(
+        machine.at("/spec/version").asText(MachineGroup.firstRelease(kubelet(machine))), version);
   }
 
   /** Vendors add suffixes to the kubelet's version. A Machine without a Node has none yet. */

@@ -138,7 +138,23 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
 
   /** Whether it declares the version. */
   public boolean declares(String version) {
-    return version().equals(isManagedControlPlane() ? firstRelease(version) : version);
+    return isSame(version(), version);
+  }
+
+  /**
+   * Whether two versions mean the same to it. The cloud chooses the patch release of some groups.
+   */
+  public boolean isSame(String one, String other) {
+    JsonNode machine = object.at("/spec/template/spec");
+    boolean byMinor =
+        isManagedControlPlane()
+            || (isPool()
+                && (!machine.has("version")
+                    || machine
+                        .at("/infrastructureRef/kind")
+                        .asText()
+                        .endsWith("ManagedMachinePool")));
+    return byMinor ? firstRelease(one).equals(firstRelease(other)) : one.equals(other);
   }
 
   /** {@code v1.34.0} for {@code 1.34} and for {@code v1.34.6-eks}; empty for other texts. */

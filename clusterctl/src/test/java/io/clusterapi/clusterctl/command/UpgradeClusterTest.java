@@ -177,6 +177,20 @@ class UpgradeClusterTest extends CommandTest {
   }
 
   @Test
+  void aNodeGroupHasEveryPatchReleaseOfItsMinorVersion() {
+    givenEks();
+    serve("infrastructure.cluster.x-k8s.io/v1beta2", "AWSManagedMachinePool");
+    server.put(objects.get("group").put("kind", "AWSManagedMachinePool").without("spec"));
+    set("mp", MACHINE, "version: v1.33.4");
+    set("mp", MACHINE + "/infrastructureRef", "kind: AWSManagedMachinePool");
+    set("mp-1", "/spec/infrastructureRef", "kind: AWSManagedMachinePool");
+
+    upgrade("--to v1.34.2 --dry-run");
+
+    assertThat(out.toString()).contains("v1.34.2").doesNotContain("v1.33");
+  }
+
+  @Test
   void aManagedClusterIsDescribedWithItsPoolsAndProfiles() {
     givenEks();
 
