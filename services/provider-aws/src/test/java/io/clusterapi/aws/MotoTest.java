@@ -69,11 +69,6 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     }
 
     @Override
-    public Duration patience() {
-      return Duration.ofMinutes(2);
-    }
-
-    @Override
     BootstrapData bootstrapData(Surroundings around) {
       return (namespace, secret) ->
           Uni.createFrom()
