@@ -121,7 +121,8 @@ public final class EmbeddedKafka extends EmbeddedServer {
     List<String> command = new ArrayList<>();
     command.add(JavaCommand.program());
     command.addAll(JavaCommand.LOCALE);
-    command.add("-Xmx" + settings.heapMegabytes() + "m");
+    command.addAll(JavaCommand.heap(settings.heapMegabytes()));
+    command.addAll(JavaCommand.RETURN_MEMORY);
     command.addAll(
         List.of(
             "-XX:+UseSerialGC",

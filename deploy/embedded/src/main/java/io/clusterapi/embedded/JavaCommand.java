@@ -13,7 +13,31 @@ public final class JavaCommand {
   public static final List<String> LOCALE =
       List.of("-Duser.language=en", "-Duser.country=US", "-Dfile.encoding=UTF-8");
 
+  /**
+   * Makes a JVM return memory that it does not use. Early updates of Java 17 and 21 cannot trim the
+   * native heap, and ignore that option.
+   */
+  public static final List<String> RETURN_MEMORY =
+      List.of(
+          "-XX:MinHeapFreeRatio=30",
+          "-XX:MaxHeapFreeRatio=50",
+          "-XX:-ShrinkHeapInSteps",
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:TrimNativeHeapInterval=20000");
+
+  private static final int FIRST_HEAP_MEGABYTES = 48;
+
   private JavaCommand() {}
+
+  /**
+   * Options for a heap that begins small. By default it begins with a 64th of the machine's memory,
+   * and the JVM soon touches a third of that.
+   */
+  public static List<String> heap(int megabytes) {
+    return List.of(
+        "-Xms" + Math.min(FIRST_HEAP_MEGABYTES, megabytes) + "m", "-Xmx" + megabytes + "m");
+  }
 
   /** The program {@code java}. */
   public static String program() {

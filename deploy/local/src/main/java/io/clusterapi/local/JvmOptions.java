@@ -14,6 +14,7 @@ public final class JvmOptions {
   private static List<String> service() {
     List<String> options = new ArrayList<>(JavaCommand.LOCALE);
     options.add("-XX:+UseSerialGC");
+    options.addAll(JavaCommand.RETURN_MEMORY);
     options.add("-Djava.awt.headless=true");
     // After an OutOfMemoryError any thread may be dead, while the probes still answer.
     options.add("-XX:+ExitOnOutOfMemoryError");

@@ -133,7 +133,7 @@ record Program(Component component, Path jar, Path cache) {
     List<String> command = new ArrayList<>();
     command.add(JavaCommand.program());
     command.addAll(JvmOptions.SERVICE);
-    command.add("-Xmx" + options.heapMegabytes() + "m");
+    command.addAll(JavaCommand.heap(options.heapMegabytes()));
     command.addAll(options.training() ? training(options.draft()) : archive().use());
     command.addAll(properties);
     command.add("-jar");

@@ -81,6 +81,7 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
     List<String> command = new ArrayList<>(JvmOptions.SERVICE);
     // The rest is for classes, buffers and threads.
     command.add("-XX:MaxRAMPercentage=50");
+    command.add("-XX:InitialRAMPercentage=6");
     Path jar = ProgramFiles.jar(programs, Component.named(name).orElseThrow());
     write(name, jar, jar.getParent(), command, archive, target);
   }
