@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -151,7 +152,9 @@ class RealPoolTest {
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> nodesOfShop(cluster).equals(old));
 
-    RealCluster.apply(cluster.workload(), SHOP.replace("minAvailable: 2", "minAvailable: 1"));
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("spec").put("minAvailable", 1);
+    cluster.workload().patch("policy/v1", "PodDisruptionBudget", NAMESPACE, "keep-shop", patch);
     cluster.until(
         "both nodes are replaced",
         () ->
