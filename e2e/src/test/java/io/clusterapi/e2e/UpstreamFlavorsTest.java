@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
@@ -55,7 +56,7 @@ class UpstreamFlavorsTest {
       apiVersion: ipam.cluster.x-k8s.io/v1alpha2
       kind: InClusterIPPool
       metadata: {name: pool, namespace: %s}
-      spec: {addresses: [10.9.0.10-10.9.0.11], prefix: 24, gateway: 10.9.0.1}
+      spec: {addresses: [10.9.0.10-10.9.0.12], prefix: 24, gateway: 10.9.0.1}
       """;
 
   /** The flavor eks-clusterclass is a class, and leaves it to the user to write a Cluster of it. */
@@ -95,6 +96,7 @@ class UpstreamFlavorsTest {
 
   private void tryOut(Path file) throws Exception {
     TestCluster cluster = new TestCluster(stack, name(file), name(file));
+    List<String> before = stack.ledger().live().stream().map(CloudLedger.Entry::id).toList();
     List<ObjectNode> stored = new ArrayList<>();
     List<String> refusals = new ArrayList<>();
     List<ObjectNode> objects = generate(file, cluster);
@@ -125,7 +127,7 @@ class UpstreamFlavorsTest {
     } finally {
       cluster.deleteAndAwaitGone(new Bundle(stored));
     }
-    assertThat(stack.ledger().live(cluster.name())).isEmpty();
+    assertThat(stack.ledger().live()).filteredOn(entry -> !before.contains(entry.id())).isEmpty();
   }
 
   private static Outcome expectedOutcome(String flavor) throws IOException {

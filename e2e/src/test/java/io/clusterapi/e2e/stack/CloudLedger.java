@@ -71,6 +71,14 @@ public final class CloudLedger {
     return read(cluster, false);
   }
 
+  /**
+   * What all clouds have now. Resources of vSphere and MAAS name no cluster, so only this sees
+   * them.
+   */
+  public List<Entry> live() {
+    return LedgerReader.read(port, true).stream().map(Entry::of).toList();
+  }
+
   /** What a cluster has now. */
   public List<Entry> live(String cluster) {
     return read(cluster, true);
