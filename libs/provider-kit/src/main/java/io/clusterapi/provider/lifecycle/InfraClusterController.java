@@ -66,17 +66,12 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   /** Why the provider cannot do what is declared; empty if it can. Checked before any call. */
   protected abstract Optional<Refusal> refusal(C object, Parts parts, ClusterSnapshot snapshot);
 
-  protected abstract DesiredParts desired(C object, ClusterDesired cluster, Parts parts);
-
   /**
-   * As {@link #desired(HasMetadata, ClusterDesired, Parts)}, for a cloud where a part of the
-   * cluster depends on its machines, such as a name that points to them. Such a provider extends
-   * {@link #isAffectedBy} too.
+   * Returns the parts of the cluster. A part may depend on the machines, as a name that points to
+   * them does. Such a provider also extends {@link #isAffectedBy}.
    */
-  protected DesiredParts desired(
-      C object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
-    return desired(object, cluster, parts);
-  }
+  protected abstract DesiredParts desired(
+      C object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot);
 
   /**
    * How to fill the capacity of templates; such a provider has a driver for {@link Capacity#KIND}.

@@ -69,7 +69,8 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   }
 
   @Override
-  protected DesiredParts desired(AWSCluster object, ClusterDesired cluster, Parts parts) {
+  protected DesiredParts desired(
+      AWSCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     return new ClusterParts(object, cluster.getMeta().getName(), port(cluster), parts)
         .withPods(cluster.getPodCidrs())
         .desired();

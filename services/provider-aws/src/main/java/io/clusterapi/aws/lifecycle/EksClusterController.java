@@ -63,7 +63,8 @@ public final class EksClusterController extends InfraClusterController<AWSManage
   }
 
   @Override
-  protected DesiredParts desired(AWSManagedCluster object, ClusterDesired cluster, Parts parts) {
+  protected DesiredParts desired(
+      AWSManagedCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     return DesiredParts.all(List.of());
   }
 

@@ -77,12 +77,6 @@ public final class EksControlPlaneController
 
   @Override
   protected DesiredParts desired(
-      AWSManagedControlPlane plane, ClusterDesired cluster, Parts parts) {
-    throw new UnsupportedOperationException("the parts depend on the cluster's machines");
-  }
-
-  @Override
-  protected DesiredParts desired(
       AWSManagedControlPlane plane, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     Set<String> profiles =
         Stream.concat(

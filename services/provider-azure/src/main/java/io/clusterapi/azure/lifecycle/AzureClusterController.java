@@ -122,11 +122,6 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
   }
 
   @Override
-  protected DesiredParts desired(AzureCluster object, ClusterDesired cluster, Parts parts) {
-    return desired(object, cluster, parts, Map.of());
-  }
-
-  @Override
   protected DesiredParts desired(
       AzureCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     return desired(object, cluster, parts, configs(object, parts, snapshot));

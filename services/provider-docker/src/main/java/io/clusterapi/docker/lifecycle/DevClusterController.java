@@ -71,11 +71,6 @@ public final class DevClusterController extends InfraClusterController<DevCluste
   }
 
   @Override
-  protected DesiredParts desired(DevCluster object, ClusterDesired cluster, Parts parts) {
-    return ClusterParts.desired(object, cluster.getApiServerPort(), List.of());
-  }
-
-  @Override
   protected DesiredParts desired(
       DevCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     return ClusterParts.desired(object, cluster.getApiServerPort(), servers(snapshot));

@@ -63,11 +63,6 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
   }
 
   @Override
-  protected DesiredParts desired(MaasCluster object, ClusterDesired cluster, Parts parts) {
-    return new ClusterParts(object, cluster.getMeta().getName(), List.of(), parts).desired();
-  }
-
-  @Override
   protected DesiredParts desired(
       MaasCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     return new ClusterParts(

@@ -56,11 +56,6 @@ public final class VSphereClusterController extends InfraClusterController<VSphe
   }
 
   @Override
-  protected DesiredParts desired(VSphereCluster object, ClusterDesired cluster, Parts parts) {
-    return DesiredParts.all(List.of(vcenter()));
-  }
-
-  @Override
   protected DesiredParts desired(
       VSphereCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     List<PartSpec> all = new ArrayList<>();
