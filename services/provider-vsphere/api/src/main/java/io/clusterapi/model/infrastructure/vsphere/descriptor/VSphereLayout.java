@@ -84,6 +84,7 @@ final class VSphereLayout implements UpstreamLayout {
         vm.putObject("metadata")
             .put("name", nameVm(host, machine))
             .put("namespace", namespace(host))
+            .put("creationTimestamp", host.at("/metadata/creationTimestamp").asText())
             .put(
                 "uid",
                 UUID.nameUUIDFromBytes((VM + uid(host)).getBytes(StandardCharsets.UTF_8))
