@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The definition of a kind in the API.
@@ -55,6 +56,26 @@ public record Kind(
 
   public boolean serves(String version) {
     return servedVersions.contains(version);
+  }
+
+  /** This kind with only the served versions that pass the test, for discovery. */
+  public Kind withVersions(Predicate<String> test) {
+    return new Kind(
+        group,
+        kind,
+        plural,
+        singular,
+        shortNames,
+        categories,
+        namespaced,
+        storageVersion,
+        servedVersions.stream().filter(test).toList(),
+        owner,
+        type,
+        statusSubresource,
+        scale,
+        columns,
+        specRequired);
   }
 
   /** {@code plural.group}, the name of the CRD; just the plural for core kinds. */

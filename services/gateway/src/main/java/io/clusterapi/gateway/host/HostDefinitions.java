@@ -8,6 +8,7 @@ import io.clusterapi.gateway.http.Answer;
 import io.clusterapi.gateway.http.CollectionListener;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
+import io.clusterapi.model.LeftVersions;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +65,13 @@ final class HostDefinitions implements CollectionListener {
       throw ApiFailure.unavailable(
           2, "the gateway has just started and does not know the host cluster yet");
     }
+    if (LeftVersions.ofProcess().contains(path.apiVersion())) {
+      throw ApiFailure.of(
+          503,
+          "ServiceUnavailable",
+          "%s leaves %s to the host cluster: ask the host, and delete its APIService %s.%s if that still names the gateway"
+              .formatted(LeftVersions.KEY, path.apiVersion(), path.version(), path.group()));
+    }
     List<String> warnings = List.of();
     for (Map.Entry<String, Set<String>> definition : hidden.entrySet()) {
       for (String version : definition.getValue()) {
@@ -81,8 +89,8 @@ final class HostDefinitions implements CollectionListener {
 
   private static String describe(String definition, String version) {
     return ("CustomResourceDefinition %s serves %s, and the gateway's APIService for that version hides its objects:"
-            + " delete the definition, or run the gateway in another cluster or without the component host-api")
-        .formatted(definition, version);
+            + " delete the definition, leave the version to the host (%s), or run the gateway in another cluster")
+        .formatted(definition, version, LeftVersions.KEY);
   }
 
   @Override
@@ -120,6 +128,7 @@ final class HostDefinitions implements CollectionListener {
           "cannot read the versions of %s, so all count as hidden: %s", name, answer.message());
       served.forEach(version -> conflicts.add(group(name) + "/" + version));
     }
+    conflicts.removeIf(LeftVersions.ofProcess()::contains);
     if (conflicts.isEmpty()) {
       hidden.remove(name);
     } else if (!conflicts.equals(hidden.put(name, conflicts))) {

@@ -1,8 +1,12 @@
 package io.clusterapi.gateway.host;
 
+import io.clusterapi.gateway.http.Owners;
 import io.clusterapi.gateway.installation.InstallationKinds;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -31,6 +35,23 @@ public final class HostGroups {
     VERSIONS
         .computeIfAbsent(kind.group(), any -> new LinkedHashSet<>())
         .addAll(kind.servedVersions());
+  }
+
+  /**
+   * @throws IllegalStateException if the installation has a provider that the setting displaces
+   */
+  static void refuseDisplaced(LeftVersions left, Owners owners) {
+    for (ProviderDescriptor provider : ProviderCatalog.all()) {
+      if (left.displaces(provider) && owners.present().contains(provider.owner())) {
+        throw new IllegalStateException(
+            "%s leaves the kinds of %s to the host (%s), but %s is set: remove one of the two settings"
+                .formatted(
+                    LeftVersions.KEY,
+                    provider.owner().service(),
+                    left,
+                    Owners.key(provider.owner())));
+      }
+    }
   }
 
   /** The versions of each group, the preferred version first. */

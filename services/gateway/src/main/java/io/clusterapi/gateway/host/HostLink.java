@@ -5,6 +5,7 @@ import io.clusterapi.gateway.http.Host;
 import io.clusterapi.gateway.http.OwnerConnections;
 import io.clusterapi.gateway.namespace.NamespaceSource;
 import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.model.LeftVersions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
@@ -22,6 +23,11 @@ public class HostLink {
    * @param client a proxy; Quarkus creates the client at its first use, so never without a host
    */
   HostLink(Vertx vertx, KubernetesClient client, OwnerConnections connections, Config config) {
+    config
+        .getOptionalValue(LeftVersions.KEY, String.class)
+        .map(LeftVersions::parse)
+        .ifPresent(LeftVersions::install);
+    HostGroups.refuseDisplaced(LeftVersions.ofProcess(), connections.owners());
     this.cluster =
         HostSettings.read(config, System.getenv())
             .map(

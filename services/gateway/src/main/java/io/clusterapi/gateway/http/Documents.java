@@ -9,8 +9,10 @@ import io.clusterapi.http.protocol.Discovery;
 import io.clusterapi.http.protocol.Discovery.Aggregated;
 import io.clusterapi.http.protocol.OpenApi;
 import io.clusterapi.http.protocol.OpenApiV2;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -66,17 +68,31 @@ final class Documents {
    * because they cannot be deleted.
    */
   static Documents aggregated(Vertx vertx, Owners owners, Set<String> groups) {
-    List<Kind> kinds = served(owners).filter(kind -> groups.contains(kind.group())).toList();
+    LeftVersions left = LeftVersions.ofProcess();
+    List<Kind> kinds = passedOn(served(owners), groups, left);
     Discovery discovery = new Discovery(kinds);
     Set<String> served = Set.copyOf(discovery.groupVersions());
-    for (Kind kind : Kinds.all()) {
+    // The name of a displaced kind would compete with the foreign kind in the host's discovery.
+    Stream<Kind> own =
+        Kinds.all().stream()
+            .filter(kind -> !(left.displaces(kind) && kind.group().equals(Groups.INFRASTRUCTURE)));
+    for (Kind kind : passedOn(own, groups, left)) {
       for (String version : kind.servedVersions()) {
-        if (groups.contains(kind.group()) && !served.contains("apis/" + kind.apiVersion(version))) {
+        if (!served.contains("apis/" + kind.apiVersion(version))) {
           discovery.addReadable(kind, version);
         }
       }
     }
     return new Documents(vertx, kinds, discovery);
+  }
+
+  /** The kinds of the groups, each with only the versions that the host passes on. */
+  private static List<Kind> passedOn(Stream<Kind> kinds, Set<String> groups, LeftVersions left) {
+    return kinds
+        .filter(kind -> groups.contains(kind.group()))
+        .map(kind -> kind.withVersions(version -> !left.contains(kind.apiVersion(version))))
+        .filter(kind -> !kind.servedVersions().isEmpty())
+        .toList();
   }
 
   private static Stream<Kind> served(Owners owners) {

@@ -7,6 +7,7 @@ import io.clusterapi.http.protocol.GarbageCollector;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.LeftVersions;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +64,8 @@ final class OwnershipGuard implements UserReview, WriteReview {
     Optional<Kind> served =
         Kinds.findByApiVersion(
                 reference.path("apiVersion").asText(), reference.path("kind").asText())
-            .filter(kind -> !kind.group().equals(Groups.CORE));
+            .filter(kind -> !kind.group().equals(Groups.CORE))
+            .filter(kind -> !LeftVersions.ofProcess().displaces(kind));
     if (served.isEmpty()) {
       return Future.succeededFuture();
     }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.host.HostGroups;
+import io.clusterapi.http.protocol.Discovery;
+import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedSecrets;
 import java.io.IOException;
@@ -13,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -250,6 +254,30 @@ class HostApiTest {
         .isEqualTo(304);
     assertThat(as("alice", "GET", "/apis").code()).isEqualTo(200);
     assertThat(as("mallory", "GET", "/apis").message()).contains("cannot get path \"/apis\"");
+  }
+
+  @Test
+  void aVersionThatIsLeftToTheHostIsNeitherDescribedNorAnswered() {
+    String left = "infrastructure.cluster.x-k8s.io/v1beta2";
+    LeftVersions.parse(left).install();
+    try {
+      Discovery discovery =
+          Documents.aggregated(null, new Owners(Map.of()), HostGroups.NAMES).discovery();
+      GatewayClient.Reply asked =
+          as("a", "GET", "/apis/" + left + "/devclusters", "X-Remote-Group", "system:masters");
+
+      assertThat(discovery.groupVersions())
+          .doesNotContain("apis/" + left)
+          .as("every other APIService needs kinds")
+          .hasSize(HostGroups.versions().values().stream().mapToInt(Set::size).sum() - 1);
+      assertThat(discovery.resources("infrastructure.cluster.x-k8s.io", "v1beta1").toString())
+          .contains("AzureCluster")
+          .doesNotContain("AWSCluster");
+      assertThat(asked.code()).as("404 would delete dependants").isEqualTo(503);
+      assertThat(asked.message()).contains("APIService v1beta2.infrastructure.cluster.x-k8s.io");
+    } finally {
+      LeftVersions.NONE.install();
+    }
   }
 
   @Test
