@@ -7,17 +7,32 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
+import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.NetworkInterface;
+import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.provider.contract.InheritanceContract;
 import io.clusterapi.provider.contract.ProviderRun;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Resources with upstream's names and its tag alone, and disks that outlive their machine. */
 class AzureInheritanceTest extends InheritanceContract<AzureFixture> {
   private static final String OWNED = "sigs.k8s.io_cluster-api-provider-azure_cluster_demo";
 
-  private String subnet;
-  private String balancer;
-  private JsonNode declaredBalancer;
+  private static final String BALANCER = "demo-public-lb";
+  private static final String SET = "demo_control-plane-as";
+  private static final String NET = id(ArmType.GROUP, "") + "/providers/Microsoft.Network";
+
+  private String location = "westeurope";
+  private int interfaces = 1;
   private boolean usersGroup;
 
   AzureInheritanceTest() {
@@ -40,83 +55,127 @@ class AzureInheritanceTest extends InheritanceContract<AzureFixture> {
         .isFalse();
   }
 
+  @Test
+  void sshStaysClosedWhereTheUserHasLimitedIt() {
+    takeOver();
+
+    JsonNode group =
+        get(ArmType.SECURITY_GROUP, id(ArmType.SECURITY_GROUP, "demo-controlplane-nsg"));
+    assertThat(group.at("/properties/securityRules").findValuesAsText("name"))
+        .containsExactlyInAnyOrder("office", "allow_apiserver");
+  }
+
+  @Test
+  void severalInterfacesAreNumberedFromZero() {
+    interfaces = 2;
+
+    takeOver().delete();
+  }
+
+  @Test
+  void anAvailabilitySetKeepsItsFaultDomains() {
+    location = "westus";
+
+    ProviderRun run = takeOver();
+
+    JsonNode set = get(ArmType.AVAILABILITY_SET, id(ArmType.AVAILABILITY_SET, SET));
+    assertThat(set.at("/properties/platformFaultDomainCount").asInt()).isEqualTo(3);
+    run.delete();
+  }
+
+  private ProviderRun takeOver() {
+    ProviderRun run = arrive();
+    assertThat(surveyAll(run)).isEmpty();
+    run.until("both machines run", () -> run.provisioned("cp-0") && run.provisioned("w-0"));
+    run.during(Duration.ofSeconds(30));
+    assertThat(run.complaints()).isEmpty();
+    return run;
+  }
+
   @Override
   protected void layOutCluster(ProviderRun run, ObjectNode cluster) {
-    JsonNode network = cluster.at("/spec/networkSpec");
-    declaredBalancer = network.path("apiServerLB");
-    String vnet = network.at("/vnet/name").asText();
-    put(ArmType.GROUP, "", "{}");
-    put(
-        ArmType.NETWORK,
-        vnet,
-        "{'properties':{'addressSpace':{'addressPrefixes':['10.0.0.0/8']}}}");
-    String rules =
-        put(
-            ArmType.SECURITY_GROUP,
-            network.at("/subnets/0/securityGroup/name").asText(),
-            "{'properties':{}}");
-    subnet =
-        put(
-            ArmType.SUBNET,
-            vnet + "/all",
-            "{'properties':{'addressPrefix':'10.0.0.0/16','networkSecurityGroup':{'id':'%s'}}}"
-                .formatted(rules));
-    String address =
-        put(
-            ArmType.PUBLIC_ADDRESS,
-            declaredBalancer.at("/frontendIPs/0/publicIP/name").asText(),
-            "{'sku':{'name':'Standard'},'properties':{'publicIPAllocationMethod':'Static','dnsSettings':{'domainNameLabel':'demo-5d1c77a0'}}}");
-    balancer =
-        put(
-            ArmType.LOAD_BALANCER,
-            declaredBalancer.path("name").asText(),
-            ("{'sku':{'name':'Standard'},'properties':{'backendAddressPools':[{'name':'%s'}],"
-                    + "'frontendIPConfigurations':[{'name':'%s','properties':{'publicIPAddress':{'id':'%s'}}}]}}")
-                .formatted(
-                    declaredBalancer.at("/backendPool/name").asText(),
-                    declaredBalancer.at("/frontendIPs/0/name").asText(),
-                    address));
-    String host = get(ArmType.PUBLIC_ADDRESS, address).at("/properties/dnsSettings/fqdn").asText();
-    ((ObjectNode) declaredBalancer.at("/frontendIPs/0/publicIP")).put("dnsName", host);
-    cluster.withObject("/spec/controlPlaneEndpoint").put("host", host).put("port", 6443);
+    JsonNode layout = readLayout();
+    for (JsonNode resource : layout.path("resources")) {
+      put(
+          ArmType.valueOf(resource.path("type").asText()),
+          resource.path("name").asText(),
+          resource.path("body").toString());
+    }
+    String host =
+        get(ArmType.PUBLIC_ADDRESS, id(ArmType.PUBLIC_ADDRESS, "pip-demo-apiserver"))
+            .at("/properties/dnsSettings/fqdn")
+            .asText();
+    ObjectNode spec = cluster.withObject("/spec").put("location", location);
+    spec.set("networkSpec", layout.path("networkSpec"));
+    spec.withObject("/networkSpec/apiServerLB/frontendIPs/0/publicIP").put("dnsName", host);
+    spec.putObject("controlPlaneEndpoint").put("host", host).put("port", 6443);
     cluster.set("status", json("{'ready':true}"));
+    run.object(AzureMachineTemplate.class, "demo").getSpec().template.spec.networkInterfaces =
+        Collections.nCopies(interfaces, new NetworkInterface());
+  }
+
+  private static JsonNode readLayout() {
+    try (InputStream in =
+        AzureInheritanceTest.class.getResourceAsStream("/upstream/cluster.yaml")) {
+      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return Manifests.value(text.replace("NET/", NET + "/"), Limits.DEFAULT);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the interface as the virtual machine lists it. */
+  private String layOutInterface(String machine, boolean controlPlane, int index) {
+    String behind = "";
+    if (controlPlane && index == 0) {
+      String balancer = id(ArmType.LOAD_BALANCER, BALANCER);
+      String rule =
+          put(
+              ArmType.NAT_RULE,
+              BALANCER + "/" + machine,
+              "{'properties':{'protocol':'Tcp','frontendPort':22,'backendPort':22,'frontendIPConfiguration':{'id':'%s/frontendIPConfigurations/%s-frontEnd'}}}"
+                  .formatted(balancer, BALANCER));
+      await(() -> isDone(ArmType.LOAD_BALANCER, balancer));
+      behind =
+          ",'loadBalancerInboundNatRules':[{'id':'%s'}],'loadBalancerBackendAddressPools':[{'id':'%s/backendAddressPools/%s-backendPool'}]"
+              .formatted(rule, balancer, BALANCER);
+    }
+    String subnet = controlPlane ? "demo-vnet/control-plane-subnet" : "demo-vnet/node-subnet";
+    String nic =
+        put(
+            ArmType.INTERFACE,
+            machine + "-nic" + (interfaces > 1 ? "-" + index : ""),
+            "{'properties':{'ipConfigurations':[{'name':'pipConfig','properties':{'primary':true,'privateIPAllocationMethod':'Dynamic','subnet':{'id':'%s'}%s}}]}}"
+                .formatted(id(ArmType.SUBNET, subnet), behind));
+    return "{'id':'%s','properties':{'primary':%s}}".formatted(nic, index == 0);
   }
 
   @Override
   protected String layOutMachine(ProviderRun run, String name, boolean controlPlane) {
-    String behind = "";
-    if (controlPlane) {
-      String rule =
-          put(
-              ArmType.NAT_RULE,
-              declaredBalancer.path("name").asText() + "/" + name,
-              "{'properties':{'protocol':'Tcp','frontendPort':22,'backendPort':22,'frontendIPConfiguration':{'id':'%s/frontendIPConfigurations/%s'}}}"
-                  .formatted(balancer, declaredBalancer.at("/frontendIPs/0/name").asText()));
-      behind =
-          ",'loadBalancerInboundNatRules':[{'id':'%s'}],'loadBalancerBackendAddressPools':[{'id':'%s/backendAddressPools/%s'}]"
-              .formatted(rule, balancer, declaredBalancer.at("/backendPool/name").asText());
+    String nics =
+        IntStream.range(0, interfaces)
+            .mapToObj(index -> layOutInterface(name, controlPlane, index))
+            .collect(Collectors.joining(","));
+    String set = "";
+    if (controlPlane && location.equals("westus")) {
+      String body = "{'sku':{'name':'Aligned'},'properties':{'platformFaultDomainCount':3}}";
+      set = "'availabilitySet':{'id':'%s'},".formatted(put(ArmType.AVAILABILITY_SET, SET, body));
     }
-    String nic =
-        put(
-            ArmType.INTERFACE,
-            name + "-nic",
-            "{'properties':{'ipConfigurations':[{'name':'pipConfig','properties':{'primary':true,'privateIPAllocationMethod':'Dynamic','subnet':{'id':'%s'}%s}}]}}"
-                .formatted(subnet, behind));
     return "azure://"
         + put(
             ArmType.MACHINE,
             name,
             """
-        {'properties':{'hardwareProfile':{'vmSize':'Standard_D2s_v3'},
+        {'properties':{'hardwareProfile':{'vmSize':'Standard_D2s_v3'},%4$s
           'storageProfile':{'osDisk':{'name':'%1$s_OSDisk','osType':'Linux','createOption':'FromImage'},
             'imageReference':{'communityGalleryImageId':
               '/CommunityGalleries/ClusterAPI-f72ceb4f-5159-4c26-a0fe-2ea738f0d019/Images/capi-ubun2-2404/Versions/1.35.3'}},
           'osProfile':{'computerName':'%1$s','adminUsername':'capi','customData':'I2Nsb3VkLWNvbmZpZwo=',
             'linuxConfiguration':{'disablePasswordAuthentication':true,
               'ssh':{'publicKeys':[{'path':'/home/capi/.ssh/authorized_keys','keyData':'%2$s'}]}}},
-          'networkProfile':{'networkInterfaces':[{'id':'%3$s','properties':{'primary':true}}]}}}
+          'networkProfile':{'networkInterfaces':[%3$s]}}}
         """
-                .formatted(name, AzureCalls.sshKey().trim(), nic));
+                .formatted(name, AzureCalls.sshKey().trim(), nics, set));
   }
 
   @Override
@@ -128,13 +187,13 @@ class AzureInheritanceTest extends InheritanceContract<AzureFixture> {
     ObjectNode document = json(body);
     if (type.tagged()) {
       document
-          .put("location", "westeurope")
+          .put("location", location)
           .putObject("tags")
           .put(OWNED, usersGroup && type == ArmType.GROUP ? "shared" : "owned");
     }
     String id = id(type, name);
     AzureCalls.put(fixture.calls(), AzureFixture.ACCOUNT, type, id, document.toString());
-    await(() -> isDone(type, id) && (balancer == null || isDone(ArmType.LOAD_BALANCER, balancer)));
+    await(() -> isDone(type, id));
     return id;
   }
 

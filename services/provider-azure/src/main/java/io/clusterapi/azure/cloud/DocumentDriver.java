@@ -43,7 +43,7 @@ class DocumentDriver extends ArmDriver {
 
   @Override
   protected Uni<ObjectNode> document(PartTry attempt) {
-    ObjectNode document = kept(attempt);
+    ObjectNode document = attempt.parameters(Params.Document.class).body();
     if (type == ArmType.INTERFACE) {
       accelerate(document, attempt.inputAttribute(PartKeys.KEY_SIZE, PartKeys.ACCELERATED));
     }
@@ -58,9 +58,11 @@ class DocumentDriver extends ArmDriver {
     }
   }
 
+  // Azure fixes the fault domains of an availability set, and upstream may have chosen more.
   @Override
   protected ObjectNode kept(PartTry attempt) {
-    return attempt.parameters(Params.Document.class).body();
+    ObjectNode body = attempt.parameters(Params.Document.class).body();
+    return type == ArmType.AVAILABILITY_SET ? body.retain("tags") : body;
   }
 
   @Override

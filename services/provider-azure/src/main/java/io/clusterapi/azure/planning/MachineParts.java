@@ -169,8 +169,15 @@ public final class MachineParts {
         : spec.networkInterfaces;
   }
 
+  /** Names as upstream does. Released builds gave the first of several interfaces no number. */
   private String nicName(int index) {
-    return name + "-nic" + (index == 0 ? "" : "-" + index);
+    boolean unnumbered =
+        known
+            .part(PartKeys.nic(index))
+            .map(PartState::id)
+            .map(id -> id.endsWith("-nic"))
+            .orElse(interfaces().size() == 1);
+    return name + "-nic" + (unnumbered ? "" : "-" + index);
   }
 
   private PartSpec networkInterface(int index, NetworkInterface wanted) {

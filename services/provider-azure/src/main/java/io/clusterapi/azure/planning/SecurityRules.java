@@ -10,6 +10,7 @@ import java.util.Set;
 
 /**
  * The rules of a subnet's security group: the declared ones, and access to the API server and SSH.
+ * A declared rule with the name or the port of such an access takes its place.
  */
 final class SecurityRules {
   private static final int FIRST = 2200;
@@ -22,18 +23,16 @@ final class SecurityRules {
             ? List.of()
             : subnet.securityGroup.securityRules;
     Set<Integer> taken = new HashSet<>();
-    Set<String> names = new HashSet<>();
     declared.forEach(
         rule -> {
-          names.add(rule.name);
           if (rule.priority != null) {
             taken.add(rule.priority);
           }
         });
     ArrayNode rules = Json.array();
     if (!"node".equals(subnet.role)) {
-      way(rules, names, taken, "allow_ssh", "Allow SSH", 22);
-      way(rules, names, taken, "allow_apiserver", "Allow K8s API Server", apiPort);
+      way(rules, declared, taken, "allow_ssh", "Allow SSH", 22);
+      way(rules, declared, taken, "allow_apiserver", "Allow K8s API Server", apiPort);
     }
     for (SecurityRule rule : declared) {
       int priority = rule.priority == null ? next(taken) : rule.priority;
@@ -44,12 +43,15 @@ final class SecurityRules {
 
   private static void way(
       ArrayNode rules,
-      Set<String> names,
+      List<SecurityRule> declared,
       Set<Integer> taken,
       String name,
       String description,
       int port) {
-    if (!names.contains(name)) {
+    if (declared.stream()
+        .noneMatch(
+            rule ->
+                name.equals(rule.name) || Integer.toString(port).equals(rule.destinationPorts))) {
       rules.add(
           Json.named(
               name,
