@@ -30,6 +30,13 @@ public record PlaneLevel(ApiClient api) {
         "set the feature level");
   }
 
+  /** The features of this build above the stored level. A build with one level need not ask. */
+  public Features findSwitchedOff() {
+    return Features.BUILT_IN.newestLevel() == Features.FIRST_LEVEL
+        ? Features.BUILT_IN
+        : Features.BUILT_IN.above(read().level());
+  }
+
   private State call(ObjectNode request, String action) {
     try {
       JsonNode answer = api.post(Features.PATH, request, action);

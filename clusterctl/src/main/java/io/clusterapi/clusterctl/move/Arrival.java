@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.semver4j.Semver;
@@ -47,6 +49,7 @@ final class Arrival {
     arrival.checkInstallation();
     Refusal.ifAny(arrival.problems);
     arrival.compare();
+    arrival.checkFeatures();
     Refusal.ifAny(arrival.problems);
     return arrival;
   }
@@ -127,6 +130,22 @@ final class Arrival {
     target
         .hostObjectsNamedLike(missing.stream().filter(Arrival::mayBeInHost).toList())
         .forEach(this::compareWithHost);
+  }
+
+  /** Older processes of the target would ignore what its feature level has not switched on. */
+  private void checkFeatures() {
+    Features off = target.switchedOff();
+    Set<String> kinds = off.kinds();
+    for (MoveEntry entry : missing) {
+      if (entry.type() == MoveEntry.Type.OBJECT && kinds.contains(entry.kind())) {
+        off.findAdded(entry.kind(), content(source, entry), Optional.empty())
+            .ifPresent(
+                feature ->
+                    problems.add(
+                        "%s uses %s, which needs feature level %d in the target.\nRun clusterctl upgrade level %d there."
+                            .formatted(entry.key(), feature, feature.level(), feature.level())));
+      }
+    }
   }
 
   private static boolean mayBeInHost(MoveEntry entry) {

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.install.PlaneLevel;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -47,6 +49,7 @@ public final class Plane implements Store {
   private final Map<Owner, String> identityNamespaces;
   private final Consumer<ObjectNode> ensureNamespace;
   private final Function<List<MoveEntry>, Map<MoveEntry, ObjectNode>> hostObjects;
+  private final Supplier<Features> switchedOff;
   private final Patience patience;
   private final MoveParticipant.State self;
 
@@ -56,12 +59,14 @@ public final class Plane implements Store {
       Map<Owner, String> identityNamespaces,
       Consumer<ObjectNode> ensureNamespace,
       Function<List<MoveEntry>, Map<MoveEntry, ObjectNode>> hostObjects,
+      Supplier<Features> switchedOff,
       Patience patience) {
     this.name = name;
     this.services.putAll(services);
     this.identityNamespaces = identityNamespaces;
     this.ensureNamespace = ensureNamespace;
     this.hostObjects = hostObjects;
+    this.switchedOff = switchedOff;
     this.patience = patience;
     this.self = service(Owner.CLUSTER).state("");
   }
@@ -85,6 +90,7 @@ public final class Plane implements Store {
         description.identityNamespaces(),
         namespace -> patience.answered(() -> ensure(api, namespace)),
         entries -> patience.answered(() -> HostObjects.namedLike(api, entries)),
+        () -> patience.answered(() -> new PlaneLevel(api).findSwitchedOff()),
         patience);
   }
 
@@ -139,6 +145,11 @@ public final class Plane implements Store {
   @Override
   public List<MoveItem> read(List<MoveEntry> page) {
     return service(page.get(0).service()).read(page);
+  }
+
+  /** The features above the plane's feature level. */
+  Features switchedOff() {
+    return switchedOff.get();
   }
 
   boolean runs(Owner service) {

@@ -7,6 +7,8 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.feature.Feature;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -34,6 +36,7 @@ final class FakePlane {
   /** The API of its host cluster; null for none. */
   ApiClient host;
 
+  private Features switchedOff = new Features(List.of());
   private final String name;
   private final Runnable beforeChange;
 
@@ -42,6 +45,10 @@ final class FakePlane {
     this.beforeChange = beforeChange;
     Stream.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.provider("aws"))
         .forEach(owner -> services.put(owner, new FakeService()));
+  }
+
+  void switchOff(Feature feature) {
+    switchedOff = new Features(List.of(feature));
   }
 
   /** Lets the plane run one more service. */
@@ -56,6 +63,7 @@ final class FakePlane {
         Map.of(Owner.provider("aws"), "capa-system"),
         namespace -> {},
         entries -> host == null ? Map.of() : HostObjects.namedLike(host, entries),
+        () -> switchedOff,
         new Patience(Duration.ZERO));
   }
 

@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.FakeApi;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.feature.Feature;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move.Side;
 import io.clusterapi.model.move.MoveEntry;
@@ -168,6 +169,17 @@ class UpstreamMoverTest {
         .hasMessageContaining("Cluster team/web lacks Secret web-etcd with tls.crt and tls.key");
 
     assertThat(api.requests).allMatch(request -> request.startsWith("GET"));
+    assertUntouched();
+  }
+
+  @Test
+  void aFieldAboveTheTargetsFeatureLevelStopsTheMove() {
+    plane.switchOff(Feature.field(2, "KubeadmConfig", "spec.files.contentFrom"));
+
+    assertThatThrownBy(this::takeOver)
+        .hasMessageContaining(
+            "KubeadmConfig team/web-cp-q8z4n uses the field spec.files.contentFrom, which needs feature level 2");
+
     assertUntouched();
   }
 
