@@ -27,9 +27,11 @@
     <module>libs/provider-kit</module>
     <module>simulator</module>
     <module>libs/mirror</module>
+    <module>libs/host-client</module>
     <module>services/cluster-svc</module>
     <module>services/machine-svc</module>
     <module>services/controlplane-svc</module>
+    <module>services/bridge-svc</module>
     <module>services/provider-aws/api</module>
     <module>services/provider-aws</module>
     <module>services/provider-docker/api</module>
@@ -165,6 +167,7 @@
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-mirror</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-host-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

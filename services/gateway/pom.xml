@@ -21,7 +21,7 @@
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-http-proxy</artifactId></dependency>
     <!-- The host cluster, and the expressions of its admission policies. -->
-    <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-kubernetes-client</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-host-client</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <!-- OpenID Connect tokens: their signatures and the issuer's keys. -->

@@ -20,6 +20,8 @@ rules:
 - {apiGroups: [""], resources: [configmaps, namespaces], verbs: [get, list, watch]}
 # A kubeconfig's owner is a KubeadmControlPlane; clusters with OwnerReferencesPermissionEnforcement ask for this right.
 - {apiGroups: [controlplane.cluster.x-k8s.io], resources: [kubeadmcontrolplanes/finalizers], verbs: [update]}
+# Bootstrap data for foreign providers belongs to a KubeadmConfig.
+- {apiGroups: [bootstrap.cluster.x-k8s.io], resources: [kubeadmconfigs/finalizers], verbs: [update]}
 # It applies the cluster's admission to its own kinds, as every aggregated API server has to.
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations, validatingadmissionpolicies, validatingadmissionpolicybindings]

@@ -19,6 +19,10 @@ public final class Component implements Comparable<Component> {
   public static final Component CLUSTER = service(Owner.CLUSTER, 18081);
   public static final Component MACHINE = service(Owner.MACHINE, 18082);
   public static final Component CONTROL_PLANE = service(Owner.CONTROLPLANE, 18083);
+
+  /** Runs only beside a host cluster, so no stack has it by default. */
+  public static final Component BRIDGE = service(Owner.BRIDGE, 18089);
+
   public static final Component GATEWAY = service(Owner.GATEWAY, 16443);
 
   private static final List<Component> ALL =
@@ -26,7 +30,7 @@ public final class Component implements Comparable<Component> {
               Stream.of(KAFKA, POSTGRES, SIMULATOR, CLUSTER, MACHINE, CONTROL_PLANE),
               ProviderCatalog.all().stream()
                   .map(provider -> service(provider.owner(), provider.port())),
-              Stream.of(GATEWAY))
+              Stream.of(BRIDGE, GATEWAY))
           .flatMap(components -> components)
           .toList();
 
@@ -113,9 +117,10 @@ public final class Component implements Comparable<Component> {
         .toList();
   }
 
-  /** All components but the providers without a simulated cloud, which need real servers. */
+  /** All components but those that need real servers: the bridge, and some providers. */
   public static List<Component> simulatedStack() {
     return ALL.stream()
+        .filter(component -> component != BRIDGE)
         .filter(component -> component.descriptor().isEmpty() || component.simulation().isPresent())
         .toList();
   }

@@ -117,6 +117,7 @@ public record Options(
 
   private static Set<Component> withProviders(Set<String> infrastructures) {
     Set<Component> chosen = new TreeSet<>(Component.values());
+    chosen.remove(Component.BRIDGE);
     chosen.removeIf(
         component ->
             component.infrastructure().map(name -> !infrastructures.contains(name)).orElse(false));

@@ -95,6 +95,11 @@ public record LeftVersions(SortedSet<String> apiVersions) {
         .filter(kind -> kind.kind().equals(kindName) && !displaces(kind));
   }
 
+  /** Whether only a foreign provider in the host cluster can serve the kind. */
+  public boolean isForeign(String group, String kindName) {
+    return findOwn(group, kindName).isEmpty();
+  }
+
   /** The value of the setting. */
   @Override
   public String toString() {

@@ -18,6 +18,9 @@ public final class Owner implements Comparable<Owner> {
   public static final Owner CONTROLPLANE = new Owner("controlplane", "controlplane-svc");
   public static final Owner GATEWAY = new Owner("gateway", "gateway");
 
+  /** The bridge owns no kind, so it is not among the {@link #values}. */
+  public static final Owner BRIDGE = new Owner("bridge", "bridge-svc");
+
   private static final Map<String, Owner> PROVIDERS = new ConcurrentHashMap<>();
 
   // Loaded on first use, since descriptors call this class while the catalog loads them.

@@ -77,7 +77,8 @@ public final class ProviderCatalog {
 
   /** Refuses descriptors that would share a topic, settings or a port. */
   static List<ProviderDescriptor> check(List<ProviderDescriptor> providers) {
-    Set<String> names = new HashSet<>(Set.of("cluster", "machine", "controlplane", "gateway"));
+    Set<String> names =
+        new HashSet<>(Set.of("cluster", "machine", "controlplane", "bridge", "gateway"));
     Set<Integer> ports = new HashSet<>();
     for (ProviderDescriptor provider : providers) {
       String type = provider.getClass().getName();

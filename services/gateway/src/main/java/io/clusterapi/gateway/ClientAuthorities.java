@@ -1,8 +1,8 @@
 package io.clusterapi.gateway;
 
+import io.clusterapi.certificates.ReloadedFiles;
 import io.clusterapi.gateway.access.Authorities;
 import io.clusterapi.gateway.host.HostLink;
-import io.clusterapi.gateway.tls.ReloadedFiles;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -29,6 +29,12 @@ public final class Referenced {
             + (owner == null ? "" : " while the " + owner + " still exists"));
   }
 
+  /** The message about a foreign kind for which bridge-svc has published nothing. */
+  public static String unserved(String kind) {
+    return "no provider serves %s; run its provider and bridge-svc in a host cluster"
+        .formatted(kind);
+  }
+
   /** Whether the condition says that the referenced object does not exist. */
   public static boolean isMissing(Condition condition) {
     return DELETED.equals(condition.getReason()) || DOES_NOT_EXIST.equals(condition.getReason());

@@ -3,6 +3,7 @@ package io.clusterapi.cluster.planning;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Priority;
@@ -82,6 +83,11 @@ final class ClusterConditions {
     String kind = cluster.getSpec().infrastructureRef.kind;
     boolean provisioned =
         Boolean.TRUE.equals(ClusterController.initialization(cluster).infrastructureProvisioned);
+    if (!summary.infrastructureExists()
+        && !provisioned
+        && LeftVersions.ofProcess().isForeign(cluster.getSpec().infrastructureRef.apiGroup, kind)) {
+      return Conditions.of(type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(kind));
+    }
     if (!summary.infrastructureExists()) {
       return Referenced.missing(type, kind, provisioned, kindUnlessDeleting(cluster));
     }

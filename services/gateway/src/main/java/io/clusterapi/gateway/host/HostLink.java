@@ -1,10 +1,10 @@
 package io.clusterapi.gateway.host;
 
-import io.clusterapi.gateway.host.client.HostSettings;
 import io.clusterapi.gateway.http.Host;
 import io.clusterapi.gateway.http.OwnerConnections;
 import io.clusterapi.gateway.namespace.NamespaceSource;
 import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.host.HostSettings;
 import io.clusterapi.model.LeftVersions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.vertx.core.Vertx;

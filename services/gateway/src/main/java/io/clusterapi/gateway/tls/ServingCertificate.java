@@ -1,5 +1,6 @@
 package io.clusterapi.gateway.tls;
 
+import io.clusterapi.certificates.ReloadedFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;

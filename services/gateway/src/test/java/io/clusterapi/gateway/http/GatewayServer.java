@@ -11,8 +11,6 @@ import io.clusterapi.gateway.access.Right;
 import io.clusterapi.gateway.access.Roles;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.host.HostCluster;
-import io.clusterapi.gateway.host.client.HostClientConfig;
-import io.clusterapi.gateway.host.client.HostSettings;
 import io.clusterapi.gateway.installation.InstallationReader;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.namespace.NamespaceSource;
@@ -25,6 +23,8 @@ import io.clusterapi.gateway.session.SignInSettings;
 import io.clusterapi.gateway.session.VisibleNamespaces;
 import io.clusterapi.gateway.tls.AnyClientCertificate;
 import io.clusterapi.gateway.tls.ServingCertificate;
+import io.clusterapi.host.HostClientConfig;
+import io.clusterapi.host.HostSettings;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.serving.ApiServer;
 import io.clusterapi.http.tls.InternalTls;
@@ -167,7 +167,7 @@ final class GatewayServer implements AutoCloseable {
         host.map(
             settings ->
                 new KubernetesClientBuilder()
-                    .withConfig(HostClientConfig.of(settings))
+                    .withConfig(HostClientConfig.of(settings, "capi-gateway"))
                     .withHttpClientFactory(new VertxHttpClientFactory(vertx))
                     .build());
     hostCluster =

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.clusterapi.gateway.host.client.HostSettings;
+import io.clusterapi.host.HostSettings;
 import io.clusterapi.model.Owner;
 import io.clusterapi.simulator.workload.HostCluster;
 import io.clusterapi.simulator.workload.WorkloadSettings;

@@ -2,7 +2,7 @@ package io.clusterapi.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.gateway.host.client.HostSettings;
+import io.clusterapi.host.HostSettings;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.serving.ApiServer;
 import io.clusterapi.model.Kinds;

@@ -74,6 +74,10 @@ final class MachineConditions {
               MachineReason.NotReady.name(),
               "spec.bootstrap.dataSecretName is not set");
     }
+    if (!summary.bootstrapExists() && !created && Providers.isForeign(config)) {
+      return Conditions.of(
+          type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(config.kind));
+    }
     if (!summary.bootstrapExists()) {
       // A Machine that has its bootstrap data no longer needs the configuration.
       return created && !Objects.isDeleting(machine)
@@ -103,12 +107,14 @@ final class MachineConditions {
       if (summary.host().isEmpty()) {
         return Conditions.of(type, false, Referenced.DELETED, kind + " does not list the instance");
       }
-    } else if (Providers.commands(kind).isEmpty()) {
+    } else if (Providers.commands(machine.getSpec().infrastructureRef).isEmpty()
+        && !summary.hostExists()
+        && machine.getSpec().providerID == null) {
       return Conditions.of(
           type,
           false,
           Referenced.DOES_NOT_EXIST,
-          "no provider serves " + kind + "; use one of " + Providers.servedKinds());
+          Referenced.unserved(kind) + ", or use one of " + Providers.servedKinds());
     }
     boolean provisioned =
         machine.getStatus().initialization != null

@@ -302,11 +302,12 @@ public final class MachineController implements Controller<Machine> {
     if (machine.getSpec().bootstrap.dataSecretName == null
         && machine.getSpec().bootstrap.configRef != null
         && bootstrapTemplate.isPresent()
+        && !Providers.isForeign(machine.getSpec().bootstrap.configRef)
         && (!scope.memory().bootstrapRequested()
             || (!scope.summary().bootstrapExists() && isOverdue(scope)))) {
       scope.effect(
           new Effect.Send(
-              Providers.bootstrapCommands(machine.getSpec().bootstrap.configRef.kind).name(),
+              Providers.bootstrapCommands(machine.getSpec().bootstrap.configRef).name(),
               prepareBootstrap(machine, bootstrapTemplate.get())));
       scope.because(
           Note.of(
@@ -320,7 +321,7 @@ public final class MachineController implements Controller<Machine> {
 
   private static void ensureHostRequested(ClusterSummary cluster, MachineScope scope) {
     Machine machine = scope.object();
-    Optional<Topic> provider = Providers.commands(machine.getSpec().infrastructureRef.kind);
+    Optional<Topic> provider = Providers.commands(machine.getSpec().infrastructureRef);
     if (machine.getSpec().bootstrap.dataSecretName != null
         && cluster.infrastructureProvisioned()
         && provider.isPresent()

@@ -172,7 +172,7 @@ public final class MachineDeletion {
         again
             ? ChildNames.token(uid, "deprovision", Long.toString(memory.hostReturnedAt()))
             : ChildNames.token(uid, "deprovision");
-    Providers.commands(machine.getSpec().infrastructureRef.kind)
+    Providers.commands(machine.getSpec().infrastructureRef)
         .ifPresent(
             topic ->
                 scope.effect(
@@ -234,7 +234,8 @@ public final class MachineDeletion {
     Machine machine = scope.object();
     MachineSummary summary = scope.summary();
     MachineMemory memory = scope.memory();
-    if (machine.getSpec().bootstrap.configRef == null) {
+    if (machine.getSpec().bootstrap.configRef == null
+        || Providers.isForeign(machine.getSpec().bootstrap.configRef)) {
       return;
     }
     boolean again = memory.bootstrapDiscardedAt() != 0;
@@ -246,7 +247,7 @@ public final class MachineDeletion {
     }
     scope.effect(
         new Effect.Send(
-            Providers.bootstrapCommands(machine.getSpec().bootstrap.configRef.kind).name(),
+            Providers.bootstrapCommands(machine.getSpec().bootstrap.configRef).name(),
             DiscardBootstrap.newBuilder()
                 .setId(ChildNames.token(machine.getMetadata().getUid(), "discard-bootstrap"))
                 .setAct(Acts.of(MachineReason.Deleting, "the Machine is being deleted"))
@@ -259,7 +260,7 @@ public final class MachineDeletion {
   }
 
   private static boolean bootstrapRemains(MachineScope scope) {
-    return scope.memory().bootstrapDiscardedAt() != 0 && scope.summary().bootstrapExists();
+    return scope.summary().bootstrapExists();
   }
 
   private static boolean awaitsFirstState(MachineScope scope) {

@@ -1,7 +1,9 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import java.util.List;
@@ -23,16 +25,21 @@ final class Providers {
 
   private Providers() {}
 
-  /** The topic of the provider's commands; empty if no provider serves the kind. */
-  static Optional<Topic> commands(String kind) {
-    return Optional.ofNullable(BY_KIND.get(kind));
+  /** The topic of the provider's commands; empty if none of our providers serves the kind. */
+  static Optional<Topic> commands(ContractVersionedObjectReference host) {
+    return Optional.ofNullable(BY_KIND.get(host.kind)).filter(topic -> !isForeign(host));
   }
 
   /** The topic on which the owner of a bootstrap kind takes its commands. */
-  static Topic bootstrapCommands(String kind) {
-    return ProviderCatalog.ofKind(kind)
+  static Topic bootstrapCommands(ContractVersionedObjectReference config) {
+    return ProviderCatalog.ofKind(config.kind)
         .map(provider -> Topics.provisioning(provider.name()))
         .orElse(Topics.BOOTSTRAP_COMMANDS);
+  }
+
+  /** bridge-svc serves foreign kinds. It takes no commands, and follows the Machine's states. */
+  static boolean isForeign(ContractVersionedObjectReference reference) {
+    return LeftVersions.ofProcess().isForeign(reference.apiGroup, reference.kind);
   }
 
   /** The kinds that providers serve, for messages. */

@@ -21,7 +21,7 @@ final class CopyPlan {
     REPLACE,
     /** Delete the stored copy: no object names it any more, or its original is gone. */
     FORGET,
-    /** Copy the kubeconfig of a cluster to the host. */
+    /** Copy a kubeconfig, or a Secret for foreign providers, to the host. */
     PUBLISH,
     /** Remove the Cluster's condition about a refused kubeconfig. */
     CLEAR_REFUSAL
@@ -70,6 +70,7 @@ final class CopyPlan {
    * @param host the object in the host cluster
    * @param stored the object in controlplane-svc
    * @param named whether an object names the source
+   * @param shared whether a foreign provider reads the source in the host
    * @param refusalShown whether a Cluster's condition says that the host refuses this kubeconfig
    */
   record Facts(
@@ -77,10 +78,17 @@ final class CopyPlan {
       Optional<State> host,
       Optional<State> stored,
       boolean named,
+      boolean shared,
       NamespaceState namespace,
       boolean refusalShown) {
     boolean terminating() {
       return namespace == NamespaceState.TERMINATING;
+    }
+
+    boolean isKubeconfig() {
+      return stored
+          .filter(state -> source.equals(Source.kubeconfig(source.namespace(), state.cluster())))
+          .isPresent();
     }
 
     boolean hostHasOriginal() {
@@ -124,10 +132,8 @@ final class CopyPlan {
           facts.named() && !stored.generated() && !NamedSources.mayBeOfCluster(source);
       return hostWins ? Step.REPLACE : Step.NOTHING;
     }
-    boolean kubeconfig =
-        stored.generated()
-            && source.equals(Source.kubeconfig(source.namespace(), stored.cluster()));
+    boolean wanted = stored.generated() && (facts.shared() || facts.isKubeconfig());
     boolean published = facts.host().map(State::copyOf).orElse("").equals(stored.id());
-    return kubeconfig && !published ? Step.PUBLISH : Step.NOTHING;
+    return wanted && !published ? Step.PUBLISH : Step.NOTHING;
   }
 }

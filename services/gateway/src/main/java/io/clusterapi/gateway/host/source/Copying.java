@@ -66,7 +66,7 @@ final class Copying {
       case IMPORT -> importFromHost(source, false);
       case REPLACE -> importFromHost(source, true);
       case FORGET -> facts.named() ? forgetIfGone(source) : forget(source);
-      case PUBLISH -> publish(source);
+      case PUBLISH -> publish(source, facts.isKubeconfig());
       case CLEAR_REFUSAL -> condition.clear(source);
     };
   }
@@ -79,21 +79,21 @@ final class Copying {
         .compose(original -> write(source, copyOf(source, original, false), service, replace));
   }
 
-  private Future<Void> publish(Source source) {
+  private Future<Void> publish(Source source, boolean kubeconfig) {
     return read(source, service)
         .compose(
             original ->
                 write(source, copyOf(source, original, true), host, false)
                     .recover(
                         failure ->
-                            failure instanceof Refused
+                            failure instanceof Refused && kubeconfig
                                 ? condition
                                     .show(source, failure.getMessage())
                                     .transform(shown -> Future.failedFuture(failure))
                                 : Future.failedFuture(failure)));
   }
 
-  /** Deletes a published kubeconfig. If that fails, the host's garbage collector deletes it. */
+  /** Deletes a published Secret. If that fails, the host's garbage collector deletes it. */
   void withdraw(Source source, State published) {
     delete(source, published, host)
         .onFailure(

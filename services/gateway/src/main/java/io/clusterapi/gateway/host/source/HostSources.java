@@ -36,8 +36,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Copies the host's Secrets and ConfigMaps that objects name to controlplane-svc, and kubeconfigs
- * to the host (ADR 0031). This class collects the facts from watches, and drives a {@link
- * CopyProgress} for each source.
+ * and {@link ForeignSecrets} to the host (ADR 0031). This class collects the facts from watches,
+ * and drives a {@link CopyProgress} for each source.
  *
  * <p>Only the copies are stored. Several gateways may do the same work. All fields belong to the
  * event loop of {@link HostApi}.
@@ -63,6 +63,7 @@ public final class HostSources {
   private final Side host = new Side();
   private final Side stored = new Side();
   private final SourceReferences references = new SourceReferences();
+  private final SourceReferences shared = new SourceReferences();
   private final Set<Kind> unlistedReferrers = new HashSet<>();
 
   /** Kubeconfigs whose Cluster has the {@link KubeconfigCondition}. */
@@ -224,6 +225,7 @@ public final class HostSources {
         Optional.ofNullable(host.objects.get(source)),
         copy,
         named,
+        shared.namedSources().contains(source),
         namespaceState(source.namespace()),
         refusalsShown.contains(source));
   }
@@ -293,14 +295,24 @@ public final class HostSources {
 
     @Override
     public void onChanged(ObjectNode object) {
-      replaceReferences(referrerKey(kind, CollectionListener.key(object)), naming.of(kind, object));
+      recordReferences(object, naming.of(kind, object), ForeignSecrets.of(kind, object));
       recordRefusal(object, KubeconfigCondition.isShown(object));
     }
 
     @Override
     public void onDeleted(ObjectNode object) {
-      replaceReferences(referrerKey(kind, CollectionListener.key(object)), Set.of());
+      recordReferences(object, Set.of(), ForeignSecrets.NONE);
       recordRefusal(object, false);
+    }
+
+    private void recordReferences(ObjectNode object, Set<Source> named, ForeignSecrets foreign) {
+      String referrer = referrerKey(kind, CollectionListener.key(object));
+      Set<Source> imported = new HashSet<>(named);
+      imported.addAll(foreign.fromHost());
+      replaceReferences(referrer, imported);
+      shared
+          .replace(referrer, foreign.toHost())
+          .forEach(source -> advance(source, Event.FACTS_CHANGED));
     }
 
     private void recordRefusal(ObjectNode object, boolean shown) {

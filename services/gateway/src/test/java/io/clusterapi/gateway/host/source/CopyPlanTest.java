@@ -46,9 +46,26 @@ class CopyPlanTest {
                     state(host),
                     state(stored),
                     named,
+                    false,
                     leaving ? CopyPlan.NamespaceState.TERMINATING : CopyPlan.NamespaceState.ACTIVE,
                     false)))
         .isEqualTo(step);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ", s/5!, PUBLISH",
+    "h/1<s/5, s/5!, NOTHING",
+    "h/1<s/5, s/6!, PUBLISH",
+    "h/1, s/5!, NOTHING",
+    ", s/5, NOTHING"
+  })
+  void foreignProvidersGetOnlyGeneratedSecrets(String host, String stored, Step step) {
+    Source source = Source.secret("default", "demo-ca");
+    CopyPlan.Facts facts =
+        new CopyPlan.Facts(
+            source, state(host), state(stored), true, true, CopyPlan.NamespaceState.ACTIVE, false);
+    assertThat(CopyPlan.step(facts)).isEqualTo(step);
   }
 
   private static Optional<State> state(String text) {

@@ -26,6 +26,7 @@ class CopyProgressTest {
         host,
         Optional.of(new State("s", "5", "", "demo", true)),
         true,
+        false,
         namespace,
         false);
   }

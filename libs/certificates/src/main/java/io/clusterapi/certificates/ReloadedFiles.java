@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.tls;
+package io.clusterapi.certificates;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,14 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 
 /**
  * A value parsed from files. A read of the value checks the files for changes, at most every few
  * seconds.
  */
 public final class ReloadedFiles<T> implements Supplier<T> {
-  private static final Logger LOG = Logger.getLogger(ReloadedFiles.class);
+  private static final System.Logger LOG = System.getLogger(ReloadedFiles.class.getName());
   private static final long CHECK_INTERVAL = Duration.ofSeconds(5).toNanos();
 
   /** Parses the texts of the files. */
@@ -75,11 +74,13 @@ public final class ReloadedFiles<T> implements Supplier<T> {
       if (!current.equals(state)) {
         value = read();
         state = current;
-        LOG.infof("%s: %s has changed and was read again", key, files.get(0));
+        LOG.log(
+            System.Logger.Level.INFO,
+            "%s: %s has changed and was read again".formatted(key, files.get(0)));
       }
     } catch (Exception e) {
       // The last value stays until the files are valid again.
-      LOG.warn(describeFailure(e));
+      LOG.log(System.Logger.Level.WARNING, describeFailure(e));
     }
   }
 

@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.host.client;
+package io.clusterapi.host;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -10,8 +10,7 @@ import org.eclipse.microprofile.config.Config;
  * The address and credentials of the host's API server. The defaults are those of a Pod.
  *
  * @param url {@code capi.host.url}
- * @param tokenFile {@code capi.host.token-file}: token of the gateway's service account; Kubernetes
- *     renews it
+ * @param tokenFile {@code capi.host.token-file}: token of the service account; Kubernetes renews it
  * @param caFile {@code capi.host.ca-file}: authority of the API server's certificate
  */
 public record HostSettings(URI url, Path tokenFile, Path caFile) {

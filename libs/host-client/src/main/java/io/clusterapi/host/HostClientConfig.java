@@ -1,6 +1,6 @@
-package io.clusterapi.gateway.host.client;
+package io.clusterapi.host;
 
-import io.clusterapi.gateway.tls.ReloadedFiles;
+import io.clusterapi.certificates.ReloadedFiles;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import jakarta.enterprise.inject.Produces;
@@ -39,13 +39,14 @@ public class HostClientConfig {
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        "the Kubernetes client needs capi.host.enabled=true")));
+                        "the Kubernetes client needs capi.host.enabled=true")),
+        "capi-" + config.getValue("quarkus.application.name", String.class));
   }
 
   /**
    * @throws IllegalStateException if the token cannot be read
    */
-  public static Config of(HostSettings settings) {
+  public static Config of(HostSettings settings, String userAgent) {
     // Kubernetes renews the token in its file.
     Supplier<String> token =
         new ReloadedFiles<>(
@@ -55,7 +56,7 @@ public class HostClientConfig {
             .withAutoConfigure(false)
             .withMasterUrl(settings.url().toString())
             .withOauthTokenProvider(token::get)
-            .withUserAgent("capi-gateway")
+            .withUserAgent(userAgent)
             .withConnectionTimeout(CONNECT_TIMEOUT_MILLIS)
             .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
             .withRequestRetryBackoffLimit(2)

@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.host.client;
+package io.clusterapi.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -38,7 +38,8 @@ class HostClientConfigTest {
       Config config =
           HostClientConfig.of(
                   new HostSettings(
-                      URI.create("https://127.0.0.1:1"), token, folder.resolve("ca.crt")))
+                      URI.create("https://127.0.0.1:1"), token, folder.resolve("ca.crt")),
+                  "capi-gateway")
               .refresh();
 
       assertThat(config.getMasterUrl()).isEqualTo("https://127.0.0.1:1/");

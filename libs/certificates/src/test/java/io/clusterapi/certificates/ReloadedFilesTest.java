@@ -1,4 +1,4 @@
-package io.clusterapi.gateway.tls;
+package io.clusterapi.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,2 @@
+/** Watches and requests at the host's API server. */
+package io.clusterapi.bridge.host;
