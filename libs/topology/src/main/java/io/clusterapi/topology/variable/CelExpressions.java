@@ -38,6 +38,7 @@ final class CelExpressions {
   private static final CelRuntime RUNTIME =
       CelRuntimeFactory.standardCelRuntimeBuilder()
           .setOptions(OPTIONS)
+          .addFunctionBindings(CelFormat.BINDING)
           .addLibraries(
               CelExtensions.strings(),
               CelExtensions.lists(),
@@ -66,6 +67,7 @@ final class CelExpressions {
         .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
         .addVar("self", self)
         .addVar("oldSelf", self)
+        .addFunctionDeclarations(CelFormat.DECLARATION)
         .addLibraries(
             CelExtensions.strings(),
             CelExtensions.lists(),
