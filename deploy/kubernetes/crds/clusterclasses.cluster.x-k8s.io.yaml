@@ -556,6 +556,21 @@ spec:
                   maxItems: 1000
                   minItems: 1
                   type: array
+                upgrade:
+                  description: How the versions of an upgrade are chosen.
+                  minProperties: 1
+                  properties:
+                    external:
+                      description: The runtime extension that chooses them.
+                      minProperties: 1
+                      properties:
+                        generateUpgradePlanExtension:
+                          description: "The handler of GenerateUpgradePlan, as HANDLER.EXTENSIONCONFIG."
+                          maxLength: 512
+                          minLength: 1
+                          type: string
+                      type: object
+                  type: object
                 variables:
                   description: What a Cluster may set.
                   items:

@@ -9,6 +9,7 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.extension.UpgradeRoute;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.VersionCorrection;
@@ -164,6 +165,7 @@ public final class TopologyCheck {
     if (from == null
         || to == null
         || spec.kubernetesVersions != null
+        || UpgradeRoute.findHandler(spec).isPresent()
         || to.getMinor() <= from.getMinor() + 1) {
       return Optional.empty();
     }

@@ -24,7 +24,7 @@ class ClusterClassRulesTest {
         "/spec/workers/machinePools | [{class: p}] | spec.workers.machinePools[0].bootstrap",
         "/spec/patches/0/definitions/0/selector/matchResources | {machinePoolClass: {names: [x]}} |"
             + " spec.patches[0].definitions[0].selector.matchResources.machinePoolClass.names[0]",
-        "/spec/upgrade | {external: {generateUpgradePlanExtension: x}} | spec.upgrade",
+        "/spec/upgrade | {external: {generateUpgradePlanExtension: x}} | spec.upgrade.external.generateUpgradePlanExtension",
         "/spec/patches/0/external | {generatePatchesExtension: x} | spec.patches[0].external",
         "/spec/infrastructure/templateRef/kind | AWSMachineTemplate |"
             + " spec.infrastructure.templateRef.kind",

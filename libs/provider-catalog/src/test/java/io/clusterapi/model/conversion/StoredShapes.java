@@ -119,6 +119,7 @@ final class StoredShapes {
             "[{class: c, deletion: {order: Newest, nodeDrainTimeoutSeconds: 9}}]",
             "[{class: c, healthCheck: {remediation: {maxInFlight: 1}}}]"));
     fields.put("spec.variables", List.of("[{name: a, deprecatedV1Beta1Metadata: {}}]"));
+    fields.put("spec.upgrade", List.of("{external: {generateUpgradePlanExtension: a.b}}"));
     fields.put("spec.kubernetesVersions", List.of("[v1.33.0]"));
     return fields;
   }

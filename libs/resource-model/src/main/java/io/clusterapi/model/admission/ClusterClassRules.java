@@ -24,17 +24,6 @@ import org.semver4j.Semver;
 final class ClusterClassRules implements Rules {
 
   @Override
-  public void refuseUnsupported(ObjectNode object, Problems problems) {
-    JsonNode spec = object.path("spec");
-
-    if (spec.hasNonNull("upgrade")) {
-      problems.forbidden(
-          "spec.upgrade",
-          "the hook GenerateUpgradePlan is not supported; list the versions in spec.kubernetesVersions");
-    }
-  }
-
-  @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     JsonNode spec = object.path("spec");
     templates(spec, problems);
@@ -58,6 +47,11 @@ final class ClusterClassRules implements Rules {
     unique(spec.path("patches"), "spec.patches", problems);
     versions(spec.path("kubernetesVersions"), problems);
     PatchRules.check(spec, problems);
+    PatchRules.checkHandler(
+        spec.at("/upgrade/external"),
+        "spec.upgrade.external",
+        "generateUpgradePlanExtension",
+        problems);
     existing.ifPresent(old -> sameKinds(old.path("spec"), spec, problems));
   }
 

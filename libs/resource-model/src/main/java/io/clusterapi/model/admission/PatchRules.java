@@ -50,14 +50,17 @@ final class PatchRules {
     if (fields.stream().noneMatch(external::has)) {
       problems.required(path + ".external", "one of " + String.join(", ", fields) + " must be set");
     }
-    for (String field : fields) {
-      if (external.has(field)
-          && !external.path(field).asText().matches("[-a-z0-9]{1,63}\\.[-a-z0-9]{1,63}")) {
-        problems.invalid(
-            path + ".external." + field,
-            external.path(field),
-            "must be a handler's name, a dot, and the name of its ExtensionConfig");
-      }
+    fields.forEach(field -> checkHandler(external, path + ".external", field, problems));
+  }
+
+  /** Checks a field that may name a handler of an extension. */
+  static void checkHandler(JsonNode holder, String path, String field, Problems problems) {
+    if (holder.has(field)
+        && !holder.path(field).asText().matches("[-a-z0-9]{1,63}\\.[-a-z0-9]{1,63}")) {
+      problems.invalid(
+          path + "." + field,
+          holder.path(field),
+          "must be a handler's name, a dot, and the name of its ExtensionConfig");
     }
   }
 

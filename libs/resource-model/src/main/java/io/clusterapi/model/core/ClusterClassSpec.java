@@ -46,6 +46,22 @@ public class ClusterClassSpec {
   @Size(min = 1, max = 100)
   public List<@Size(min = 1, max = 256) String> kubernetesVersions;
 
+  @JsonPropertyDescription("How the versions of an upgrade are chosen.")
+  public Upgrade upgrade;
+
+  @MinProperties(1)
+  public static class Upgrade {
+    @JsonPropertyDescription("The runtime extension that chooses them.")
+    public ExternalUpgrade external;
+  }
+
+  @MinProperties(1)
+  public static class ExternalUpgrade {
+    @JsonPropertyDescription("The handler of GenerateUpgradePlan, as HANDLER.EXTENSIONCONFIG.")
+    @Size(min = 1, max = 512)
+    public String generateUpgradePlanExtension;
+  }
+
   public static class InfrastructureClass {
     @JsonPropertyDescription("Template of the infrastructure.")
     @Required

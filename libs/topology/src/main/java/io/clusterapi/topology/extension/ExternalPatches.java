@@ -27,6 +27,9 @@ public final class ExternalPatches {
   /** By the name of the patch and the UID of the item. */
   private final Map<List<String>, List<JsonNode>> answers = new HashMap<>();
 
+  /** Null until the extension has answered. */
+  private UpgradeRoute route;
+
   /**
    * A template that an extension is asked about.
    *
@@ -45,8 +48,13 @@ public final class ExternalPatches {
     }
   }
 
-  /** A call for the patch of this name. */
-  public record Call(String patch, String handler, Hook hook, ObjectNode request) {}
+  /** A call for the patch of this name, which is empty for GenerateUpgradePlan. */
+  public record Call(String patch, String handler, Hook hook, ObjectNode request) {
+    /** The part of the class that causes the call. */
+    public String describeCause() {
+      return patch.isEmpty() ? "spec.upgrade of the class" : "patch " + patch;
+    }
+  }
 
   /** Ends a plan, or one part of it, that needs the answer of an extension. */
   public static final class Unanswered extends RuntimeException {
@@ -81,6 +89,19 @@ public final class ExternalPatches {
     return answer;
   }
 
+  /**
+   * The extension's route for the upgrade.
+   *
+   * @throws Unanswered after it has noted the question
+   */
+  public UpgradeRoute findRoute(String handler, ObjectNode request) {
+    if (route == null) {
+      open.put("", new Call("", handler, Hook.GenerateUpgradePlan, request));
+      throw new Unanswered();
+    }
+    return route;
+  }
+
   /** The calls for the noted questions, one for each patch. The next plan begins afresh. */
   public List<Call> takeCalls() {
     List<Call> calls = List.copyOf(open.values());
@@ -92,9 +113,13 @@ public final class ExternalPatches {
   /**
    * Keeps the answer to a call. A template that it leaves out stays as it is.
    *
-   * @throws ExtensionFailure if it patches a template that the call lacks
+   * @throws ExtensionFailure if it patches a template that the call lacks, or has an unsafe route
    */
   public void accept(Call call, JsonNode answer) {
+    if (call.hook() == Hook.GenerateUpgradePlan) {
+      route = UpgradeRoute.read(call.request(), answer);
+      return;
+    }
     Map<String, List<JsonNode>> byUid = new HashMap<>();
     call.request()
         .path("items")

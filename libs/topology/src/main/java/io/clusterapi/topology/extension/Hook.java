@@ -18,6 +18,7 @@ public enum Hook {
   AfterWorkersUpgrade,
   AfterClusterUpgrade,
   BeforeClusterDelete,
+  GenerateUpgradePlan,
   DiscoverVariables,
   GeneratePatches,
   ValidateTopology;

@@ -51,6 +51,8 @@ public final class TopologyPlanner {
 
   /**
    * Plans the state after an upgrade has gone as far as it may. The class has no external patches.
+   *
+   * @throws ExternalPatches.Unanswered if an extension plans that upgrade
    */
   public static TopologyPlan planFinalState(
       Cluster cluster,
@@ -78,7 +80,8 @@ public final class TopologyPlanner {
     Cluster cluster = withDefaults(stored, spec);
     UpgradeSteps upgrade =
         advance.apply(
-            UpgradePlanner.plan(cluster, spec, WorkersFacts.of(cluster, current), current, hooked));
+            UpgradePlanner.plan(
+                cluster, spec, WorkersFacts.of(cluster, current), current, hooked, external));
     List<TopologyPart> parts =
         parts(
             cluster,

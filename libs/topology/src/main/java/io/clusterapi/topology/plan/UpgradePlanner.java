@@ -1,13 +1,17 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.extension.PendingHooks;
+import io.clusterapi.topology.extension.UpgradeRoute;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneStep;
 import io.clusterapi.topology.plan.UpgradeSteps.Step;
 import io.clusterapi.topology.plan.UpgradeSteps.WorkersState;
+import io.clusterapi.topology.plan.UpgradeVersions.Router;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,11 +24,13 @@ import java.util.Optional;
  *
  * @param target {@code spec.topology.version}
  * @param classVersions {@code spec.kubernetesVersions} of the class
+ * @param extension asks the extension that {@code spec.upgrade} of the class names
  * @param concurrency how many MachineDeployments, and how many MachinePools, may upgrade at once
  */
 record UpgradePlanner(
     String target,
     List<String> classVersions,
+    Optional<Router> extension,
     int concurrency,
     ControlPlaneFacts controlPlane,
     List<WorkersFacts> workers) {
@@ -37,7 +43,8 @@ record UpgradePlanner(
       ClusterClassSpec spec,
       List<WorkersFacts> workers,
       CurrentTopology current,
-      boolean hooked) {
+      boolean hooked,
+      ExternalPatches external) {
     String target = cluster.getSpec().topology.version;
     if (current.controlPlane().isEmpty()) {
       Map<String, Step> steps = new LinkedHashMap<>();
@@ -63,6 +70,7 @@ record UpgradePlanner(
         new UpgradePlanner(
             target,
             listed,
+            UpgradeRoute.findHandler(spec).map(handler -> routeBy(handler, cluster, external)),
             concurrency.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(concurrency) : 1,
             current.controlPlane().get().inTermsOf(target, listed),
             workers);
@@ -75,6 +83,14 @@ record UpgradePlanner(
         .findDue()
         .map(call -> planner.steps(true).heldBy(call, target))
         .orElse(free);
+  }
+
+  private static Router routeBy(String handler, Cluster cluster, ExternalPatches external) {
+    String target = cluster.getSpec().topology.version;
+    return (controlPlane, workers) ->
+        external.findRoute(
+            handler,
+            UpgradeRoute.newRequest(Mapper.toTree(cluster), controlPlane, workers, target));
   }
 
   /** A Machine of the newer version may have joined after admission accepted the way back. */
@@ -99,7 +115,7 @@ record UpgradePlanner(
             target,
             correction.orElse(controlPlane.version()),
             workers.stream().filter(WorkersFacts::exists).map(WorkersFacts::version).toList(),
-            classVersions);
+            extension.orElseGet(() -> UpgradeVersions.routeThrough(classVersions, target)));
     ControlPlaneState state =
         correction.isPresent() ? ControlPlaneState.CORRECTING : controlPlaneState(plans);
     if (held && state == ControlPlaneState.STARTING_STEP) {
@@ -137,6 +153,14 @@ record UpgradePlanner(
     }
     if (!controlPlane.isUpgrading()) {
       return Optional.empty();
+    }
+    if (extension.isPresent()) {
+      // An extension may take several steps within a minor version. Only a way back is an edit.
+      return Optional.of(target)
+          .filter(
+              version ->
+                  UpgradeVersions.parse(version)
+                      .isLowerThan(UpgradeVersions.parse(controlPlane.version())));
     }
     if (targetMinor <= stepMinor) {
       return Optional.of(target);

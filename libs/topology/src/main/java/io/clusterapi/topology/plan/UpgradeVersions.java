@@ -1,37 +1,57 @@
 package io.clusterapi.topology.plan;
 
+import static io.clusterapi.topology.extension.UpgradeRoute.MAX_SKEW;
+
+import io.clusterapi.topology.extension.UpgradeRoute;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.semver4j.Semver;
 
 /** Computes the versions that an upgrade goes through. */
 final class UpgradeVersions {
-  /** How many minor versions a kubelet may be behind its API server. */
-  private static final int MAX_SKEW = 3;
-
   private UpgradeVersions() {}
+
+  /** Chooses the route of an upgrade: the class's list or its extension. */
+  @FunctionalInterface
+  interface Router {
+    /**
+     * @param workers the oldest version of the workers; empty if there are none
+     */
+    UpgradeRoute findRoute(String controlPlane, Optional<String> workers);
+  }
+
+  /**
+   * @param classVersions versions that the class lists; empty allows one minor version at a time
+   */
+  static Router routeThrough(List<String> classVersions, String wanted) {
+    return (controlPlane, workers) ->
+        new UpgradeRoute(
+            controlPlane.equals(wanted)
+                ? List.of()
+                : controlPlanePlan(wanted, controlPlane, classVersions),
+            List.of());
+  }
 
   /**
    * @param workers versions of the MachineDeployments and MachinePools
-   * @param classVersions versions that the class lists; empty allows one minor version at a time
    */
   static UpgradePlans plans(
-      String wanted, String controlPlane, List<String> workers, List<String> classVersions) {
-    String oldest =
-        workers.stream().min(Comparator.comparing(UpgradeVersions::parse)).orElse(wanted);
-    if (controlPlane.equals(wanted) && oldest.equals(wanted)) {
+      String wanted, String controlPlane, List<String> workers, Router router) {
+    Optional<String> oldest = workers.stream().min(Comparator.comparing(UpgradeVersions::parse));
+    boolean workersDone = oldest.orElse(wanted).equals(wanted);
+    if (controlPlane.equals(wanted) && workersDone) {
       return UpgradePlans.NONE;
     }
-    List<String> steps =
-        controlPlane.equals(wanted)
-            ? List.of()
-            : controlPlanePlan(wanted, controlPlane, classVersions);
+    UpgradeRoute route = router.findRoute(controlPlane, oldest);
     return new UpgradePlans(
-        steps,
-        oldest.equals(wanted) ? List.of() : workersPlan(wanted, controlPlane, oldest, steps));
+        route.controlPlane(),
+        workersDone || !route.workers().isEmpty()
+            ? route.workers()
+            : workersPlan(wanted, controlPlane, oldest.orElseThrow(), route.controlPlane()));
   }
 
   private static List<String> controlPlanePlan(

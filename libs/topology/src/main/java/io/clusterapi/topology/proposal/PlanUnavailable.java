@@ -6,11 +6,9 @@ package io.clusterapi.topology.proposal;
 public final class PlanUnavailable extends ProposalRefused {
   private static final long serialVersionUID = 1L;
 
-  PlanUnavailable(String patch) {
+  PlanUnavailable(String part) {
     super(
-        "The patch "
-            + patch
-            + " of the class is external, and a preview calls no runtime extension.",
+        "The " + part + " of the class is external, and a preview calls no runtime extension.",
         "The Cluster's events show each plan once it is applied.");
   }
 }

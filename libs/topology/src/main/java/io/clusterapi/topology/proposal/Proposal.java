@@ -18,6 +18,7 @@ import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import io.clusterapi.topology.extension.ClassVariables;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.SecretRestriction;
@@ -115,7 +116,7 @@ public final class Proposal {
                         "Apply the class, or correct spec.topology.classRef."));
     List<ClusterClassSpec.Patch> external = ClassVariables.findExternal(spec);
     if (!external.isEmpty()) {
-      throw new PlanUnavailable(external.get(0).name);
+      throw new PlanUnavailable("patch " + external.get(0).name);
     }
     Key key = Key.of(CLUSTER, tree);
     List<Machine> machines =
@@ -144,6 +145,8 @@ public final class Proposal {
           TopologyPlanner.planFinalState(cluster, spec, templates, CurrentTopology.of(before)),
           before,
           SecretRestriction.find(inputs));
+    } catch (ExternalPatches.Unanswered e) {
+      throw new PlanUnavailable("upgrade plan");
     } catch (TopologyFailure e) {
       throw refused(e.getMessage());
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterSpec;
 import io.clusterapi.model.core.ClusterTopology;
@@ -13,12 +14,16 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.extension.ExtensionFailure;
+import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.plan.UpgradeSteps.ControlPlaneState;
 import io.clusterapi.topology.plan.UpgradeSteps.WorkersState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,15 +153,97 @@ class UpgradePlannerTest {
         .allMatch(error -> error.detail().contains(refusal));
   }
 
-  private static UpgradeSteps plan(
-      String target, List<ObjectNode> objects, WorkersFacts... workers) {
+  @ParameterizedTest
+  @CsvSource({
+    // control plane: spec, status; the answer: control plane, workers; their next versions
+    "v1.33.1, v1.33.1, v1.33.5 v1.34.0 v1.35.1, '', v1.33.5, v1.32.1",
+    "v1.33.1, v1.33.1, v1.34.0 v1.35.1, v1.33.1 v1.35.1, v1.33.1, v1.33.1",
+    "v1.35.0, v1.34.0, v1.35.1, '', v1.35.0, v1.32.1",
+    "v1.35.1+a, v1.35.1+a, v1.35.1, '', v1.35.1, v1.32.1",
+    "v1.35.1, v1.35.1, '', '', v1.35.1, v1.35.1",
+  })
+  void anExtensionChoosesTheSteps(
+      String spec,
+      String running,
+      String forControlPlane,
+      String forWorkers,
+      String controlPlane,
+      String workers) {
+    UpgradeSteps steps = planByExtension(spec, running, forControlPlane, forWorkers);
+
+    assertThat(steps.controlPlane().version()).isEqualTo(controlPlane);
+    assertThat(steps.workers().get("md").version()).isEqualTo(workers);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v1.35.1, '', controlPlaneUpgrades[0].version: wanted a version after v1.33.1",
+    "v1.34.5 v1.34.1 v1.35.1, '', controlPlaneUpgrades[1].version",
+    "latest, '', controlPlaneUpgrades[0].version",
+    "v1.34.1, '', wanted steps that end with v1.35.1",
+    "'', '', wanted steps that end with v1.35.1",
+    "v1.34.1 v1.35.1, v1.34.2 v1.35.1, wanted versions of the control plane",
+    "v1.34.1 v1.35.1, v1.34.1, workersUpgrades: wanted steps that end",
+  })
+  void anUnsafeRouteOfAnExtensionIsRefused(
+      String forControlPlane, String forWorkers, String problem) {
+    assertThatThrownBy(() -> planByExtension("v1.33.1", "v1.33.1", forControlPlane, forWorkers))
+        .isInstanceOf(ExtensionFailure.class)
+        .hasMessageContaining(problem);
+  }
+
+  /** Plans the way to v1.35.1, with workers at v1.32.1. */
+  private static UpgradeSteps planByExtension(
+      String version, String running, String forControlPlane, String forWorkers) {
+    ClusterClassSpec spec = new ClusterClassSpec();
+    spec.upgrade = new ClusterClassSpec.Upgrade();
+    spec.upgrade.external = new ClusterClassSpec.ExternalUpgrade();
+    spec.upgrade.external.generateUpgradePlanExtension = "plan.x";
+    ExternalPatches external = new ExternalPatches(new ClusterClass());
+    Supplier<UpgradeSteps> planner =
+        () ->
+            UpgradePlanner.plan(
+                cluster("v1.35.1"),
+                spec,
+                List.of(
+                    new WorkersFacts(WorkerKind.DEPLOYMENT, "md", "c-md", "v1.32.1", false, false)),
+                CurrentTopology.of(List.of(controlPlane(version, running))),
+                false,
+                external);
+    assertThatThrownBy(planner::get).isInstanceOf(ExternalPatches.Unanswered.class);
+    ExternalPatches.Call call = external.takeCalls().get(0);
+    assertThat(call.request().path("fromWorkersKubernetesVersion").asText()).isEqualTo("v1.32.1");
+    ObjectNode answer = Mapper.json().createObjectNode();
+    Map.of("controlPlaneUpgrades", forControlPlane, "workersUpgrades", forWorkers)
+        .forEach(
+            (field, steps) ->
+                Stream.of(steps.split(" "))
+                    .filter(step -> !step.isEmpty())
+                    .forEach(
+                        step -> answer.withArrayProperty(field).addObject().put("version", step)));
+    external.accept(call, answer);
+    return planner.get();
+  }
+
+  private static Cluster cluster(String target) {
     Cluster cluster = new Cluster();
     cluster.setSpec(new ClusterSpec());
     cluster.getSpec().topology = new ClusterTopology();
     cluster.getSpec().topology.version = target;
+    return cluster;
+  }
+
+  private static UpgradeSteps plan(
+      String target, List<ObjectNode> objects, WorkersFacts... workers) {
     ClusterClassSpec spec = new ClusterClassSpec();
     spec.kubernetesVersions = CLASS_VERSIONS;
-    return UpgradePlanner.plan(cluster, spec, List.of(workers), CurrentTopology.of(objects), false);
+    return UpgradePlanner.plan(
+        cluster(target),
+        spec,
+        List.of(workers),
+        CurrentTopology.of(objects),
+        false,
+        new ExternalPatches(new ClusterClass()));
   }
 
   private static ObjectNode controlPlane(String spec, String running) {

@@ -73,7 +73,10 @@ class ExtendedPlanning {
         .call(() -> callEach(external.listValidations(), namespace, (call, answer) -> {}));
   }
 
-  /** Each round answers a patch for at least one template, so the rounds end. */
+  /**
+   * Each round answers the route of the upgrade, or a patch for at least one template, so the
+   * rounds end.
+   */
   private Uni<TopologyPlan> planUntilAnswered(
       String namespace, ExternalPatches external, Supplier<TopologyPlan> planner) {
     return threads
@@ -103,9 +106,9 @@ class ExtendedPlanning {
                           failure ->
                               OperationFailure.transientProblem(
                                   "ExtensionFailed",
-                                  "patch %s, %s: the extension %s failed: %s"
+                                  "%s, %s: the extension %s failed: %s"
                                       .formatted(
-                                          call.patch(),
+                                          call.describeCause(),
                                           call.hook(),
                                           call.handler(),
                                           failure.getMessage()),

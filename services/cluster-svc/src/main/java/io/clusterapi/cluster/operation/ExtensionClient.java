@@ -103,8 +103,11 @@ class ExtensionClient {
       sent.set("settings", settings);
     }
     // Templates without their patches, or without the defaults of variables, would replace
-    // Machines.
-    boolean ignorable = hook != Hook.GeneratePatches && hook != Hook.DiscoverVariables;
+    // Machines. An upgrade cannot go on without its route.
+    boolean ignorable =
+        hook != Hook.GeneratePatches
+            && hook != Hook.DiscoverVariables
+            && hook != Hook.GenerateUpgradePlan;
     int seconds =
         Objects.requireNonNullElse(handler.timeoutSeconds, Answers.DEFAULT_TIMEOUT_SECONDS);
     return post(extension, hook.path(name.replaceFirst("\\..*", "")), seconds, sent)

@@ -8,6 +8,7 @@ import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.extension.HookCall;
+import io.clusterapi.topology.extension.UpgradeRoute;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -75,15 +76,17 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
         .formatted(extensionOf(handler), namespace);
   }
 
-  /** The ExtensionConfigs that the external patches of a class name. */
+  /** The ExtensionConfigs that a class names for its patches and upgrades. */
   static Set<String> findNamed(ClusterClassSpec spec) {
-    return ClassVariables.findExternal(spec).stream()
-        .flatMap(
-            patch ->
-                Stream.of(
-                    patch.external.generatePatchesExtension,
-                    patch.external.validateTopologyExtension))
-        .filter(handler -> handler != null)
+    Stream<String> ofPatches =
+        ClassVariables.findExternal(spec).stream()
+            .flatMap(
+                patch ->
+                    Stream.of(
+                        patch.external.generatePatchesExtension,
+                        patch.external.validateTopologyExtension))
+            .filter(handler -> handler != null);
+    return Stream.concat(ofPatches, UpgradeRoute.findHandler(spec).stream())
         .map(ExtensionRegistry::extensionOf)
         .collect(Collectors.toCollection(TreeSet::new));
   }
