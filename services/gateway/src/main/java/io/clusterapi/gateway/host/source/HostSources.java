@@ -19,7 +19,6 @@ import io.clusterapi.gateway.http.Owners;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.UsedSecrets;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -88,7 +87,7 @@ public final class HostSources {
     this.naming = naming;
     this.namespaces = namespaces;
     this.copying = new Copying(api, forwarding);
-    UsedSecrets.KINDS.stream().filter(owners::present).forEach(unlistedReferrers::add);
+    NamedSources.KINDS.stream().filter(owners::present).forEach(unlistedReferrers::add);
     namespaces.observe(this::advanceAll);
   }
 
@@ -101,7 +100,7 @@ public final class HostSources {
       api.watch(Resource.all("", kind.plural()), Content.METADATA, new SourceListener(kind, host));
       watchAtOwner(kind, Content.METADATA, new SourceListener(kind, stored));
     }
-    UsedSecrets.KINDS.stream()
+    NamedSources.KINDS.stream()
         .filter(owners::present)
         .forEach(kind -> watchAtOwner(kind, Content.WHOLE, new ReferrerListener(kind)));
   }
