@@ -1,5 +1,6 @@
 package io.clusterapi.gateway;
 
+import io.clusterapi.gateway.http.SocketWatch;
 import io.clusterapi.gateway.tls.AnyClientCertificate;
 import io.clusterapi.gateway.tls.ServingCertificate;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
@@ -42,6 +43,7 @@ public class Handshakes implements HttpServerOptionsCustomizer {
   @Override
   public void customizeHttpsServer(HttpServerOptions options) {
     options.setSslHandshakeTimeout(HANDSHAKE_SECONDS).setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
+    options.addWebSocketSubProtocol(SocketWatch.PROTOCOL);
     options.setKeyCertOptions(KeyCertOptions.wrap(certificate));
     options.setTrustOptions(TrustOptions.wrap(clients));
   }

@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 
 /**
- * Refuses changes that a page of another origin asks for. A browser adds cookies and client
- * certificates to such requests by itself. Another port of the same host is another origin.
+ * Refuses changes and WebSockets that a page of another origin asks for. A browser adds cookies and
+ * client certificates to such requests by itself. Another port of the same host is another origin.
  */
 public final class SameOrigin {
   private SameOrigin() {}
@@ -18,7 +18,10 @@ public final class SameOrigin {
    * @throws ApiFailure 403
    */
   public static void check(HttpServerRequest request) {
-    if (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD)) {
+    boolean reads =
+        request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+    // A browser hides other answers from such a page, but not the messages of a WebSocket.
+    if (reads && !request.headers().contains("Sec-WebSocket-Protocol")) {
       return;
     }
     String site = request.getHeader("Sec-Fetch-Site");

@@ -221,6 +221,23 @@ public final class Forwarding {
             });
   }
 
+  /** Forwards a watch over a WebSocket. A refusal of the owner is a plain answer. */
+  void forwardSocketWatch(HttpServerRequest request, Kind kind, User user) {
+    request.pause();
+    openWatch(kind.owner(), request.uri(), user, ApiCall.JSON)
+        .onSuccess(
+            answer -> {
+              if (answer.statusCode() == 200) {
+                new SocketWatch(vertx, request, answer, watcherTimeout).start(openWatches);
+              } else {
+                request.resume();
+                new RelayedWatch(answer, request.response(), newPace(request)).start(openWatches);
+                answer.resume();
+              }
+            })
+        .onFailure(failure -> Gateway.fail(request, outages.recordUnreachable(kind.owner())));
+  }
+
   /**
    * Opens a watch at an owner.
    *

@@ -316,13 +316,16 @@ public final class Gateway {
     if (RequestBody.declaredLength(request) > maxBody) {
       throw ApiFailure.tooLarge(maxBody);
     }
-    if (watch && asksForWebSocket(request)) {
+    boolean socket = watch && asksForWebSocket(request);
+    // The host's discovery also has kinds without a configured service. Their lists are empty.
+    boolean own =
+        kind.owner().equals(Owner.GATEWAY) || (call.user().ofHost() && !owners.present(kind));
+    if (socket && (own || !SocketWatch.isAskedFor(request))) {
       refuseWebSocket(request);
       return;
     }
     host.checkRequest(call);
-    // The host's discovery also has kinds without a configured service. Their lists are empty.
-    if (kind.owner().equals(Owner.GATEWAY) || (call.user().ofHost() && !owners.present(kind))) {
+    if (own) {
       installation
           .answer(request, kind, call.path(), call.query())
           .onFailure(failure -> fail(request, failure));
@@ -332,7 +335,9 @@ public final class Gateway {
         context,
         namespaces.admit(context, call).compose(admitted -> findUserReviews(call)),
         reviews -> {
-          if (watch) {
+          if (socket) {
+            forwarding.forwardSocketWatch(request, kind, call.user());
+          } else if (watch) {
             forwarding.forwardWatch(request, kind, call.user());
           } else if (host.allowsEmptyAnswer(call)) {
             sendWhole(request, call, whole -> sendOrAnswerEmpty(request, whole));
@@ -413,8 +418,8 @@ public final class Gateway {
   }
 
   /**
-   * The fabric8 client first tries to watch by WebSocket. After a 200 it turns to plain HTTP at
-   * once. It would wait for an endless answer, and repeat a 5xx for minutes.
+   * The fabric8 client first tries to watch by WebSocket, without a subprotocol. After a 200 it
+   * turns to plain HTTP at once. It would wait for an endless answer, and repeat a 5xx for minutes.
    */
   private static void refuseWebSocket(HttpServerRequest request) {
     request.response().putHeader("Connection", "close").end();

@@ -56,13 +56,18 @@ final class WatcherPace {
   private void close() {
     if (paused && !response.closed()) {
       LOG.debugf("closing a watch whose client has read nothing for %d s", timeout.toSeconds());
-      if (request.connection() instanceof ConnectionBase connection
-          && request.version() != HttpVersion.HTTP_2) {
-        // A reset would wait for the unsent data forever. Closing waits only 3 s, for TLS.
-        connection.channelHandlerContext().close();
-      } else {
-        response.reset();
-      }
+      cut(request);
+    }
+  }
+
+  /** Ends a request whose client does not read. */
+  static void cut(HttpServerRequest request) {
+    if (request.connection() instanceof ConnectionBase connection
+        && request.version() != HttpVersion.HTTP_2) {
+      // A reset would wait for the unsent data forever. Closing waits only 3 s, for TLS.
+      connection.channelHandlerContext().close();
+    } else {
+      request.response().reset();
     }
   }
 }

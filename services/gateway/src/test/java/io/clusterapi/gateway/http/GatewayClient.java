@@ -11,6 +11,9 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.parsetools.RecordParser;
 import java.io.IOException;
@@ -32,6 +35,7 @@ final class GatewayClient implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
   private final HttpClient client;
+  private final WebSocketClient sockets;
   private final String url;
 
   record Reply(int code, Buffer bytes, HttpClientResponse response) {
@@ -52,6 +56,13 @@ final class GatewayClient implements AutoCloseable {
     this.url = url;
     this.client =
         vertx.createHttpClient(options.setSsl(true).setTrustAll(true).setVerifyHost(false));
+    this.sockets =
+        vertx.createWebSocketClient(
+            new WebSocketClientOptions()
+                .setSsl(true)
+                .setTrustAll(true)
+                .setVerifyHost(false)
+                .setKeyCertOptions(options.getKeyCertOptions()));
   }
 
   /** One that shows a certificate: {@code NAME.crt} and {@code NAME.key} of a folder. */
@@ -128,6 +139,24 @@ final class GatewayClient implements AutoCloseable {
         .orTimeout(30, TimeUnit.SECONDS)
         .join();
     return end;
+  }
+
+  /** Watches by WebSocket as a dashboard does, and returns the messages as they come. */
+  List<JsonNode> watchBySocket(String path, String authorization, String origin) {
+    RequestOptions plain = options("GET", path, authorization, "Origin", origin);
+    WebSocketConnectOptions options =
+        new WebSocketConnectOptions().setAbsoluteURI(url.replace("https", "wss") + path);
+    options.setHeaders(plain.getHeaders()).addSubProtocol(SocketWatch.PROTOCOL);
+    List<JsonNode> messages = new CopyOnWriteArrayList<>();
+    sockets
+        .webSocket()
+        .textMessageHandler(text -> messages.add(json(Buffer.buffer(text))))
+        .connect(options)
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(30, TimeUnit.SECONDS)
+        .join();
+    return messages;
   }
 
   private RequestOptions options(

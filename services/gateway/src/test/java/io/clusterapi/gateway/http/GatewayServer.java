@@ -219,6 +219,7 @@ final class GatewayServer implements AutoCloseable {
                 new HttpServerOptions()
                     .setSsl(true)
                     .setUseAlpn(true)
+                    .addWebSocketSubProtocol(SocketWatch.PROTOCOL)
                     .setKeyCertOptions(
                         KeyCertOptions.wrap(
                             new ServingCertificate(

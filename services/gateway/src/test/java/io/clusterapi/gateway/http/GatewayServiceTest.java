@@ -2,6 +2,7 @@ package io.clusterapi.gateway.http;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
@@ -68,6 +69,11 @@ class GatewayServiceTest {
                   .code())
           .isEqualTo(200);
       assertThat(stranger.send("GET", CLUSTERS, null, null).code()).isEqualTo(401);
+      admin.watchBySocket(CLUSTERS + "?watch=1", null, address);
+      assertThatThrownBy(
+              () -> admin.watchBySocket(CLUSTERS + "?watch=1", null, "https://other.example"))
+          .as("a browser shows its certificate for any page")
+          .hasMessageContaining("403");
     }
   }
 
