@@ -28,8 +28,8 @@ rules:
   verbs: [list, watch]
 - {apiGroups: [""], resources: [resourcequotas], verbs: [get, list, watch]}
 - {apiGroups: [""], resources: [resourcequotas/status], verbs: [update]}
-# It looks for definitions whose objects its APIServices would hide.
-- {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
+# It looks for definitions whose objects its APIServices would hide, and creates the stand-ins that tools look for.
+- {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch, create]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 final class Preflight {
   private static final int OLDEST_MINOR = 29;
   private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,4})\\b.*");
-  private static final ObjectId DEFINITIONS =
+  static final ObjectId DEFINITIONS =
       new ObjectId("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "");
   private static final Map<String, String> OPERATORS =
       Map.of(

@@ -5,6 +5,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.schema.StandIns;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -100,6 +101,7 @@ public final class Remover {
     known.objects().stream().filter(id -> id.kind().equals("APIService")).forEach(host::delete);
     new Workloads(host).stop(known.objects());
     known.objects().stream().filter(id -> !id.holdsData()).forEach(host::delete);
+    removeStandIns();
     host.say("Deleted the services of " + known.release().title() + ".");
     if (namespace) {
       host.delete(new ObjectId("v1", "Namespace", "", Release.NAMESPACE));
@@ -116,6 +118,17 @@ public final class Remover {
       host.say("Deleted the stored objects. The Secrets stay in capi-system.");
     } else {
       host.say("Stored objects and keys stay. clusterctl init takes them up again.");
+    }
+  }
+
+  /** Call it after the gateway has stopped, which would create them again. */
+  private void removeStandIns() {
+    ObjectId all = Preflight.DEFINITIONS;
+    if (host.serves(all)) {
+      host.api().list(all.apiVersion(), all.kind(), "", StandIns.LABEL + "=true").items().stream()
+          .filter(StandIns::isStandIn)
+          .map(ObjectId::of)
+          .forEach(host::delete);
     }
   }
 
@@ -148,6 +161,7 @@ public final class Remover {
         .filter(id -> id.group().equals("rbac.authorization.k8s.io"))
         .filter(id -> !id.namespace().equals(Release.NAMESPACE))
         .forEach(host::delete);
+    removeStandIns();
     dangling.forEach(host::delete);
     host.say(
         "The namespace capi-system was deleted before. Deleted the APIServices and roles that it left behind. Any clusters run on, unmanaged.");

@@ -3,6 +3,10 @@ package io.clusterapi.clusterctl.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.schema.StandIns;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,24 @@ class DeleteStackTest extends HostClusterTest {
         .containsEntry(KEY, key)
         .containsKeys(CLUSTER, DEPLOYMENTS + "provider-aws");
     assertGolden("delete-stack.txt");
+  }
+
+  @Test
+  void standInsGoButNotADefinitionThatWasAppliedOverOne() {
+    serve("apiextensions.k8s.io/v1", "CustomResourceDefinition", false);
+    ok("init");
+    ObjectNode replaced = StandIns.define(Kinds.of(Machine.class));
+    replaced.withObject("/spec/versions/0").put("served", true);
+    server.put(replaced);
+    server.put(StandIns.define(Kinds.of(Cluster.class)));
+
+    ok("delete --all");
+
+    assertThat(server.all().keySet())
+        .filteredOn(path -> path.contains("customresourcedefinitions"))
+        .singleElement()
+        .asString()
+        .endsWith("/machines.cluster.x-k8s.io");
   }
 
   @Test

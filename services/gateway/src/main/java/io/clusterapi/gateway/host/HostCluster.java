@@ -21,6 +21,8 @@ import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.vertx.core.Future;
@@ -53,7 +55,12 @@ public final class HostCluster implements Host {
     this.owners = owners;
     this.identities = new HostIdentities(api);
     this.rights = new HostRights(api);
-    this.definitions = new HostDefinitions(vertx, api);
+    List<Kind> served =
+        Kinds.all().stream()
+            .filter(kind -> groups().contains(kind.group()) && owners.present(kind))
+            .filter(kind -> !LeftVersions.ofProcess().contains(kind.apiVersion()))
+            .toList();
+    this.definitions = new HostDefinitions(vertx, api, new HostStandIns(vertx, api, served));
     this.namespaces = new HostNamespaces(vertx, api, forwarding, owners);
     this.sources = new HostSources(vertx, api, forwarding, owners, naming, namespaces);
     this.admission = new HostAdmission(vertx, api, namespaces, rights);

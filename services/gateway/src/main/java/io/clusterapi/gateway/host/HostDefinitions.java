@@ -31,6 +31,7 @@ final class HostDefinitions implements CollectionListener {
 
   private final Vertx vertx;
   private final HostApi api;
+  private final HostStandIns standIns;
 
   /** The hidden {@code group/version}s of each definition that has any. */
   private final Map<String, Set<String>> hidden = new TreeMap<>();
@@ -41,7 +42,8 @@ final class HostDefinitions implements CollectionListener {
   private boolean listed;
   private boolean ready;
 
-  HostDefinitions(Vertx vertx, HostApi api) {
+  HostDefinitions(Vertx vertx, HostApi api, HostStandIns standIns) {
+    this.standIns = standIns;
     this.vertx = vertx;
     this.api = api;
   }
@@ -95,6 +97,7 @@ final class HostDefinitions implements CollectionListener {
 
   @Override
   public synchronized void onChanged(ObjectNode metadata) {
+    standIns.onChanged(metadata);
     String name = CollectionListener.key(metadata);
     if (HostGroups.NAMES.contains(group(name))) {
       unread.put(name, metadata);
@@ -140,6 +143,7 @@ final class HostDefinitions implements CollectionListener {
 
   @Override
   public synchronized void onDeleted(ObjectNode metadata) {
+    standIns.onDeleted(metadata);
     hidden.remove(CollectionListener.key(metadata));
     unread.remove(CollectionListener.key(metadata));
     updateReadiness();
@@ -147,6 +151,7 @@ final class HostDefinitions implements CollectionListener {
 
   @Override
   public synchronized void onListed() {
+    standIns.onListed();
     listed = true;
     updateReadiness();
   }

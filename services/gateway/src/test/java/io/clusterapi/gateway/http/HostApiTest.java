@@ -10,12 +10,14 @@ import io.clusterapi.http.protocol.Discovery;
 import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedSecrets;
+import io.clusterapi.model.schema.StandIns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -308,6 +310,19 @@ class HostApiTest {
     host.define("fleets.addons.cluster.x-k8s.io", "v1alpha3");
 
     await().until(() -> as("a", "GET", sets.formatted("v1beta1"), masters).code() == 200);
+  }
+
+  @Test
+  void eachKindOfAConfiguredServiceGetsAStandInThatServesNoVersion() {
+    String definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/";
+
+    JsonNode clusters =
+        await().until(() -> host.get(definitions + "clusters.cluster.x-k8s.io"), Objects::nonNull);
+
+    assertThat(StandIns.isStandIn(clusters)).isTrue();
+    assertThat(clusters.at("/metadata/labels/cluster.x-k8s.io~1v1beta2").asText())
+        .isEqualTo("v1beta2");
+    assertThat(host.get(definitions + "maasclusters.infrastructure.cluster.x-k8s.io")).isNull();
   }
 
   @Test

@@ -186,6 +186,13 @@ final class HostServer implements AutoCloseable {
         put(path, json(body));
       }
       response.setStatusCode(current ? 200 : 409).end("{}");
+    } else if (request.method().equals(HttpMethod.POST)) {
+      String created = path + "/" + json(body).at("/metadata/name").asText();
+      boolean free = !given.containsKey(created);
+      if (free) {
+        put(created, json(body));
+      }
+      response.setStatusCode(free ? 201 : 409).end("{}");
     } else if (given.containsKey(path)) {
       response.end(given.get(path).toString());
     } else if (request.getParam("watch") != null) {

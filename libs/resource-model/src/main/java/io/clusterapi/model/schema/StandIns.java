@@ -1,0 +1,54 @@
+package io.clusterapi.model.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.ProviderCatalog;
+
+/**
+ * CustomResourceDefinitions that stand in for our kinds in a host cluster (ADR 0055). Upstream's
+ * libraries read a kind's API version from the labels of its definition, and dashboards detect
+ * Cluster API by a definition. A stand-in serves no version, so the host stores no object for it.
+ */
+public final class StandIns {
+  public static final String LABEL = "capi.clusterapi.io/stand-in";
+
+  private StandIns() {}
+
+  /** It has no short names, since those could conflict with the definitions of others. */
+  public static ObjectNode define(Kind kind) {
+    ObjectNode definition = Mapper.json().createObjectNode();
+    definition.put("apiVersion", "apiextensions.k8s.io/v1").put("kind", "CustomResourceDefinition");
+    ObjectNode labels =
+        definition.putObject("metadata").put("name", kind.resourceName()).putObject("labels");
+    ProviderCatalog.of(kind.owner())
+        .map(provider -> provider.definitionLabels(kind))
+        .orElseGet(kind::contractLabels)
+        .forEach(labels::put);
+    labels.properties().removeIf(label -> !label.getKey().startsWith(Groups.CLUSTER + "/"));
+    labels.put(LABEL, "true");
+    ObjectNode spec = definition.putObject("spec");
+    spec.put("group", kind.group()).put("scope", kind.namespaced() ? "Namespaced" : "Cluster");
+    spec.putObject("names").put("kind", kind.kind()).put("plural", kind.plural());
+    spec.putArray("versions")
+        .addObject()
+        .put("name", kind.storageVersion())
+        .put("served", false)
+        .put("storage", true)
+        .putObject("schema")
+        .putObject("openAPIV3Schema")
+        .put("type", "object");
+    return definition;
+  }
+
+  /** The label does not suffice: it stays when somebody applies a real definition over it. */
+  public static boolean isStandIn(JsonNode definition) {
+    return definition.at("/metadata/labels").has(LABEL)
+        && definition
+            .at("/spec/versions")
+            .valueStream()
+            .noneMatch(version -> version.path("served").asBoolean());
+  }
+}
