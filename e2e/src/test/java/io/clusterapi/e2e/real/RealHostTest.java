@@ -62,6 +62,7 @@ class RealHostTest {
 
   private static RealApiServer host;
   private static LocalStack stack;
+  private static ToolCases tools;
 
   @BeforeAll
   static void start() throws Exception {
@@ -86,6 +87,8 @@ class RealHostTest {
                 .withServiceSettings(settings));
     registerGateway();
     host.startControllers();
+    tools = new ToolCases(host, folder);
+    tools.createCluster();
   }
 
   /**
@@ -125,7 +128,7 @@ class RealHostTest {
     }
   }
 
-  private static void eventually(ThrowingRunnable assertion) {
+  static void eventually(ThrowingRunnable assertion) {
     await()
         .pollInSameThread()
         .atMost(Duration.ofSeconds(90))
@@ -354,6 +357,23 @@ class RealHostTest {
     eventually(() -> host.ok("get", older));
     eventually(() -> host.ok("get", "clusters,clusterresourcesets,helmchartproxies", "-A"));
     assertThat(host.ok("get", "apiservices")).doesNotContain("False");
+  }
+
+  @Test
+  void aStandInComesBackAndItsDeletionTakesNoObject() throws Exception {
+    tools.deleteStandIn();
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE - 3)
+  void anAddOnProviderInstallsIntoTheClusterThatItSelects() throws Exception {
+    tools.installAddOn();
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE - 2)
+  void anExtensionPlansHoldsAndReleasesAnUpgrade() throws Exception {
+    tools.holdAndReleaseUpgrade();
   }
 
   @Test
