@@ -95,6 +95,11 @@ public final class ApiClient {
     return discovery.typeInGroup(group, kind);
   }
 
+  /** Makes the next request ask for the kinds again, after the installation of CRDs. */
+  public void forgetKinds() {
+    discovery.forget();
+  }
+
   public Optional<ObjectNode> get(String apiVersion, String kind, String namespace, String name) {
     return read(new Target(required(apiVersion, kind), namespace, name), "read");
   }

@@ -49,6 +49,12 @@ final class Discovery {
         .findFirst();
   }
 
+  synchronized void forget() {
+    kinds.clear();
+    versions.clear();
+    askedForAll = false;
+  }
+
   /** One request, if the API supports it (Kubernetes since 1.26). */
   private synchronized void readAllGroups() {
     if (askedForAll) {

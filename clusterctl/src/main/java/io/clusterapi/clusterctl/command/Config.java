@@ -3,11 +3,13 @@ package io.clusterapi.clusterctl.command;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.foreign.ClusterctlConfig;
 import io.clusterapi.clusterctl.generate.YamlText;
 import io.clusterapi.clusterctl.install.Choices;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -30,13 +32,15 @@ final class Config implements Runnable {
       name = "repositories",
       description = {
         "Lists the providers and their manifests.",
-        "All are built into clusterctl from deploy/kubernetes. Changes nothing."
+        "Ours are built into clusterctl. Foreign ones come from their URL. Changes nothing."
       })
   static final class Repositories implements Runnable {
-    private static final String ROW = "%-12s %-23s %-9s %s%n";
+    private static final String ROW = "%-20s %-24s %-9s %s%n";
     private static final String SOURCE = "built-in";
 
     private final Terminal terminal;
+
+    @Mixin private ConfigOption config;
 
     @Option(
         names = {"-o", "--output"},
@@ -49,7 +53,11 @@ final class Config implements Runnable {
       this.terminal = terminal;
     }
 
-    private record Provider(String name, String type, String file) {}
+    private record Provider(String name, String type, String url, String file) {
+      Provider(String name, String type, String file) {
+        this(name, type, SOURCE, file);
+      }
+    }
 
     @Override
     public void run() {
@@ -61,11 +69,24 @@ final class Config implements Runnable {
           name ->
               providers.add(
                   new Provider(name, "InfrastructureProvider", "components/provider-" + name)));
+      for (ClusterctlConfig.Entry entry : config.read(terminal).providers()) {
+        int file = entry.url().lastIndexOf('/') + 1;
+        if (providers.stream()
+            .noneMatch(
+                known -> known.name().equals(entry.name()) && known.type().equals(entry.type()))) {
+          providers.add(
+              new Provider(
+                  entry.name(),
+                  entry.type(),
+                  entry.url().substring(0, file),
+                  entry.url().substring(file)));
+        }
+      }
       switch (output) {
         case "text" -> {
           terminal.out().printf(ROW, "NAME", "TYPE", "URL", "FILE");
           providers.forEach(
-              one -> terminal.out().printf(ROW, one.name(), one.type(), SOURCE, one.file()));
+              one -> terminal.out().printf(ROW, one.name(), one.type(), one.url(), one.file()));
         }
         case "yaml" -> {
           ArrayNode list = JsonNodeFactory.instance.arrayNode();
@@ -75,7 +96,7 @@ final class Config implements Runnable {
                       .put("File", one.file())
                       .put("Name", one.name())
                       .put("ProviderType", one.type())
-                      .put("URL", SOURCE));
+                      .put("URL", one.url()));
           YamlText.of(List.of(list)).lines().forEach(terminal.out()::println);
         }
         default ->

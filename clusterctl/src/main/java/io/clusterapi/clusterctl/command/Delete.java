@@ -1,7 +1,11 @@
 package io.clusterapi.clusterctl.command;
 
+import io.clusterapi.clusterctl.foreign.ProviderRequest;
+import io.clusterapi.clusterctl.foreign.ProviderType;
 import io.clusterapi.clusterctl.install.Remover;
 import io.clusterapi.clusterctl.install.Text;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,13 +34,13 @@ final class Delete implements Runnable {
   @Option(
       names = "--include-crd",
       description =
-          "With --all: also deletes the stored objects, that is the volumes of Kafka and PostgreSQL.")
+          "With --all: also deletes the stored objects, that is the volumes of Kafka and PostgreSQL. With a foreign provider: also its CRDs.")
   private boolean data;
 
   @Option(
       names = "--include-namespace",
       description =
-          "With --all: also deletes capi-system with its volumes, keys and all else in it.")
+          "With --all: also deletes capi-system with its volumes, keys and all else in it. With a foreign provider: also its namespace.")
   private boolean namespace;
 
   @Option(
@@ -67,14 +71,42 @@ final class Delete implements Runnable {
       throw Text.failure(
           "--core, --bootstrap and --control-plane name services that all others need.",
           "Delete them together with --all.");
-    } else if (data || namespace) {
+    } else {
+      removeProviders(named);
+    }
+  }
+
+  private void removeProviders(ProviderOptions.Named named) {
+    Remover remover = new Remover(host.connect(terminal), orphan);
+    List<ProviderRequest> foreign = new ArrayList<>(named.foreign());
+    List<String> own = new ArrayList<>();
+    for (String name : named.infrastructure()) {
+      ProviderRequest request = ProviderRequest.parse(ProviderType.INFRASTRUCTURE, name);
+      if (remover.isForeign(request)) {
+        foreign.add(request);
+      } else {
+        own.add(name);
+      }
+    }
+    for (ProviderRequest request : foreign) {
+      if (!remover.isForeign(request)) {
+        throw Text.failure(
+            "%s names %s, which clusterctl has not installed."
+                .formatted(request.option(), request.name()),
+            "The ConfigMaps capi-foreign-* in capi-system name the foreign providers.");
+      }
+    }
+    if (!own.isEmpty() && (data || namespace)) {
       throw Text.failure(
           "%s needs --all: the providers share one namespace and one database."
               .formatted(data ? "--include-crd" : "--include-namespace"),
           "Leave it out to delete the provider alone.");
-    } else {
-      new Remover(host.connect(terminal), orphan)
-          .removeProviders(Version.read(), named.infrastructure());
+    }
+    if (!own.isEmpty()) {
+      remover.removeProviders(Version.read(), own);
+    }
+    if (!foreign.isEmpty()) {
+      remover.removeForeign(foreign, data, namespace);
     }
   }
 }

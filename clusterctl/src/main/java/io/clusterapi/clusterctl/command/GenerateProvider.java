@@ -2,6 +2,9 @@ package io.clusterapi.clusterctl.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.foreign.ClusterctlConfig;
+import io.clusterapi.clusterctl.foreign.Components;
+import io.clusterapi.clusterctl.foreign.ProviderRequest;
 import io.clusterapi.clusterctl.generate.YamlText;
 import io.clusterapi.clusterctl.install.Credentials;
 import io.clusterapi.clusterctl.install.ObjectId;
@@ -10,6 +13,7 @@ import io.clusterapi.clusterctl.install.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +37,7 @@ final class GenerateProvider implements Runnable {
   @Option(names = "--describe", description = "Prints version, variables and images instead.")
   private boolean describe;
 
-  @Option(names = "--raw", description = "Has no effect: the manifests have no variables.")
+  @Option(names = "--raw", description = "Has no effect.")
   @SuppressWarnings("unused") // Scripts for upstream pass it.
   private boolean raw;
 
@@ -64,7 +68,29 @@ final class GenerateProvider implements Runnable {
         install.render().objects().stream()
             .filter(object -> named.core() || services.contains(ObjectId.of(object).name()))
             .toList();
-    write(YamlText.of(describe ? List.of(description(named, objects)) : objects));
+    List<ObjectNode> documents = new ArrayList<>();
+    if (!objects.isEmpty()) {
+      documents.addAll(describe ? List.of(description(named, objects)) : objects);
+    }
+    for (ProviderRequest request : named.foreign()) {
+      ClusterctlConfig config = install.config(terminal);
+      documents.addAll(
+          describe
+              ? List.of(description(Components.preview(request, config)))
+              : Components.read(request, config).objects());
+    }
+    write(YamlText.of(documents));
+  }
+
+  private static ObjectNode description(Components foreign) {
+    ObjectNode text =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("Name", foreign.request().label())
+            .put("Version", foreign.version());
+    foreign.variables().forEach(text.putArray("Variables")::add);
+    foreign.images().forEach(text.putArray("Images")::add);
+    return text;
   }
 
   private static ObjectNode description(ProviderOptions.Named named, List<ObjectNode> objects) {

@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.command;
 
 import io.clusterapi.clusterctl.InputText;
+import io.clusterapi.clusterctl.foreign.Components;
 import io.clusterapi.clusterctl.install.Credentials;
 import io.clusterapi.clusterctl.install.Installer;
 import io.clusterapi.clusterctl.install.Release;
@@ -33,7 +34,13 @@ final class Init implements Runnable {
   public void run() {
     Credentials credentials = options.credentials(terminal);
     new Installer(options.host.connect(terminal))
-        .install(Version.read(), options.install::over, credentials, options.wait);
+        .install(
+            Version.read(),
+            options.install::over,
+            options.install.providers().foreign(),
+            request -> Components.read(request, options.install.config(terminal)),
+            credentials,
+            options.wait);
   }
 
   static final class Options {
@@ -103,6 +110,10 @@ final class Init implements Runnable {
     @Override
     public void run() {
       Release.images(options.install.render().objects()).forEach(terminal.out()::println);
+      options.install.providers().foreign().stream()
+          .map(request -> Components.preview(request, options.install.config(terminal)))
+          .flatMap(components -> components.images().stream())
+          .forEach(terminal.out()::println);
     }
   }
 }

@@ -1,9 +1,12 @@
 package io.clusterapi.clusterctl.command;
 
+import io.clusterapi.clusterctl.foreign.ClusterctlConfig;
 import io.clusterapi.clusterctl.install.Choices;
 import io.clusterapi.clusterctl.install.ChoicesBuilder;
 import io.clusterapi.clusterctl.install.Release;
 import io.clusterapi.clusterctl.install.Text;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -13,6 +16,20 @@ import picocli.CommandLine.Option;
 final class InstallOptions {
   @Mixin private ProviderOptions providers;
   @Mixin private ReleaseOptions release;
+  @Mixin private ConfigOption config;
+
+  @Option(
+      names = "--leave-to-host",
+      split = ",",
+      paramLabel = "GROUP",
+      description =
+          "API groups, or GROUP/VERSION, that the host serves instead of the gateway, for the CRDs of foreign providers.")
+  private List<String> left = new ArrayList<>();
+
+  @Option(
+      names = "--bridge",
+      description = "Adds the bridge for foreign providers that you install by other means.")
+  private boolean bridge;
 
   @Option(
       names = "--kafka",
@@ -49,6 +66,10 @@ final class InstallOptions {
     return providers.check();
   }
 
+  ClusterctlConfig config(Terminal terminal) {
+    return config.read(terminal);
+  }
+
   /** The release that a first installation with these options gets. */
   Release render() {
     return Release.render(Version.read(), over(Choices.DEFAULT));
@@ -65,7 +86,7 @@ final class InstallOptions {
     if (replicas != null && replicas < 1) {
       throw Text.failure("--replicas is " + replicas + ".", "Give 1 or more.");
     }
-    return ChoicesBuilder.builder(release.over(known))
+    return ChoicesBuilder.builder(release.over(known).leaving(left))
         .providers(
             Stream.concat(known.providers().stream(), providers().infrastructure().stream())
                 .toList())
@@ -73,6 +94,10 @@ final class InstallOptions {
         .postgres(Objects.requireNonNullElse(postgres, known.postgres()))
         .replicas(Objects.requireNonNullElse(replicas, known.replicas()))
         .monitoring(Objects.requireNonNullElse(monitoring, known.monitoring()))
+        .bridge(
+            known.bridge()
+                || bridge
+                || providers().foreign().stream().anyMatch(foreign -> foreign.type().needsBridge()))
         .build();
   }
 }

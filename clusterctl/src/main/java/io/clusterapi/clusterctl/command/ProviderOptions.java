@@ -1,19 +1,23 @@
 package io.clusterapi.clusterctl.command;
 
+import io.clusterapi.clusterctl.foreign.ProviderRequest;
+import io.clusterapi.clusterctl.foreign.ProviderType;
 import io.clusterapi.clusterctl.install.Choices;
 import io.clusterapi.clusterctl.install.Text;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Upstream's options that name providers, each as {@code NAME[:VERSION]}. */
+/** Upstream's options that name providers, each as {@code NAME[:VERSION][=FILE]}. */
 final class ProviderOptions {
+  private static final List<String> KUBEADM = List.of("kubeadm");
+
   @Option(
       names = {"-i", "--infrastructure"},
       split = ",",
       paramLabel = "NAME",
       description =
-          "Infrastructure providers, such as aws. clusterctl config repositories lists them.")
+          "Infrastructure providers, such as aws. clusterctl config repositories lists them. NAME=FILE names the components of a foreign provider: a file, folder or URL.")
   private List<String> infrastructure = new ArrayList<>();
 
   @Option(names = "--core", paramLabel = "NAME", description = "The core provider: cluster-api.")
@@ -21,60 +25,96 @@ final class ProviderOptions {
 
   @Option(
       names = {"-b", "--bootstrap"},
+      split = ",",
       paramLabel = "NAME",
-      description = "The bootstrap provider: kubeadm.")
+      description = "Bootstrap providers. kubeadm is built in.")
   private List<String> bootstrap = new ArrayList<>();
 
   @Option(
       names = {"-c", "--control-plane"},
+      split = ",",
       paramLabel = "NAME",
-      description = "The control-plane provider: kubeadm.")
+      description = "Control-plane providers. kubeadm is built in.")
   private List<String> controlPlane = new ArrayList<>();
 
   @Option(
-      names = {"--ipam", "--addon", "--runtime-extension"},
-      hidden = true)
-  private List<String> others = new ArrayList<>();
+      names = "--addon",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Add-on providers, such as helm.")
+  private List<String> addons = new ArrayList<>();
 
-  /** The providers that the options name. */
-  record Named(boolean core, boolean kubeadm, List<String> infrastructure) {
+  @Option(names = "--ipam", split = ",", paramLabel = "NAME", description = "IPAM providers.")
+  private List<String> addressManagers = new ArrayList<>();
+
+  @Option(
+      names = "--runtime-extension",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Runtime extension providers.")
+  private List<String> extensions = new ArrayList<>();
+
+  /**
+   * The providers that the options name.
+   *
+   * @param infrastructure the built-in ones
+   */
+  record Named(
+      boolean core, boolean kubeadm, List<String> infrastructure, List<ProviderRequest> foreign) {
     boolean none() {
-      return !core && !kubeadm && infrastructure.isEmpty();
+      return !core && !kubeadm && infrastructure.isEmpty() && foreign.isEmpty();
     }
   }
 
-  /** Refuses providers and versions that this build does not have. */
+  /** Refuses versions of the built-in providers that this build does not have. */
   Named check() {
-    if (!others.isEmpty()) {
-      throw Text.failure(
-          "There is no IPAM, add-on or runtime extension provider \"" + others.get(0) + "\".",
-          "clusterctl config repositories lists the providers.");
+    for (String given : core) {
+      String[] parts = given.split(":", 2);
+      if (!parts[0].equals("cluster-api")) {
+        throw Text.failure(
+            "--core names \"%s\", which is no provider.".formatted(parts[0]),
+            "Choose from: cluster-api.");
+      }
+      requireOwnVersion("--core", parts[0], parts.length == 2 ? parts[1] : "");
     }
-    core.forEach(given -> name("--core", given, List.of("cluster-api")));
-    bootstrap.forEach(given -> name("--bootstrap", given, List.of("kubeadm")));
-    controlPlane.forEach(given -> name("--control-plane", given, List.of("kubeadm")));
+    List<ProviderRequest> foreign = new ArrayList<>();
+    List<String> own =
+        sort(ProviderType.INFRASTRUCTURE, infrastructure, Choices.PROVIDERS, foreign);
+    List<String> kubeadm = sort(ProviderType.BOOTSTRAP, bootstrap, KUBEADM, foreign);
+    kubeadm.addAll(sort(ProviderType.CONTROL_PLANE, controlPlane, KUBEADM, foreign));
+    sort(ProviderType.IPAM, addressManagers, List.of(), foreign);
+    sort(ProviderType.ADDON, addons, List.of(), foreign);
+    sort(ProviderType.RUNTIME_EXTENSION, extensions, List.of(), foreign);
     return new Named(
         !core.isEmpty(),
-        !bootstrap.isEmpty() || !controlPlane.isEmpty(),
-        infrastructure.stream()
-            .map(given -> name("--infrastructure", given, Choices.PROVIDERS))
-            .distinct()
-            .toList());
+        !kubeadm.isEmpty(),
+        own.stream().distinct().toList(),
+        foreign.stream().distinct().toList());
   }
 
-  private static String name(String option, String given, List<String> known) {
-    String[] parts = given.split(":", 2);
-    if (!known.contains(parts[0])) {
-      throw Text.failure(
-          "%s names \"%s\", which is no provider.".formatted(option, parts[0]),
-          "Choose from: " + String.join(", ", known) + ".");
+  /** Returns the names of the built-in providers, and adds the others to {@code foreign}. */
+  private static List<String> sort(
+      ProviderType type, List<String> given, List<String> builtIn, List<ProviderRequest> foreign) {
+    List<String> own = new ArrayList<>();
+    // Upstream's "-" skips a default provider.
+    for (String text : given.stream().filter(name -> !name.equals("-")).toList()) {
+      ProviderRequest request = ProviderRequest.parse(type, text);
+      if (request.location().isEmpty() && builtIn.contains(request.name())) {
+        requireOwnVersion(request.option(), request.name(), request.version());
+        own.add(request.name());
+      } else {
+        foreign.add(request);
+      }
     }
-    if (parts.length == 2 && !parts[1].equals("v" + Version.read())) {
+    return own;
+  }
+
+  private static void requireOwnVersion(String option, String name, String version) {
+    if (!version.isEmpty() && !version.equals("v" + Version.read())) {
       throw Text.failure(
-          "%s asks for %s, but all providers of this clusterctl are v%s."
-              .formatted(option, given, Version.read()),
+          "%s asks for %s:%s, but all providers of this clusterctl are v%s."
+              .formatted(option, name, version, Version.read()),
           "Leave out the version, or use the clusterctl of that version.");
     }
-    return parts[0];
   }
 }

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.install;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.ProviderCatalog;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param imageRepository what precedes the names of this project's images; may be empty
  * @param serverImageRepository the same for the images of Kafka and PostgreSQL
  * @param imageTag of this project's images; empty for the version
+ * @param bridge whether the service for foreign providers runs
  */
 @RecordBuilder
 public record Choices(
@@ -36,7 +38,8 @@ public record Choices(
     Map<String, String> settings,
     String imageRepository,
     String serverImageRepository,
-    String imageTag) {
+    String imageTag,
+    boolean bridge) {
   /** The infrastructure providers that exist. */
   public static final List<String> PROVIDERS = ProviderCatalog.names();
 
@@ -49,7 +52,7 @@ public record Choices(
 
   /** Those of {@code init} without options. */
   public static final Choices DEFAULT =
-      new Choices(List.of(), EVALUATION, EVALUATION, false, 0, Map.of(), "", "", "");
+      new Choices(List.of(), EVALUATION, EVALUATION, false, 0, Map.of(), "", "", "", false);
 
   public Choices {
     providers = providers.stream().distinct().sorted().toList();
@@ -58,6 +61,39 @@ public record Choices(
 
   boolean evaluationServers() {
     return kafka.equals(EVALUATION);
+  }
+
+  /** The API versions that the host serves. No provider of these choices may need them. */
+  public LeftVersions leftVersions() {
+    LeftVersions left = parseLeft(settings.getOrDefault(LeftVersions.KEY, ""));
+    for (String provider : providers) {
+      if (ProviderCatalog.named(provider).filter(left::displaces).isPresent()) {
+        throw Text.failure(
+            "The provider %s cannot run while the host serves %s.".formatted(provider, left),
+            "Do without one of the two. clusterctl delete --infrastructure %s removes an installed provider."
+                .formatted(provider));
+      }
+    }
+    return left;
+  }
+
+  /** These choices with more groups or versions left to the host. */
+  public Choices leaving(List<String> versions) {
+    if (versions.isEmpty()) {
+      return this;
+    }
+    Map<String, String> all = new TreeMap<>(settings);
+    String known = settings.getOrDefault(LeftVersions.KEY, "");
+    all.put(LeftVersions.KEY, parseLeft(known + "," + String.join(",", versions)).toString());
+    return ChoicesBuilder.builder(this).settings(all).build();
+  }
+
+  private static LeftVersions parseLeft(String setting) {
+    try {
+      return LeftVersions.parse(setting);
+    } catch (IllegalArgumentException e) {
+      throw Text.failure(e.getMessage() + ".", "Correct --leave-to-host or --set.");
+    }
   }
 
   /** Which of {@code kafka} and {@code postgres} run outside the installation. */
@@ -95,6 +131,9 @@ public record Choices(
   private List<String> components() {
     List<String> components = new ArrayList<>(List.of("host-api"));
     providers.forEach(provider -> components.add("provider-" + provider));
+    if (bridge) {
+      components.add("bridge");
+    }
     Set<String> servers = new LinkedHashSet<>();
     servers.add(component("kafka", kafka, "strimzi", KAFKA, "USER@HOST:PORT"));
     servers.add(

@@ -3,6 +3,8 @@ package io.clusterapi.clusterctl.install;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Applied;
+import io.clusterapi.clusterctl.foreign.Components;
+import io.clusterapi.clusterctl.foreign.ProviderRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Installs the management plane, or adds to an installation of the same version. */
 public final class Installer {
@@ -27,10 +31,17 @@ public final class Installer {
 
   /**
    * @param options changes the choices of the installation, or the defaults where there is none
+   * @param foreign the foreign providers to install
+   * @param reader finds the components of a foreign provider
    * @param wait whether to wait until everything is ready
    */
   public void install(
-      String version, UnaryOperator<Choices> options, Credentials credentials, boolean wait) {
+      String version,
+      UnaryOperator<Choices> options,
+      List<ProviderRequest> foreign,
+      Function<ProviderRequest, Components> reader,
+      Credentials credentials,
+      boolean wait) {
     Optional<Inventory> found = store.find();
     Release release =
         Release.render(
@@ -38,16 +49,15 @@ public final class Installer {
             options.apply(found.map(known -> known.choicesFor(version)).orElse(Choices.DEFAULT)));
     Choices choices = release.choices();
     found.ifPresent(known -> refuseConflicts(known, release));
+    ForeignProviders others = new ForeignProviders(host);
+    List<Components> components = foreign.stream().map(others::pin).map(reader).toList();
+    ForeignChecks.check(host, release, components);
     Preflight.check(host, release);
     List<ObjectNode> secrets = credentials.missingSecrets(host, choices);
     StorageCheck.check(host, choices);
 
     host.say("Installing %s in the namespace %s".formatted(release.title(), Release.NAMESPACE));
-    host.say(
-        "  Providers:  "
-            + (choices.providers().isEmpty()
-                ? "none; add one with --infrastructure"
-                : String.join(", ", choices.providers())));
+    nameProviders(choices, components);
     host.say("  Kafka:      " + choices.kafka());
     host.say("  PostgreSQL: " + choices.postgres());
     List<Applied> applied =
@@ -72,9 +82,11 @@ public final class Installer {
       workloads.awaitRollout(servers);
     }
     applied.addAll(host.apply(release, id -> id.runsPods() && !servers.contains(id)));
-    summarize(applied, secrets.isEmpty() && setUp.isEmpty());
     // Old Pods need their settings until new ones have replaced them.
     store.prune(id -> !id.kind().equals("ConfigMap"));
+    // This follows the pruning, since an APIService would hide the CRDs of its version.
+    components.forEach(provider -> applied.addAll(others.install(provider)));
+    summarize(applied, secrets.isEmpty() && setUp.isEmpty());
     for (String provider : Credentials.lacking(host, choices)) {
       host.say(
           "Note: provider-%s has no credentials of its own. See --credentials-from-env."
@@ -86,6 +98,7 @@ public final class Installer {
     if (wait) {
       host.say("Waiting for the services");
       workloads.awaitReady(release);
+      components.forEach(provider -> workloads.awaitRollout(others.listWorkloads(provider)));
       store.prune(id -> true);
       HostNotes.nameClustersWithoutNamespace(host);
       host.say("The management cluster is ready. Next: clusterctl generate cluster NAME");
@@ -95,6 +108,15 @@ public final class Installer {
       }
       host.say("To wait until the services are ready: clusterctl init --wait-providers");
     }
+  }
+
+  private void nameProviders(Choices choices, List<Components> foreign) {
+    String names =
+        Stream.concat(choices.providers().stream(), foreign.stream().map(Components::title))
+            .collect(Collectors.joining(", "));
+    String none = choices.bridge() ? "only foreign ones" : "none; add one with --infrastructure";
+    host.say("  Providers:  " + (names.isEmpty() ? none : names));
+    choices.leftVersions().apiVersions().forEach(left -> host.say("  The host's: " + left));
   }
 
   /** A provider that runs already reads its new Secret only when it starts. */

@@ -90,7 +90,7 @@ final class Preflight {
       throw Text.failure(
           "This installation would hide the objects of CustomResourceDefinitions that serve one of its API versions: %s."
               .formatted(Text.some(hidden)),
-          "Use another cluster, or first remove these definitions and the Cluster API or provider that uses them.");
+          "For a foreign provider, add --leave-to-host GROUP/VERSION. For upstream's Cluster API, use another cluster, or remove it first.");
     }
   }
 }

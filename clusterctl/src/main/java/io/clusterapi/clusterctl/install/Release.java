@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.install;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.kustomize.Kustomization;
+import io.clusterapi.model.LeftVersions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,8 +17,14 @@ public record Release(
 
   /** Renders the manifests that were built into this program, whose version is given. */
   public static Release render(String version, Choices choices) {
+    LeftVersions left = choices.leftVersions();
     List<ObjectNode> objects =
-        Kustomization.render(choices.overlay(), file -> BuiltIn.text("manifests/" + file));
+        Kustomization.render(choices.overlay(), file -> BuiltIn.text("manifests/" + file)).stream()
+            .filter(
+                object ->
+                    !(ObjectId.of(object).kind().equals("APIService")
+                        && left.contains(readApiVersion(object))))
+            .toList();
     Release release = new Release(version, choices, DataFormat.builtIn(), objects);
     if (choices.replicas() > 0 || choices.evaluationServers()) {
       release
@@ -32,6 +39,11 @@ public record Release(
         .forEach(
             container -> container.put("image", choices.image(container.path("image").asText())));
     return release;
+  }
+
+  /** The {@code group/version} of an APIService. */
+  static String readApiVersion(JsonNode service) {
+    return service.at("/spec/group").asText() + "/" + service.at("/spec/version").asText();
   }
 
   /** The images that the objects run. */

@@ -2,12 +2,14 @@ package io.clusterapi.clusterctl.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.foreign.ProviderRequest;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.schema.StandIns;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,6 +32,41 @@ public final class Remover {
     this.host = host;
     this.store = new InventoryStore(host);
     this.orphan = orphan;
+  }
+
+  /** Whether a foreign provider has this name. It may be the name of one of ours. */
+  public boolean isForeign(ProviderRequest request) {
+    return new ForeignProviders(host).find(request.label()).isPresent();
+  }
+
+  /**
+   * Deletes foreign providers.
+   *
+   * @param definitions whether also their CRDs, which must have no objects
+   * @param namespace whether also their namespaces
+   */
+  public void removeForeign(
+      List<ProviderRequest> requests, boolean definitions, boolean namespace) {
+    ForeignProviders foreign = new ForeignProviders(host);
+    List<ForeignRecord> providers =
+        requests.stream().map(request -> foreign.find(request.label()).orElseThrow()).toList();
+    leavesOrphans(
+        () ->
+            providers.stream()
+                .flatMap(provider -> foreign.listUsers(provider).stream())
+                .distinct()
+                .toList(),
+        definitions || namespace,
+        "Delete the clusters first.");
+    for (ForeignRecord provider : providers) {
+      List<String> objects = definitions ? foreign.listObjects(provider) : List.of();
+      if (!objects.isEmpty()) {
+        throw Text.failure(
+            "--include-crd would delete " + Text.some(objects) + ".",
+            "Delete these objects first, while " + provider.label() + " runs.");
+      }
+    }
+    providers.forEach(provider -> foreign.delete(provider, definitions, namespace));
   }
 
   /** Deletes the services of the providers. Their tables and credentials stay. */
@@ -60,7 +97,10 @@ public final class Remover {
                 + ".");
       }
     }
-    leavesOrphans(providers.stream().filter(choices.providers()::contains).toList(), false);
+    leavesOrphans(
+        () -> managedBy(providers.stream().filter(choices.providers()::contains).toList()),
+        false,
+        HAND_OVER);
     store.save(known.installing(rest));
     host.apply(rest, id -> !id.runsPods());
     host.apply(rest, ObjectId::runsPods);
@@ -93,10 +133,13 @@ public final class Remover {
           Stream.concat(Stream.of("cluster", "machine"), choices.providers().stream()).toList();
       store.save(
           known.in(
-              leavesOrphans(owners, data || namespace)
+              leavesOrphans(() -> managedBy(owners), data || namespace, HAND_OVER)
                   ? Inventory.Phase.ORPHANED
                   : Inventory.Phase.DELETED));
     }
+    // Foreign providers must not see their Clusters and Machines vanish.
+    ForeignProviders foreign = new ForeignProviders(host);
+    ForeignRecord.list(host).forEach(provider -> foreign.delete(provider, false, false));
     // Cut off first, so that the host cannot pass the deletion of the namespace on to clusters.
     known.objects().stream().filter(id -> id.kind().equals("APIService")).forEach(host::delete);
     new Workloads(host).stop(known.objects());
@@ -157,7 +200,9 @@ public final class Remover {
       return false;
     }
     // The APIServices go last, so that a second run finds the rest of an interrupted one.
-    Release.render(version, Choices.DEFAULT).ids().stream()
+    Release.render(version, ChoicesBuilder.builder(Choices.DEFAULT).bridge(true).build())
+        .ids()
+        .stream()
         .filter(id -> id.group().equals("rbac.authorization.k8s.io"))
         .filter(id -> !id.namespace().equals(Release.NAMESPACE))
         .forEach(host::delete);
@@ -173,10 +218,10 @@ public final class Remover {
    *
    * @param forGood whether the stored objects would go too
    */
-  private boolean leavesOrphans(List<String> owners, boolean forGood) {
+  private boolean leavesOrphans(Supplier<List<String>> lookUp, boolean forGood, String remedy) {
     List<String> managed;
     try {
-      managed = managedBy(owners);
+      managed = lookUp.get();
     } catch (Failure failure) {
       if (!orphan) {
         throw Text.failure(
@@ -192,12 +237,12 @@ public final class Remover {
     }
     if (forGood) {
       throw Text.failure(
-          "This would destroy the records and keys of " + Text.some(managed) + ".", HAND_OVER);
+          "This would destroy the records and keys of " + Text.some(managed) + ".", remedy);
     }
     if (!orphan) {
       throw Text.failure(
           "Nothing would manage " + Text.some(managed) + ".",
-          HAND_OVER + "\nTo leave them running unmanaged, add --orphan-clusters.");
+          remedy + "\nTo leave them running unmanaged, add --orphan-clusters.");
     }
     host.say("Warning: nothing manages " + Text.some(managed) + " from now on.");
     return true;

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  * What a source has to say about a move.
  *
  * @param problems what forbids it
- * @param poolProblems what forbids it unless the source keeps its clusters
+ * @param leavingProblems what forbids it unless the source keeps its clusters
  */
-record Departure(MovePlan plan, List<String> problems, List<String> poolProblems) {
+record Departure(MovePlan plan, List<String> problems, List<String> leavingProblems) {
   /**
    * @param wanted the namespaces; empty for all
    */
@@ -64,7 +64,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> poolProblems
     }
     MovePlan plan = MovePlan.of(namespaces, entries, uses, stored);
     problems.addAll(findBlocks(plan));
-    return new Departure(plan, problems, GlobalPools.problems(plan, entries, uses, pausedPools));
+    return of(source, plan, problems, GlobalPools.problems(plan, entries, uses, pausedPools));
   }
 
   /**
@@ -81,7 +81,15 @@ record Departure(MovePlan plan, List<String> problems, List<String> poolProblems
     Pages.of(plan.moved().stream().filter(MovePlan::isCluster).toList()).stream()
         .flatMap(page -> source.read(page).stream())
         .forEach(cluster -> missingProvider(source, cluster).ifPresent(problems::add));
-    return new Departure(plan, problems, selection.problems());
+    return of(source, plan, problems, selection.problems());
+  }
+
+  private static Departure of(
+      Plane source, MovePlan plan, List<String> problems, List<String> unlessKept) {
+    return new Departure(
+        plan,
+        problems,
+        Stream.concat(unlessKept.stream(), ForeignUse.problems(source, plan).stream()).toList());
   }
 
   private static List<String> findBlocks(MovePlan plan) {
@@ -104,7 +112,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> poolProblems
    */
   MovePlan checked(boolean leaves) {
     Refusal.ifAny(
-        leaves ? Stream.concat(problems.stream(), poolProblems.stream()).toList() : problems);
+        leaves ? Stream.concat(problems.stream(), leavingProblems.stream()).toList() : problems);
     return plan;
   }
 
@@ -125,7 +133,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> poolProblems
         .filter(owner -> !source.runs(owner))
         .map(
             owner ->
-                "%s has spec.infrastructureRef.kind %s.\nThe source does not run %s: start it there."
+                "%s has spec.infrastructureRef.kind %s.\nThe source does not run %s: start it there.\nA foreign provider's cluster cannot move."
                     .formatted(cluster.entry().key(), kind, owner.service()));
   }
 }

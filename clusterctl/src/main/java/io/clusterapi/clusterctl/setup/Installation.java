@@ -34,7 +34,10 @@ import java.util.stream.Stream;
  */
 public record Installation(ApiClient api, String namespace, Instant now, Consumer<String> said) {
   private static final List<String> SERVICES =
-      Owner.values().stream().filter(owner -> owner != Owner.GATEWAY).map(Owner::service).toList();
+      Stream.concat(Owner.values().stream(), Stream.of(Owner.BRIDGE))
+          .filter(owner -> owner != Owner.GATEWAY)
+          .map(Owner::service)
+          .toList();
 
   /** What {@code kubectl rollout restart} sets. */
   private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";

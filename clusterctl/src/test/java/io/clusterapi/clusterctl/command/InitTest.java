@@ -84,10 +84,8 @@ class InitTest extends HostClusterTest {
   @Test
   void refusalsChangeNothing() {
     showUnchanging(
-        "init -i gcp",
+        "init -i moon",
         "init -i aws:v2.9.0",
-        "init -b talos",
-        "init --addon helm",
         "init -n other",
         "init --replicas 0",
         "init --wait-provider-timeout 0",

@@ -257,6 +257,18 @@ class MoverTest {
     assertPrinted("move.txt");
   }
 
+  @Test
+  void aClusterWithAForeignProviderStaysButHasBackups() {
+    source.put(
+        "Machine",
+        "team/web/web-0",
+        "{'spec':{'bootstrap':{'configRef':{'apiGroup':'bootstrap.cluster.x-k8s.io','kind':'TalosConfig'}}}}");
+
+    assertThatThrownBy(this::move).hasMessageContaining("Cluster team/web uses TalosConfig");
+    mover.toDirectory(source.plane(), folder, PASSPHRASE, TEAM, false);
+    assertThat(source.actsOn("web")).isTrue();
+  }
+
   private void move() {
     mover.move(source.plane(), target.plane(), TEAM);
   }

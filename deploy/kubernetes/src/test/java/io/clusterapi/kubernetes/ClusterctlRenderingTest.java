@@ -46,6 +46,7 @@ class ClusterctlRenderingTest {
             .kafka(kafka)
             .postgres(postgres)
             .monitoring(true)
+            .bridge(true)
             .replicas(2)
             .settings(Map.of("capi.kafka.partitions", "12"))
             .build();

@@ -1,0 +1,171 @@
+package io.clusterapi.clusterctl.install;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.foreign.Components;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Whether foreign providers fit beside a release. These checks come before the first change. */
+final class ForeignChecks {
+  private static final ObjectId CERTIFICATES =
+      new ObjectId("cert-manager.io/v1", "Certificate", "", "");
+
+  private ForeignChecks() {}
+
+  static void check(Host host, Release release, List<Components> providers) {
+    Set<String> ours =
+        release.ofKind("APIService").stream()
+            .map(Release::readApiVersion)
+            .collect(Collectors.toSet());
+    SortedSet<String> colliding = new TreeSet<>();
+    List<String> names = new ArrayList<>();
+    for (Components provider : providers) {
+      requireShape(provider, release);
+      List<String> found =
+          provider.ofKind(Components.DEFINITION).stream()
+              .flatMap(definition -> Components.listServed(definition).stream())
+              .filter(ours::contains)
+              .toList();
+      if (!found.isEmpty()) {
+        colliding.addAll(found);
+        names.add(provider.title());
+      }
+    }
+    SortedSet<String> left = new TreeSet<>(release.choices().leftVersions().apiVersions());
+    left.addAll(colliding);
+    providers.forEach(provider -> refuseOwnKinds(provider, new LeftVersions(left)));
+    if (!colliding.isEmpty()) {
+      offerToLeave(names, colliding, new LeftVersions(left));
+    }
+    providers.forEach(provider -> requireKinds(host, provider));
+  }
+
+  private static void requireShape(Components provider, Release release) {
+    if (provider.ofKind("Namespace").size() != 1) {
+      throw Text.failure(
+          "The components of %s have %d Namespaces."
+              .formatted(provider.title(), provider.ofKind("Namespace").size()),
+          "A components file has exactly one. Name the file of the provider's release.");
+    }
+    for (ObjectNode object : provider.objects()) {
+      if (release.ids().stream().anyMatch(ObjectId.of(object)::sameObject)) {
+        throw Text.failure(
+            "The components of %s have %s, which belongs to the management plane."
+                .formatted(provider.title(), ObjectId.of(object)),
+            "Give that object another name in the file.");
+      }
+    }
+    if (provider.request().type().needsBridge()
+        && provider.ofKind(Components.DEFINITION).stream().noneMatch(ForeignChecks::hasContract)) {
+      throw Text.failure(
+          "No CRD of %s has the label cluster.x-k8s.io/v1beta1 or cluster.x-k8s.io/v1beta2."
+              .formatted(provider.title()),
+          "Choose a version of the provider that follows one of these contracts.");
+    }
+  }
+
+  private static boolean hasContract(JsonNode definition) {
+    JsonNode labels = definition.at("/metadata/labels");
+    return labels.has(Groups.CLUSTER + "/" + Groups.V1BETA1)
+        || labels.has(Groups.CLUSTER + "/" + Groups.V1BETA2);
+  }
+
+  private static void refuseOwnKinds(Components provider, LeftVersions left) {
+    for (ObjectNode definition : provider.ofKind(Components.DEFINITION)) {
+      left.findOwn(
+              definition.at("/spec/group").asText(), definition.at("/spec/names/kind").asText())
+          .ifPresent(
+              kind -> {
+                throw Text.failure(
+                    "%s defines %s, a kind of our %s."
+                        .formatted(provider.title(), kind, kind.owner().service()),
+                    "Use that service instead of this provider.");
+              });
+    }
+  }
+
+  private static void offerToLeave(
+      List<String> names, SortedSet<String> versions, LeftVersions left) {
+    List<String> kept =
+        versions.stream().filter(version -> !LeftVersions.leavable().contains(version)).toList();
+    String collision =
+        "The CRDs of %s are in %s, which the gateway serves too. Only one of the two can serve a version."
+            .formatted(String.join(", ", names), String.join(" and ", versions));
+    if (!kept.isEmpty()) {
+      throw Text.failure(collision, "The gateway cannot do without " + kept.get(0) + ".");
+    }
+    throw Text.failure(
+        collision,
+        "Nothing was changed. To let the host serve it, add\n  --leave-to-host %s\n%s"
+            .formatted(String.join(",", versions), describeLoss(left)));
+  }
+
+  /** What the users of the host lose if these versions are left to it. */
+  static String describeLoss(LeftVersions left) {
+    List<String> displaced =
+        ProviderCatalog.all().stream()
+            .filter(left::displaces)
+            .map(ProviderDescriptor::name)
+            .sorted()
+            .toList();
+    List<Kind> affected =
+        Kinds.all().stream()
+            .filter(kind -> !left.displaces(kind))
+            .filter(
+                kind ->
+                    kind.servedVersions().stream().map(kind::apiVersion).anyMatch(left::contains))
+            .toList();
+    List<String> hidden =
+        affected.stream()
+            .filter(
+                kind ->
+                    kind.servedVersions().stream().map(kind::apiVersion).allMatch(left::contains))
+            .map(Kind::kind)
+            .toList();
+    List<String> sentences = new ArrayList<>();
+    if (!displaced.isEmpty()) {
+      sentences.add(
+          "Our providers %s then cannot run here.".formatted(String.join(", ", displaced)));
+    }
+    if (!hidden.isEmpty()) {
+      sentences.add("Only the gateway's own address then serves %s.".formatted(Text.some(hidden)));
+    }
+    if (affected.size() > hidden.size()) {
+      sentences.add("Manifests for our other kinds of that group then need another version.");
+    }
+    return String.join(" ", sentences);
+  }
+
+  /** The host must serve every kind that the provider does not define itself. */
+  private static void requireKinds(Host host, Components provider) {
+    if (provider.needsCertManager() && !host.serves(CERTIFICATES)) {
+      throw Text.failure(
+          provider.title() + " needs cert-manager for its webhooks, and the cluster has none.",
+          "Unlike upstream's clusterctl, this one does not install it. Install cert-manager (https://cert-manager.io), then run the command again.");
+    }
+    Set<String> defined =
+        provider.ofKind(Components.DEFINITION).stream()
+            .map(definition -> definition.at("/spec/names/kind").asText())
+            .collect(Collectors.toSet());
+    for (ObjectNode object : provider.objects()) {
+      ObjectId id = ObjectId.of(object);
+      if (!defined.contains(id.kind()) && !ForeignProviders.isOfGateway(id) && !host.serves(id)) {
+        throw Text.failure(
+            "%s needs the kind %s of %s, which the cluster lacks."
+                .formatted(provider.title(), id.kind(), id.apiVersion()),
+            "Install the program that defines this kind first.");
+      }
+    }
+  }
+}
