@@ -6,6 +6,7 @@
   <name>bridge-svc</name>
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-host-client</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-embedded</artifactId><scope>test</scope></dependency>

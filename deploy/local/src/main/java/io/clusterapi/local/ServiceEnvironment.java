@@ -44,7 +44,8 @@ final class ServiceEnvironment {
           service == Component.GATEWAY
               ? options.components().contains(other)
               : service == Component.CLUSTER || other == Component.CONTROL_PLANE;
-      if (!asked) {
+      // The address of the bridge makes cluster-svc admit foreign kinds.
+      if (!asked || (other == Component.BRIDGE && !options.components().contains(other))) {
         continue;
       }
       other

@@ -2,6 +2,7 @@ package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -119,7 +120,17 @@ final class ClusterClassRules implements Rules {
     String apiVersion = reference.path("apiVersion").asText();
     String kind = reference.path("kind").asText();
     Optional<Kind> found = Kinds.findByApiVersion(apiVersion, kind);
-    if (found.isEmpty()) {
+    if (ForeignKinds.areBridged() && ForeignKinds.isForeign(apiVersion, kind)) {
+      if (path.startsWith("spec." + WorkerKind.POOL.path())) {
+        problems.invalid(
+            path + ".kind",
+            kind,
+            "is a foreign kind, and pools cannot have those; use a class of machineDeployments");
+      } else if (!apiVersion.startsWith(group + "/") || !kind.endsWith(ending)) {
+        problems.invalid(
+            path + ".kind", kind, "must be a kind of " + group + " that ends in " + ending);
+      }
+    } else if (found.isEmpty()) {
       problems.invalid(
           path,
           apiVersion + " " + kind,

@@ -2,6 +2,7 @@ package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.UnservedKinds;
 import java.util.Optional;
 
@@ -23,7 +24,8 @@ final class ClusterRules implements Rules {
         problems.forbidden("spec." + reference, "cannot be removed once set");
       }
       JsonNode named = object.path("spec").path(reference);
-      if (existing.filter(old -> old.path("spec").path(reference).equals(named)).isEmpty()) {
+      if (!ForeignKinds.areBridged()
+          && existing.filter(old -> old.path("spec").path(reference).equals(named)).isEmpty()) {
         UnservedKinds.refusal(named.path("apiGroup").asText(), named.path("kind").asText())
             .ifPresent(refusal -> problems.forbidden("spec." + reference, refusal));
       }

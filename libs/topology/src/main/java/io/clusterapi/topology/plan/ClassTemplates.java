@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -43,6 +44,7 @@ final class ClassTemplates {
   private final Map<TemplateKey, ObjectNode> templates;
   private final List<ObjectNode> storedCopies;
   private final ObjectNode global;
+  private final TemplateKey controlPlaneTemplate;
   private final Budget budget = new Budget();
 
   ClassTemplates(
@@ -56,6 +58,19 @@ final class ClassTemplates {
     this.patches = new ClassPatches(spec, budget, external);
     this.templates = templates;
     this.storedCopies = storedCopies;
+    this.controlPlaneTemplate = TemplateKey.of(spec.controlPlane.templateRef);
+  }
+
+  /** Whether the class has a foreign control plane of the contract v1beta1. */
+  boolean hasOlderControlPlane() {
+    ObjectNode template = templates.get(controlPlaneTemplate);
+    return controlPlaneTemplate.isForeign()
+        && template != null
+        && template
+            .at("/metadata/annotations")
+            .path(ForeignKinds.CONTRACT_ANNOTATION)
+            .asText()
+            .equals(Groups.V1BETA1);
   }
 
   /** Applies the patches of the class to a template. All calls share one budget. */
@@ -74,8 +89,7 @@ final class ClassTemplates {
               new ExternalPatches.Item(
                   findHolder(reference, use, variables), template, global, variables),
               use);
-      ObjectNode result = Conversion.toStorage(patched.template());
-      dropEmptyLists(result.path("spec"), false);
+      ObjectNode result = normalize(patched.template());
       return new PatchedTemplate(
           Builtins.workersKey(variables),
           template,
@@ -88,6 +102,26 @@ final class ClassTemplates {
       throw new TopologyFailure(
           source + reference.kind + " " + reference.name + ": " + e.getMessage(), e);
     }
+  }
+
+  private static ObjectNode normalize(ObjectNode template) {
+    if (!ForeignKinds.isForeign(template)) {
+      ObjectNode stored = Conversion.toStorage(template);
+      dropEmptyLists(stored.path("spec"), false);
+      return stored;
+    }
+    ObjectNode copy = template.deepCopy();
+    // Go's types write an empty endpoint. Applying it would erase the one that the provider sets.
+    if (copy.at("/spec/template/spec/controlPlaneEndpoint") instanceof ObjectNode endpoint) {
+      endpoint
+          .properties()
+          .removeIf(
+              field -> field.getValue().asText().matches("0?") && field.getValue().isValueNode());
+      if (endpoint.isEmpty()) {
+        copy.withObject("/spec/template/spec").remove("controlPlaneEndpoint");
+      }
+    }
+    return copy;
   }
 
   /** The object and the field that will refer to what is made from a template. */
@@ -109,10 +143,17 @@ final class ClassTemplates {
       case CONTROL_PLANE ->
           infrastructure
               ? holder
-                  .put("apiVersion", CurrentTopology.kind(controlPlane.kind).apiVersion())
+                  .put(
+                      "apiVersion",
+                      CurrentTopology.kind(controlPlaneTemplate.apiVersion(), controlPlane.kind)
+                          .apiVersion())
                   .put("kind", controlPlane.kind)
                   .put("name", controlPlane.name)
-                  .put("fieldPath", "spec.machineTemplate.spec.infrastructureRef")
+                  .put(
+                      "fieldPath",
+                      hasOlderControlPlane()
+                          ? "spec.machineTemplate.infrastructureRef"
+                          : "spec.machineTemplate.spec.infrastructureRef")
               : holder.put("fieldPath", "spec.controlPlaneRef");
       case WORKERS, POOL ->
           holder
@@ -223,9 +264,12 @@ final class ClassTemplates {
 
   /**
    * Returns the object as its owner would store it. The planner checks each object, so that a
-   * mistake is reported before any object is applied.
+   * mistake is reported before any object is applied. Only the host can check a foreign object.
    */
   static ObjectNode admit(ObjectNode object, TemplateRef reference) {
+    if (ForeignKinds.isForeign(object)) {
+      return object;
+    }
     Kind kind =
         Kinds.findByApiVersion(object.path("apiVersion").asText(), object.path("kind").asText())
             .orElseThrow(

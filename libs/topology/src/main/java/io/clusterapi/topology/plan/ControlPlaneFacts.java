@@ -20,15 +20,25 @@ public record ControlPlaneFacts(
     Optional<String> machineTemplate) {
 
   static ControlPlaneFacts of(JsonNode object) {
+    String declared = object.at("/spec/version").asText("");
+    String oldest =
+        object.at("/status/version").asText(object.at("/status/versions/0/version").asText(""));
+    // A distribution may add its build to the version that it was asked for.
+    boolean built = !declared.contains("+") && oldest.startsWith(declared + "+");
     return new ControlPlaneFacts(
         object.path("kind").asText(),
-        object.at("/spec/version").asText(""),
-        object.at("/status/version").asText(""),
+        declared,
+        built ? declared : oldest,
         // The older contract, which AWS follows, has the second field.
         object.at("/status/initialization/controlPlaneInitialized").asBoolean()
             || object.at("/status/initialized").asBoolean(),
         Optional.ofNullable(
-            object.at("/spec/machineTemplate/spec/infrastructureRef/name").textValue()));
+            object
+                .path("spec")
+                .path("machineTemplate")
+                .findPath("infrastructureRef")
+                .path("name")
+                .textValue()));
   }
 
   /**

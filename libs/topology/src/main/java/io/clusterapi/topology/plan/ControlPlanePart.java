@@ -111,10 +111,30 @@ record ControlPlanePart(
   private void setMachineTemplate(ObjectNode object, ObjectNode hosts) {
     ObjectNode machineTemplate = object.withObject("/spec/machineTemplate");
     Metadata.propagate(object, machineTemplate);
-    ObjectNode machine = machineTemplate.withObjectProperty("spec");
+    ObjectNode machine = object.objectNode();
     machine.set("infrastructureRef", ClusterObjects.referenceTo(hosts));
     Fields.put(machine, "readinessGates", topology.readinessGates, definition.readinessGates);
     Fields.put(machine, "taints", topology.taints, definition.taints);
+    if (!templates.hasOlderControlPlane()) {
+      Fields.merge(
+          machineTemplate.withObjectProperty("spec").setAll(machine),
+          "deletion",
+          topology.deletion,
+          definition.deletion);
+      return;
+    }
+    // Contract v1beta1 has no level "spec", a version in its reference, and durations as texts.
+    machine
+        .withObjectProperty("infrastructureRef")
+        .put("apiVersion", hosts.path("apiVersion").asText())
+        .put("namespace", cluster.getMetadata().getNamespace())
+        .remove("apiGroup");
     Fields.merge(machine, "deletion", topology.deletion, definition.deletion);
+    machine
+        .path("deletion")
+        .forEachEntry(
+            (field, seconds) ->
+                machineTemplate.put(field.replaceFirst("Seconds$", ""), seconds.asText() + "s"));
+    machineTemplate.setAll(machine.<ObjectNode>without("deletion"));
   }
 }

@@ -2,6 +2,7 @@ package io.clusterapi.topology.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -72,14 +73,21 @@ public record CurrentTopology(
     queries.put(Kinds.of(Machine.class), controlPlaneSelector(cluster.getMetadata().getName()));
     // All bootstrap templates, because the class may have lost the workers that used a kind. The
     // services of other clouds may not run.
-    Owner cloud = kind(spec.infrastructure.templateRef.kind).owner();
+    TemplateKey infrastructure = TemplateKey.of(spec.infrastructure.templateRef);
+    Owner cloud = kind(infrastructure.apiVersion(), infrastructure.kind()).owner();
     Kinds.all().stream()
         .filter(kind -> kind.group().equals(Groups.BOOTSTRAP) && kind.kind().endsWith("Template"))
         .filter(kind -> kind.owner() == Owner.CONTROLPLANE || kind.owner() == cloud)
         .forEach(kind -> queries.put(kind, owned));
     TemplateKey.all(spec).stream()
-        .filter(key -> key.kind().endsWith("MachineTemplate"))
-        .forEach(key -> queries.put(kind(key.kind()), owned));
+        .filter(
+            key ->
+                key.kind().endsWith("MachineTemplate")
+                    || (key.isForeign() && key.apiVersion().startsWith(Groups.BOOTSTRAP + "/")))
+        // A class may name one foreign kind in two versions.
+        .filter(
+            key -> queries.keySet().stream().noneMatch(known -> known.kind().equals(key.kind())))
+        .forEachOrdered(key -> queries.put(kind(key.apiVersion(), key.kind()), owned));
 
     queries.put(Kinds.of(MachinePool.class), owned);
     // The kinds that the class's pools use. Other providers may not be installed.
@@ -154,7 +162,18 @@ public record CurrentTopology(
         : List.of(machine.infrastructureRef.name, machine.bootstrap.configRef.name);
   }
 
-  /** The kind of an object of a topology, by its name. */
+  /** The kind of an object of a topology. A foreign kind keeps its version. */
+  public static Kind kind(String apiVersion, String name) {
+    return ForeignKinds.isForeign(apiVersion, name)
+        ? ForeignKinds.describe(apiVersion, name)
+        : kind(name);
+  }
+
+  public static Kind kindOf(JsonNode object) {
+    return kind(object.path("apiVersion").asText(), object.path("kind").asText());
+  }
+
+  /** One of our own kinds, by its name. */
   public static Kind kind(String name) {
     return Kinds.all().stream()
         .filter(kind -> kind.kind().equals(name))

@@ -2,6 +2,7 @@ package io.clusterapi.topology.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.UsedSecrets;
 import java.util.List;
@@ -70,7 +71,11 @@ public record SecretRestriction(String input, String writer) {
   }
 
   private static List<UsedObject> findSecrets(ObjectNode object) {
-    return UsedSecrets.find(CurrentTopology.kind(object.path("kind").asText()), object, "");
+    // Nobody knows which fields of a foreign kind name Secrets, also when a user writes it
+    // directly.
+    return ForeignKinds.isForeign(object)
+        ? List.of()
+        : UsedSecrets.find(CurrentTopology.kind(object.path("kind").asText()), object, "");
   }
 
   private static JsonNode specWithoutReplicas(ObjectNode object) {

@@ -1,5 +1,6 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import java.util.LinkedHashSet;
@@ -41,6 +42,11 @@ public record TemplateKey(String apiVersion, String kind, String name) {
       }
     }
     return keys;
+  }
+
+  /** Whether the template is in the host cluster. */
+  public boolean isForeign() {
+    return ForeignKinds.isForeign(apiVersion, kind);
   }
 
   /** The kind of the objects that are made from the template. */

@@ -1,14 +1,25 @@
 package io.clusterapi.topology.proposal;
 
 /**
- * A proposal may be valid, but its plan needs a runtime extension. Only cluster-svc calls those.
+ * A proposal may be valid, but its plan needs a runtime extension or the bridge. Only cluster-svc
+ * calls those.
  */
 public final class PlanUnavailable extends ProposalRefused {
   private static final long serialVersionUID = 1L;
 
-  PlanUnavailable(String part) {
-    super(
-        "The " + part + " of the class is external, and a preview calls no runtime extension.",
-        "The Cluster's events show each plan once it is applied.");
+  private PlanUnavailable(String why) {
+    super(why, "The Cluster's events show each plan once it is applied.");
+  }
+
+  static PlanUnavailable ofExternal(String part) {
+    return new PlanUnavailable(
+        "The "
+            + part
+            + " of the class is external, and a preview calls no runtime extension.");
+  }
+
+  static PlanUnavailable ofForeignKind(String kind) {
+    return new PlanUnavailable(
+        kind + " is no kind of ours, and a preview reads no objects of foreign providers.");
   }
 }

@@ -116,7 +116,12 @@ public final class Proposal {
                         "Apply the class, or correct spec.topology.classRef."));
     List<ClusterClassSpec.Patch> external = ClassVariables.findExternal(spec);
     if (!external.isEmpty()) {
-      throw new PlanUnavailable("patch " + external.get(0).name);
+      throw PlanUnavailable.ofExternal("patch " + external.get(0).name);
+    }
+    for (TemplateKey template : TemplateKey.all(spec)) {
+      if (template.isForeign()) {
+        throw PlanUnavailable.ofForeignKind(template.kind());
+      }
     }
     Key key = Key.of(CLUSTER, tree);
     List<Machine> machines =
@@ -146,7 +151,7 @@ public final class Proposal {
           before,
           SecretRestriction.find(inputs));
     } catch (ExternalPatches.Unanswered e) {
-      throw new PlanUnavailable("upgrade plan");
+      throw PlanUnavailable.ofExternal("upgrade plan");
     } catch (TopologyFailure e) {
       throw refused(e.getMessage());
     }
@@ -192,6 +197,7 @@ public final class Proposal {
     return proposed.containsKey(classKey(cluster))
         || find(classKey(cluster)).stream()
             .flatMap(found -> TemplateKey.all(spec(found)).stream())
+            .filter(template -> !template.isForeign())
             .anyMatch(template -> proposed.containsKey(templateKey(cluster, template)));
   }
 

@@ -1,6 +1,7 @@
 package io.clusterapi.topology.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.Admission;
@@ -47,7 +48,10 @@ final class ExampleClass {
     for (var document : Manifests.read(manifest, Limits.DEFAULT)) {
       ObjectNode tree = document.tree();
       ((ObjectNode) tree.get("metadata")).put("namespace", "default");
-      ObjectNode admitted = admitted(Conversion.toStorage(tree), Optional.empty());
+      ObjectNode admitted =
+          ForeignKinds.isForeign(tree)
+              ? tree
+              : admitted(Conversion.toStorage(tree), Optional.empty());
       String kind = tree.path("kind").asText();
       switch (kind) {
         case "Cluster" -> cluster = Mapper.fromTree(admitted, Cluster.class);
@@ -57,7 +61,7 @@ final class ExampleClass {
           if (kind.endsWith("Template")) {
             templates.put(
                 new TemplateKey(apiVersion, kind, tree.at("/metadata/name").asText()),
-                Conversion.shown(admitted, apiVersion));
+                ForeignKinds.isForeign(tree) ? tree : Conversion.shown(admitted, apiVersion));
           }
         }
       }
@@ -147,7 +151,7 @@ final class ExampleClass {
       existing
           .filter(old -> old.has("status"))
           .ifPresent(old -> next.set("status", old.get("status")));
-      ObjectNode admitted = admitted(next, existing);
+      ObjectNode admitted = ForeignKinds.isForeign(next) ? next : admitted(next, existing);
       if (!admitted.equals(stored.put(id, admitted))) {
         changed.add(id);
       }

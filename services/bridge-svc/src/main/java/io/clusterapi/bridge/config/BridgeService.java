@@ -3,9 +3,11 @@ package io.clusterapi.bridge.config;
 import io.clusterapi.bridge.host.HostCache;
 import io.clusterapi.bridge.planning.BootstrapRole;
 import io.clusterapi.bridge.planning.BridgePlanner;
+import io.clusterapi.bridge.planning.ControlPlaneRole;
 import io.clusterapi.bridge.planning.InfraClusterRole;
 import io.clusterapi.bridge.planning.InfraMachineRole;
 import io.clusterapi.bridge.planning.Role;
+import io.clusterapi.bridge.planning.TemplateRecords;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.Controller;
@@ -25,7 +27,11 @@ import org.apache.avro.specific.SpecificRecord;
 @ApplicationScoped
 public class BridgeService implements ServiceDefinition {
   private static final List<Role> ROLES =
-      List.of(new InfraClusterRole(), new InfraMachineRole(), new BootstrapRole());
+      List.of(
+          new InfraClusterRole(),
+          new ControlPlaneRole(),
+          new InfraMachineRole(),
+          new BootstrapRole());
 
   private final HostCache host;
 
@@ -52,8 +58,10 @@ public class BridgeService implements ServiceDefinition {
   public List<ClusterPlanner> clusterPlanners() {
     return List.of(
         snapshot ->
-            BridgePlanner.plan(
-                ROLES, LeftVersions.ofProcess(), snapshot, host.openView(snapshot.key())));
+            snapshot.key().isShared()
+                ? TemplateRecords.plan(snapshot, host.listTemplates(snapshot.namespace()))
+                : BridgePlanner.plan(
+                    ROLES, LeftVersions.ofProcess(), snapshot, host.openView(snapshot.key())));
   }
 
   @Override

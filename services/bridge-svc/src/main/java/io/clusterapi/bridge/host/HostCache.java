@@ -1,11 +1,13 @@
 package io.clusterapi.bridge.host;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.bridge.planning.Contract;
 import io.clusterapi.bridge.planning.Definition;
 import io.clusterapi.bridge.planning.HostObject;
 import io.clusterapi.bridge.planning.HostView;
 import io.clusterapi.bridge.planning.Lookup;
 import io.clusterapi.bridge.planning.ObjectName;
+import io.clusterapi.bridge.planning.TemplateRecords;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The host's CustomResourceDefinitions, and the objects of each kind that a plan has asked for. A
- * change wakes the clusters that have read the object. No method blocks.
+ * The host's CustomResourceDefinitions, its templates, and the objects of each kind that a plan has
+ * asked for. A change wakes the clusters that have read the object. No method blocks.
  */
 @Startup
 @Singleton
@@ -39,7 +41,13 @@ public class HostCache implements HostView {
   /** By kind and group. A kind without a contract has an empty value. */
   private final Map<String, Optional<Definition>> definitions = new HashMap<>();
 
+  /** The contract of each API version, by kind and group. */
+  private final Map<String, Map<String, Contract>> contracts = new HashMap<>();
+
   private final Map<Definition, Objects> kinds = new HashMap<>();
+
+  /** The keys of the namespaces that have templates, or had some. */
+  private final Set<ClusterKey> templateHolders = ConcurrentHashMap.newKeySet();
 
   /**
    * @param observations looked up late, since the control loop needs this bean for its planner
@@ -81,6 +89,30 @@ public class HostCache implements HostView {
     return definitions.getOrDefault(kind + "." + group, Optional.empty());
   }
 
+  /** Empty unless the host serves this version of the object's kind with a contract. */
+  public synchronized Optional<Contract> findContract(ObjectName name, String version) {
+    return Optional.ofNullable(contracts.getOrDefault(name.groupKind(), Map.of()).get(version));
+  }
+
+  /** The templates of a namespace. A change of them wakes the namespace's shared key. */
+  public synchronized TemplateRecords.Listing listTemplates(String namespace) {
+    templateHolders.add(ClusterKey.shared(namespace));
+    Map<ObjectName, HostObject> templates = new HashMap<>();
+    boolean complete = definitionWatch.obstacle().isEmpty();
+    for (Objects objects : kinds.values()) {
+      if (objects.definition.isTemplate()) {
+        complete &= objects.watch.obstacle().isEmpty();
+        objects.byName.forEach(
+            (name, template) -> {
+              if (name.namespace().equals(namespace)) {
+                templates.put(name, template);
+              }
+            });
+      }
+    }
+    return new TemplateRecords.Listing(templates, complete);
+  }
+
   /** Completes when this cache shows the next change of an object. Cancel it if none is awaited. */
   public CompletableFuture<Void> nextChange(ObjectName name) {
     CompletableFuture<Void> change = new CompletableFuture<>();
@@ -113,8 +145,11 @@ public class HostCache implements HostView {
     Map<String, Optional<Definition>> before = Map.copyOf(definitions);
     if (crd != null && Definition.isServed(crd)) {
       definitions.put(groupKind, Definition.of(crd));
+      contracts.put(groupKind, Definition.listContracts(crd));
+      definitions.get(groupKind).filter(Definition::isTemplate).ifPresent(this::watch);
     } else {
       definitions.remove(groupKind);
+      contracts.remove(groupKind);
     }
     before
         .getOrDefault(groupKind, Optional.empty())
@@ -143,6 +178,7 @@ public class HostCache implements HostView {
     @Override
     public void onState() {
       wake(readers.all());
+      wake(templateHolders);
     }
   }
 
@@ -176,11 +212,15 @@ public class HostCache implements HostView {
       }
       Optional.ofNullable(nextChanges.get(key)).ifPresent(change -> change.complete(null));
       wake(readers.of(key));
+      if (definition.isTemplate()) {
+        wake(Set.of(ClusterKey.shared(namespace)));
+      }
     }
 
     @Override
     public void onState() {
       wake(readers.all());
+      wake(templateHolders);
     }
   }
 }

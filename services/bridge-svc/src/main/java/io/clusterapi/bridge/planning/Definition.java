@@ -2,7 +2,9 @@ package io.clusterapi.bridge.planning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,6 +42,19 @@ public record Definition(
         .findFirst();
   }
 
+  /** The newest contract of each API version that a CustomResourceDefinition's labels list. */
+  public static Map<String, Contract> listContracts(JsonNode crd) {
+    Map<String, Contract> contracts = new HashMap<>();
+    for (Contract contract : Contract.values()) {
+      streamVersions(crd, contract).forEach(version -> contracts.putIfAbsent(version, contract));
+    }
+    return contracts;
+  }
+
+  public boolean isTemplate() {
+    return kind.endsWith("Template");
+  }
+
   /** Whether the host serves objects of a CustomResourceDefinition. */
   public static boolean isServed(JsonNode crd) {
     return !servedVersions(crd).isEmpty()
@@ -50,9 +65,12 @@ public record Definition(
   }
 
   private static Optional<String> findVersion(JsonNode crd, Contract contract) {
+    return streamVersions(crd, contract).max(AGE);
+  }
+
+  private static Stream<String> streamVersions(JsonNode crd, Contract contract) {
     return Stream.of(crd.at("/metadata/labels").path(contract.label()).asText().split("_", -1))
-        .filter(servedVersions(crd)::contains)
-        .max(AGE);
+        .filter(servedVersions(crd)::contains);
   }
 
   private static List<String> servedVersions(JsonNode crd) {

@@ -14,12 +14,15 @@ import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.ContractVersionedObjectReference;
+import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
@@ -146,9 +149,10 @@ class ApplyTopology implements OperationHandler {
     return planning
         .plan(cluster, clusterClass, templates, before)
         .call(plan -> checkSecrets(plan, inputs, before))
+        .call(this::checkForeignObjects)
         .chain(
             plan ->
-                applyPlan(plan, request.namespace())
+                applyPlan(plan, request.namespace(), before)
                     .chain(after -> summarize(request, plan, before, after)));
   }
 
@@ -168,6 +172,19 @@ class ApplyTopology implements OperationHandler {
               }
             });
     return joinAll(checks).replaceWithVoid();
+  }
+
+  /** Fails before any object is applied, if the host would refuse a foreign object. */
+  private Uni<Void> checkForeignObjects(TopologyPlan plan) {
+    return joinAll(
+            plan.apply().stream()
+                .filter(ForeignKinds::isForeign)
+                .map(
+                    object ->
+                        objects.previewApply(
+                            CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER))
+                .toList())
+        .replaceWithVoid();
   }
 
   /**
@@ -199,7 +216,7 @@ class ApplyTopology implements OperationHandler {
       all.add(
           objects
               .find(
-                  CurrentTopology.kind(key.kind()),
+                  CurrentTopology.kind(key.apiVersion(), key.kind()),
                   version,
                   ClassInUse.namespace(cluster),
                   key.name())
@@ -211,17 +228,24 @@ class ApplyTopology implements OperationHandler {
   private Uni<List<ObjectNode>> readStoredObjects(Cluster cluster, ClusterClassSpec spec) {
     String namespace = cluster.getMetadata().getNamespace();
     List<Uni<List<ObjectNode>>> reads = new ArrayList<>();
-    for (var reference :
-        List.of(cluster.getSpec().infrastructureRef, cluster.getSpec().controlPlaneRef)) {
-      Kind kind = CurrentTopology.kind(reference.kind);
-      reads.add(
-          objects
-              .find(kind, kind.storageVersion(), namespace, reference.name)
-              .map(found -> found.stream().toList()));
-    }
+    reads.add(
+        readReferenced(
+            cluster.getSpec().infrastructureRef, spec.infrastructure.templateRef, namespace));
+    reads.add(
+        readReferenced(
+            cluster.getSpec().controlPlaneRef, spec.controlPlane.templateRef, namespace));
     CurrentTopology.queries(cluster, spec)
         .forEach((kind, selector) -> reads.add(objects.list(kind, namespace, selector)));
     return joinAll(reads).map(lists -> lists.stream().flatMap(List::stream).toList());
+  }
+
+  /** A foreign object is read in the version of its template. */
+  private Uni<List<ObjectNode>> readReferenced(
+      ContractVersionedObjectReference reference, TemplateRef template, String namespace) {
+    Kind kind = CurrentTopology.kind(template.apiVersion, reference.kind);
+    return objects
+        .find(kind, kind.storageVersion(), namespace, reference.name)
+        .map(found -> found.stream().toList());
   }
 
   private static <T> Uni<List<T>> joinAll(List<Uni<T>> all) {
@@ -234,13 +258,13 @@ class ApplyTopology implements OperationHandler {
    *
    * @return the applied objects as their owners store them
    */
-  private Uni<List<ObjectNode>> applyPlan(TopologyPlan plan, String namespace) {
+  private Uni<List<ObjectNode>> applyPlan(
+      TopologyPlan plan, String namespace, List<ObjectNode> before) {
     Map<Integer, List<Uni<ObjectNode>>> stages = new TreeMap<>();
     for (ObjectNode object : plan.apply()) {
-      String kind = object.path("kind").asText();
       stages
           .computeIfAbsent(stage(object), stage -> new ArrayList<>())
-          .add(objects.apply(CurrentTopology.kind(kind), object, TopologyLabels.MANAGER));
+          .add(objects.apply(CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER));
     }
     List<ObjectNode> applied = new ArrayList<>();
     Uni<Void> last = Uni.createFrom().voidItem();
@@ -251,10 +275,20 @@ class ApplyTopology implements OperationHandler {
         plan.delete().stream()
             .map(
                 unwanted ->
-                    objects.delete(
-                        CurrentTopology.kind(unwanted.kind()), namespace, unwanted.name()))
+                    objects.delete(findKind(unwanted.kind(), before), namespace, unwanted.name()))
             .toList();
     return last.chain(() -> joinAll(deletions)).replaceWith(applied);
+  }
+
+  /**
+   * The plan deletes only objects that it has read, and those tell the version of a foreign kind.
+   */
+  private static Kind findKind(String name, List<ObjectNode> read) {
+    return read.stream()
+        .filter(object -> object.path("kind").asText().equals(name))
+        .findFirst()
+        .map(CurrentTopology::kindOf)
+        .orElseThrow();
   }
 
   private static int stage(ObjectNode object) {

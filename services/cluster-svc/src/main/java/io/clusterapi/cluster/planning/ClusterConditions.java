@@ -1,8 +1,10 @@
 package io.clusterapi.cluster.planning;
 
 import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
@@ -129,7 +131,7 @@ final class ClusterConditions {
         ClusterReason.NotInitialized.name(),
         summary
             .controlPlane()
-            .flatMap(control -> find(control.getConditions(), "Initialized"))
+            .flatMap(control -> findOrReady(cluster, control, "Initialized"))
             .map(io.clusterapi.events.Condition::getMessage)
             .filter(message -> !message.isEmpty())
             .orElse(NOT_INITIALIZED));
@@ -147,12 +149,15 @@ final class ClusterConditions {
           initialized ? "" : NOT_INITIALIZED);
     }
     String kind = cluster.getSpec().controlPlaneRef.kind;
+    if (!summary.controlPlaneExists() && !initialized && hasForeignControlPlane(cluster)) {
+      return Conditions.of(type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(kind));
+    }
     if (!summary.controlPlaneExists()) {
       return Referenced.missing(type, kind, initialized, kindUnlessDeleting(cluster));
     }
     return summary
         .controlPlane()
-        .flatMap(control -> find(control.getConditions(), "Available"))
+        .flatMap(control -> findOrReady(cluster, control, "Available"))
         .map(available -> mirrored(type, available, ClusterReason.Available))
         .orElseGet(
             () ->
@@ -163,6 +168,21 @@ final class ClusterConditions {
                     initialized
                         ? ""
                         : kind + " status.initialization.controlPlaneInitialized is false"));
+  }
+
+  /** A foreign control plane may have only Ready, and bridge-svc reports its obstacles there. */
+  private static Optional<io.clusterapi.events.Condition> findOrReady(
+      Cluster cluster, ControlPlaneObserved control, String type) {
+    return find(control.getConditions(), type)
+        .or(
+            () ->
+                find(control.getConditions(), "Ready")
+                    .filter(any -> hasForeignControlPlane(cluster)));
+  }
+
+  private static boolean hasForeignControlPlane(Cluster cluster) {
+    var reference = cluster.getSpec().controlPlaneRef;
+    return reference != null && ForeignKinds.isForeign(reference.apiGroup, reference.kind);
   }
 
   /** "Cluster", or null if the Cluster is being deleted. */

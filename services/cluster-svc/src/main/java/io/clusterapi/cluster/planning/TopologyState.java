@@ -3,11 +3,14 @@ package io.clusterapi.cluster.planning;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.InfraClusterDesired;
+import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.ForeignKinds;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.Cluster;
@@ -44,6 +47,7 @@ public record TopologyState(
   private static final List<Class<? extends SpecificRecord>> RECORDS =
       List.of(
           InfraClusterDesired.class,
+          InfraClusterObserved.class,
           ControlPlaneDesired.class,
           MachineDeploymentDesired.class,
           MachinePoolDesired.class,
@@ -185,7 +189,11 @@ public record TopologyState(
             type != ResourceChanged.class
                 || meta.getKind().equals("MachineHealthCheck")
                 || meta.getKind().endsWith("MachinePool");
-        if (applied && meta.getLabels().containsKey(TopologyLabels.OWNED)) {
+        // A foreign infrastructure cluster has only its observed record.
+        boolean repeated =
+            type == InfraClusterObserved.class
+                && !ForeignKinds.isForeign(Groups.INFRASTRUCTURE, meta.getKind());
+        if (applied && !repeated && meta.getLabels().containsKey(TopologyLabels.OWNED)) {
           generations.put(key(meta.getKind(), meta.getName(), meta.getUid()), meta.getGeneration());
         }
       }

@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Priority;
 import io.clusterapi.model.conditions.Referenced;
@@ -50,7 +51,9 @@ final class MachineConditions {
         .forEach(condition -> setCondition(machine, now, condition));
     setCondition(
         machine, now, Conditions.of("Updating", false, MachineReason.NotUpdating.name(), ""));
-    setCondition(machine, now, upToDateCondition(machine, summary));
+    if (!hasForeignController(machine)) {
+      setCondition(machine, now, upToDateCondition(machine, summary));
+    }
     if (!Objects.isDeleting(machine)) {
       setCondition(
           machine, now, Conditions.of("Deleting", false, MachineReason.NotDeleting.name(), ""));
@@ -170,6 +173,16 @@ final class MachineConditions {
     return Conditions.of(type, status(ready.getStatus()), reason, ready.getMessage());
   }
 
+  /**
+   * By upstream's contract a foreign control plane writes this condition, and only it knows its
+   * rollouts. It may write none, and then the Machine stays without.
+   */
+  private static boolean hasForeignController(Machine machine) {
+    return Objects.controller(machine)
+        .filter(owner -> Kinds.findByArgument(owner.getKind()).isEmpty())
+        .isPresent();
+  }
+
   private static Condition upToDateCondition(Machine machine, MachineSummary summary) {
     if (!summary.outdated().isEmpty()) {
       return Conditions.of(
@@ -183,7 +196,10 @@ final class MachineConditions {
         machine.getStatus().nodeInfo == null
             ? null
             : machine.getStatus().nodeInfo.getKubeletVersion();
-    if (wanted != null && running != null && !wanted.equals(running)) {
+    if (wanted != null
+        && running != null
+        && !wanted.equals(running)
+        && !running.startsWith(wanted + "+")) {
       return Conditions.of(
           "UpToDate",
           false,

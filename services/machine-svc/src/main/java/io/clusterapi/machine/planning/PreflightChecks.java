@@ -4,6 +4,8 @@ import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.TopologyVersions;
+import io.clusterapi.model.ForeignKinds;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -71,8 +73,10 @@ final class PreflightChecks {
     if (pending.isPresent()) {
       return Optional.of(name + " waits for its upgrade to " + pending.get());
     }
-    if (controlPlane.getReplicas() == 0) {
-      // A managed control plane has no Machines to wait for.
+    if (controlPlane.getReplicas() == 0
+        || ForeignKinds.isForeign(Groups.CONTROL_PLANE, controlPlane.getMeta().getKind())) {
+      // A managed control plane has no Machines to wait for, and the replicas of a foreign one may
+      // be Pods.
       boolean initialized =
           ClusterSummary.of(snapshot).filter(ClusterSummary::controlPlaneInitialized).isPresent();
       return initialized
@@ -103,7 +107,8 @@ final class PreflightChecks {
   }
 
   /**
-   * The version that a managed control plane still runs, if that is older than the declared one.
+   * The version that a managed or foreign control plane still runs, if that is older than the
+   * declared one. A cloud chooses the patch release itself.
    */
   static Optional<String> findManagedUpgrade(
       ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
@@ -118,7 +123,9 @@ final class PreflightChecks {
             running ->
                 declared != null
                     && Semver.coerce(running) != null
-                    && Semver.coerce(running).getMinor() < declared.getMinor());
+                    && (controlPlane.getReplicas() == 0
+                        ? Semver.coerce(running).getMinor() < declared.getMinor()
+                        : Semver.coerce(running).isLowerThan(declared)));
   }
 
   /** Kubernetes supports no kubelet that is newer than its API server, or much older. */

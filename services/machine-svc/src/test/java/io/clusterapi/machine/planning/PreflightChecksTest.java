@@ -207,6 +207,28 @@ class PreflightChecksTest {
     assertThat(world.machines()).as("at a step of the upgrade").hasSize(3);
   }
 
+  @Test
+  void aForeignControlPlaneNeedsNoMachinesAndTellsItsOwnVersion() {
+    Meta meta = World.meta("HostedControlPlane", "pods", "uid-pods", null);
+    world.cluster.publish(
+        ControlPlaneDesired.newBuilder()
+            .setMeta(meta)
+            .setReplicas(2)
+            .setVersion("v1.34.2")
+            .build());
+    ControlPlaneObserved.Builder observed =
+        ControlPlaneObserved.newBuilder().setMeta(meta).setCounts(new ReplicaCounts());
+    world.cluster.publish(observed.setVersion("v1.34.1+k0s.0").build());
+    world.cluster(null, DeletionStage.NONE, true);
+    workers(null);
+    assertThat(scalingUp()).contains("pods is upgrading to v1.34.2, it runs v1.34.1+k0s.0");
+
+    ControlPlaneObserved upgraded = observed.setVersion("v1.34.2+k0s.0").build();
+    world.cluster.publish(upgraded);
+    react(upgraded);
+    assertThat(world.machines()).hasSize(2);
+  }
+
   private void workers(String skipped) {
     MachineDeployment deployment = World.deployment(2, "null");
     Objects.setAnnotation(deployment, Labels.SKIP_PREFLIGHT, skipped);
