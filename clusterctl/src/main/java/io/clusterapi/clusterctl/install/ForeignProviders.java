@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.ResourceType;
 import io.clusterapi.clusterctl.foreign.Components;
 import io.clusterapi.clusterctl.foreign.ProviderRequest;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.schema.StandIns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,6 @@ import java.util.stream.Stream;
 /** Installs and deletes the objects of foreign providers. */
 final class ForeignProviders {
   private static final String NAMESPACE = "Namespace";
-  private static final String STAND_IN = "capi.clusterapi.io/stand-in";
 
   private final Host host;
 
@@ -110,9 +110,7 @@ final class ForeignProviders {
 
   /** The gateway has left a CRD of this name for a provider of ours that ran here before. */
   private void deleteStandIn(ObjectId definition) {
-    if (host.get(definition)
-        .filter(found -> found.at("/metadata/labels").has(STAND_IN))
-        .isPresent()) {
+    if (host.get(definition).filter(StandIns::isStandIn).isPresent()) {
       host.delete(definition);
       host.await(
           List.of(definition),

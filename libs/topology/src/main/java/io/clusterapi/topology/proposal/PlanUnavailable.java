@@ -13,9 +13,7 @@ public final class PlanUnavailable extends ProposalRefused {
 
   static PlanUnavailable ofExternal(String part) {
     return new PlanUnavailable(
-        "The "
-            + part
-            + " of the class is external, and a preview calls no runtime extension.");
+        "The " + part + " of the class is external, and a preview calls no runtime extension.");
   }
 
   static PlanUnavailable ofForeignKind(String kind) {
