@@ -121,15 +121,7 @@ final class ClusterClassRules implements Rules {
     String kind = reference.path("kind").asText();
     Optional<Kind> found = Kinds.findByApiVersion(apiVersion, kind);
     if (ForeignKinds.areBridged() && ForeignKinds.isForeign(apiVersion, kind)) {
-      if (path.startsWith("spec." + WorkerKind.POOL.path())) {
-        problems.invalid(
-            path + ".kind",
-            kind,
-            "is a foreign kind, and pools cannot have those; use a class of machineDeployments");
-      } else if (!apiVersion.startsWith(group + "/") || !kind.endsWith(ending)) {
-        problems.invalid(
-            path + ".kind", kind, "must be a kind of " + group + " that ends in " + ending);
-      }
+      foreignReference(apiVersion, kind, path, group, ending, problems);
     } else if (found.isEmpty()) {
       problems.invalid(
           path,
@@ -139,6 +131,27 @@ final class ClusterClassRules implements Rules {
     } else if (!found.get().group().equals(group) || !kind.endsWith(ending)) {
       problems.invalid(
           path + ".kind", kind, "must be a kind of " + group + " that ends in " + ending);
+    }
+  }
+
+  /** A provider may have a group of its own, but a topology knows a control plane by its group. */
+  private static void foreignReference(
+      String apiVersion, String kind, String path, String group, String ending, Problems problems) {
+    if (path.startsWith("spec." + WorkerKind.POOL.path())) {
+      problems.invalid(
+          path + ".kind",
+          kind,
+          "is a foreign kind, and pools cannot have those; use a class of machineDeployments");
+    } else if (!kind.endsWith(ending)) {
+      problems.invalid(path + ".kind", kind, "must end in " + ending);
+    } else if (apiVersion.startsWith(Groups.CONTROL_PLANE + "/")
+        != group.equals(Groups.CONTROL_PLANE)) {
+      problems.invalid(
+          path + ".apiVersion",
+          apiVersion,
+          "must be of "
+              + Groups.CONTROL_PLANE
+              + " for a control plane, and of another group otherwise");
     }
   }
 

@@ -134,7 +134,9 @@ final class ClassTemplates {
     holder
         .put("namespace", cluster.getMetadata().getNamespace())
         .put("name", cluster.getMetadata().getName());
-    boolean infrastructure = reference.apiVersion.startsWith(Groups.INFRASTRUCTURE + "/");
+    boolean infrastructure =
+        reference.apiVersion.startsWith(Groups.INFRASTRUCTURE + "/")
+            || reference.kind.endsWith("MachineTemplate");
     ContractVersionedObjectReference controlPlane = cluster.getSpec().controlPlaneRef;
     WorkerKind workers =
         use.role() == TemplateUse.Role.POOL ? WorkerKind.POOL : WorkerKind.DEPLOYMENT;

@@ -83,7 +83,9 @@ public record CurrentTopology(
         .filter(
             key ->
                 key.kind().endsWith("MachineTemplate")
-                    || (key.isForeign() && key.apiVersion().startsWith(Groups.BOOTSTRAP + "/")))
+                    || (key.isForeign()
+                        && !key.equals(infrastructure)
+                        && !key.equals(TemplateKey.of(spec.controlPlane.templateRef))))
         // A class may name one foreign kind in two versions.
         .filter(
             key -> queries.keySet().stream().noneMatch(known -> known.kind().equals(key.kind())))

@@ -34,7 +34,7 @@ class ForeignClassTest {
           machineDeployments:
           - class: worker
             bootstrap:
-              templateRef: {apiVersion: bootstrap.cluster.x-k8s.io/v1alpha1, kind: ToyConfigTemplate, name: join}
+              templateRef: {apiVersion: bootstrap.example.com/v1alpha1, kind: ToyConfigTemplate, name: join}
             infrastructure:
               templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1, kind: ToyMachineTemplate, name: host}
       ---
@@ -53,7 +53,7 @@ class ForeignClassTest {
       metadata: {name: host}
       spec: {template: {spec: {size: small}}}
       ---
-      apiVersion: bootstrap.cluster.x-k8s.io/v1alpha1
+      apiVersion: bootstrap.example.com/v1alpha1
       kind: ToyConfigTemplate
       metadata: {name: join}
       spec: {template: {spec: {}}}
