@@ -5,6 +5,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Operation;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -15,7 +16,8 @@ import java.util.Optional;
 /**
  * Starts a Cluster that has no control plane object. One of its control-plane Machines is chosen to
  * run {@code kubeadm init}, and its configuration makes certificates and kubeconfig. The Cluster
- * owns these Secrets, so that they outlive that Machine.
+ * owns these Secrets, so that they outlive that Machine. A foreign control plane that uses
+ * KubeadmConfigs needs the choice too, but makes the Secrets itself.
  */
 final class StandaloneInit {
   private StandaloneInit() {}
@@ -28,7 +30,8 @@ final class StandaloneInit {
   static void choose(BootstrapScope scope) {
     ClusterSnapshot snapshot = scope.snapshot();
     if (isCandidate(scope)
-        && snapshot.view(ClusterDesired.class).map(ClusterDesired::getControlPlaneRef).isEmpty()
+        && (snapshot.view(ClusterDesired.class).map(ClusterDesired::getControlPlaneRef).isEmpty()
+            || hasForeignControlPlane(snapshot))
         && snapshot.all(KubeadmControlPlane.class).isEmpty()
         && !scope.initialized()
         && snapshot.all(KubeadmConfig.class).stream()
@@ -49,6 +52,14 @@ final class StandaloneInit {
         .orElse(false);
   }
 
+  private static boolean hasForeignControlPlane(ClusterSnapshot snapshot) {
+    return snapshot
+        .view(ClusterDesired.class)
+        .map(ClusterDesired::getControlPlaneRef)
+        .filter(reference -> ForeignKinds.isForeign(reference.getApiGroup(), reference.getKind()))
+        .isPresent();
+  }
+
   private static boolean isCandidate(BootstrapScope scope) {
     return MachineConfigs.canInitialize(scope.object().getSpec())
         && scope
@@ -65,6 +76,9 @@ final class StandaloneInit {
    * @return the reason why the bootstrap data must wait
    */
   static Optional<String> ensureSecrets(boolean rendered, BootstrapScope scope) {
+    if (hasForeignControlPlane(scope.snapshot())) {
+      return Optional.empty();
+    }
     KnownCluster cluster = scope.cluster();
     ClusterConfiguration configuration = scope.object().getSpec().clusterConfiguration;
     Certificates.State certificates =

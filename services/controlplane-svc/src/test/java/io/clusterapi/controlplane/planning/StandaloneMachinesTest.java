@@ -9,6 +9,7 @@ import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineReport;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.Reference;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Control-plane Machines without a controller: how they start a cluster, and who adopts them. */
@@ -38,6 +40,31 @@ class StandaloneMachinesTest {
     play();
     assertThat(ClusterSecrets.readValue(secret("b"))).contains("kubeadm init");
     assertThat(secret("c1-ca")).isSameAs(authority);
+  }
+
+  @Test
+  void theMachineOfAForeignControlPlaneInitializesWithTheProvidersCertificates() {
+    start("v1.35.3", "a");
+    List<Secret> certificates =
+        Stream.of("c1-ca", "c1-etcd", "c1-proxy", "c1-sa").map(this::secret).toList();
+    table.unsee(MachineDesired.class, "Machine", "a");
+    table.objects.clear();
+    table.see(
+        "Cluster",
+        "c1",
+        ClusterDesired.newBuilder(withControlPlane)
+            .setControlPlaneRef(new Reference(Groups.CONTROL_PLANE, "ToyControlPlane", "toy"))
+            .build());
+    declare("b", "v1.35.3");
+    play();
+    assertThat(secret("c1-ca")).isNull();
+    assertThat(secret("b")).isNull();
+
+    certificates.forEach(
+        certificate -> table.objects.put("Secret/" + Metadata.name(certificate), certificate));
+    play();
+    assertThat(ClusterSecrets.readValue(secret("b"))).contains("kubeadm init");
+    assertThat(secret("c1-kubeconfig")).isNull();
   }
 
   @Test
