@@ -63,6 +63,7 @@ public final class Bench implements Runnable {
         new RestartBenchmark(),
         new ReplicasBenchmark(),
         new IdleBenchmark(),
+        new CompareBenchmark(),
         new MachinesBenchmark(),
         new CostlyBenchmark(),
         new HopsBenchmark());

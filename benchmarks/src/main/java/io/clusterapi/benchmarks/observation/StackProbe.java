@@ -233,7 +233,6 @@ public final class StackProbe implements AutoCloseable {
 
   /** The memory of the stack after each JVM has collected its garbage. */
   public Memory memory() {
-    Map<String, Double> used = new TreeMap<>();
     Map<String, Map<String, Double>> classes = new TreeMap<>();
     for (Component component : stack.components()) {
       long pid = stack.pid(component);
@@ -241,9 +240,18 @@ public final class StackProbe implements AutoCloseable {
       if (!live.isEmpty()) {
         classes.put(component.id(), live);
       }
-      ProcessUse.memoryBytes(pid).ifPresent(bytes -> used.put(component.id(), (double) bytes));
     }
-    return new Memory(used, classes);
+    return new Memory(usedMemory(), classes);
+  }
+
+  /** Bytes by component as they are, with shared pages counted in part. */
+  public Map<String, Double> usedMemory() {
+    Map<String, Double> used = new TreeMap<>();
+    for (Component component : stack.components()) {
+      ProcessUse.memoryBytes(stack.pid(component))
+          .ifPresent(bytes -> used.put(component.id(), (double) bytes));
+    }
+    return used;
   }
 
   /**

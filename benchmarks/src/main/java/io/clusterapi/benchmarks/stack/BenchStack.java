@@ -150,7 +150,10 @@ public final class BenchStack implements AutoCloseable {
 
   /** The stack that runs in the project's folder. */
   public static BenchStack running(Path project) {
-    StateFolder state = new StateFolder(LocalSettings.read(project, System.getenv()).state());
+    return running(project, new StateFolder(LocalSettings.read(project, System.getenv()).state()));
+  }
+
+  static BenchStack running(Path project, StateFolder state) {
     if (!new StackRecords(state).running().containsKey(Component.GATEWAY)) {
       throw new Failure("The stack does not run.", "Start it: ./capi up --detach");
     }
@@ -250,7 +253,7 @@ public final class BenchStack implements AutoCloseable {
         });
   }
 
-  private static void deleteTree(Path folder) {
+  static void deleteTree(Path folder) {
     if (!Files.exists(folder)) {
       return;
     }
