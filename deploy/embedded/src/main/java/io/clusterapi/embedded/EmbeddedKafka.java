@@ -123,6 +123,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
     command.addAll(JavaCommand.LOCALE);
     command.addAll(JavaCommand.heap(settings.heapMegabytes()));
     command.addAll(JavaCommand.RETURN_MEMORY);
+    command.addAll(JavaCommand.FEW_PAGE_FAULTS);
     command.addAll(
         List.of(
             "-XX:+UseSerialGC",

@@ -26,6 +26,19 @@ public final class JavaCommand {
           "-XX:+UnlockExperimentalVMOptions",
           "-XX:TrimNativeHeapInterval=20000");
 
+  /**
+   * Spares a JVM page faults. It reads a class-data archive in place: moving the archive to a
+   * random address copies all of it, 150 MB for a service. The heap gets huge pages where Linux has
+   * them.
+   */
+  public static final List<String> FEW_PAGE_FAULTS =
+      List.of(
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0",
+          "-XX:+UseTransparentHugePages",
+          "-Xlog:pagesize=off");
+
   private static final int FIRST_HEAP_MEGABYTES = 48;
 
   private JavaCommand() {}

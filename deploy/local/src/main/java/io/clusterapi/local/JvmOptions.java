@@ -15,6 +15,7 @@ public final class JvmOptions {
     List<String> options = new ArrayList<>(JavaCommand.LOCALE);
     options.add("-XX:+UseSerialGC");
     options.addAll(JavaCommand.RETURN_MEMORY);
+    options.addAll(JavaCommand.FEW_PAGE_FAULTS);
     options.add("-Djava.awt.headless=true");
     // After an OutOfMemoryError any thread may be dead, while the probes still answer.
     options.add("-XX:+ExitOnOutOfMemoryError");

@@ -193,7 +193,7 @@ public final class LocalStack implements AutoCloseable {
     }
     return component == Component.POSTGRES
         ? EmbeddedPostgres.start(postgresSettings())
-        : startProgram(component);
+        : startProgram(component, List.of());
   }
 
   private void startOne(Component component) {
@@ -237,7 +237,7 @@ public final class LocalStack implements AutoCloseable {
         .withEndsWithThisJvm(options.endsWithThisJvm());
   }
 
-  private ChildProcess startProgram(Component component) {
+  private ChildProcess startProgram(Component component, List<String> jvmOptions) {
     Program program = Program.of(component, options);
     program.requireBuilt();
     StateFolder state = options.state();
@@ -246,7 +246,7 @@ public final class LocalStack implements AutoCloseable {
         ChildProcess.start(
             new ChildSettings(
                 component.id(),
-                program.command(options, simulator ? simulatorProperties() : List.of()),
+                program.command(options, simulator ? simulatorProperties() : jvmOptions),
                 simulator ? Map.of() : ServiceEnvironment.of(component, options, pki),
                 null,
                 state.log(component),
@@ -264,6 +264,11 @@ public final class LocalStack implements AutoCloseable {
       program.keepTraining(options.draft());
     }
     return process;
+  }
+
+  /** Starts a service and stops it again. Its JVM writes the names of its classes to the file. */
+  void listClasses(Component service, Path file) {
+    startProgram(service, List.of("-XX:DumpLoadedClassList=" + file)).close();
   }
 
   private List<String> simulatorProperties() {

@@ -3,6 +3,7 @@ package io.clusterapi.local;
 import io.clusterapi.embedded.ClassDataArchive;
 import io.clusterapi.embedded.JavaCommand;
 import io.clusterapi.embedded.StartException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +41,11 @@ record Program(Component component, Path jar, Path cache) {
     return ClassDataArchive.in(cache, component.id());
   }
 
+  /** Whether it starts with the archive that the services share. */
+  boolean sharesClasses() {
+    return new SharedArchive(cache).findEdition(this).isPresent();
+  }
+
   /** Whether there is an archive of the current program. */
   boolean isTrained() {
     try {
@@ -63,7 +69,11 @@ record Program(Component component, Path jar, Path cache) {
     try {
       Files.createDirectories(cache);
       Files.deleteIfExists(draftFingerprintFile(draft));
-      return archive().train(draft);
+      List<String> options = new ArrayList<>(archive().train(draft));
+      if (sharesClasses()) {
+        options.addAll(new SharedArchive(cache).archive().use());
+      }
+      return options;
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write " + draftFingerprintFile(draft), e);
     }
@@ -114,9 +124,13 @@ record Program(Component component, Path jar, Path cache) {
     return archive().file().resolveSibling(component.id() + ".trained");
   }
 
+  private String fingerprint() throws IOException {
+    return fingerprintJars() + new SharedArchive(cache).findEdition(this).orElse("");
+  }
+
   // The JVM compares time and size of every jar on the class path with those in the archive, and
   // ignores an archive that differs.
-  private String fingerprint() throws IOException {
+  String fingerprintJars() throws IOException {
     CRC32 crc = new CRC32();
     try (Stream<Path> files = Files.walk(jar.getParent())) {
       for (Path file : files.filter(path -> path.toString().endsWith(".jar")).sorted().toList()) {
@@ -136,8 +150,16 @@ record Program(Component component, Path jar, Path cache) {
     command.addAll(JavaCommand.heap(options.heapMegabytes()));
     command.addAll(options.training() ? training(options.draft()) : archive().use());
     command.addAll(properties);
-    command.add("-jar");
-    command.add(jar.toString());
+    if (sharesClasses()) {
+      ProgramJar manifest = ProgramJar.read(jar);
+      command.addAll(manifest.opens());
+      command.add("-cp");
+      command.add(new SharedArchive(cache).jar() + File.pathSeparator + jar);
+      command.add(manifest.mainClass());
+    } else {
+      command.add("-jar");
+      command.add(jar.toString());
+    }
     return command;
   }
 }

@@ -26,12 +26,14 @@ public final class Training {
   /**
    * Creates missing or outdated archives.
    *
+   * @param sharing whether the services share one archive; otherwise each archive stands alone
    * @param work uses the running stack, so that the archives include the classes of that work; if
    *     it fails, the archives are smaller
    * @param said receives a line for each step
    * @return whether any archive was created
    */
-  public static boolean run(Path project, Consumer<LocalStack> work, Consumer<String> said) {
+  public static boolean run(
+      Path project, boolean sharing, Consumer<LocalStack> work, Consumer<String> said) {
     Path cache = StateFolder.standard(project).resolve("cache").toAbsolutePath();
     boolean broker = EmbeddedKafka.train(cache);
     Options options;
@@ -45,6 +47,9 @@ public final class Training {
     }
     try {
       Options ofBuilt = options.withComponents(built(options));
+      if (sharing) {
+        share(ofBuilt, said);
+      }
       if (isDone(ofBuilt)) {
         return broker;
       }
@@ -87,6 +92,36 @@ public final class Training {
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot tidy " + cache, e);
+    }
+  }
+
+  /** Writes the shared archive, unless it is of the current builds. One start lists its classes. */
+  private static void share(Options options, Consumer<String> said) {
+    List<Program> programs =
+        options.components().stream()
+            .filter(each -> each.role() == Component.Role.SERVICE && each != Component.GATEWAY)
+            .map(service -> Program.of(service, options))
+            .toList();
+    if (programs.stream().allMatch(Program::sharesClasses)) {
+      return;
+    }
+    SharedArchive shared = new SharedArchive(options.cache());
+    Path classList = options.state().root().resolve("classes.txt");
+    Path log = options.cache().resolve("shared.log");
+    Options servers =
+        options.withComponents(Set.of(Component.KAFKA, Component.POSTGRES)).withTraining(false);
+    try {
+      shared.forget();
+      try (LocalStack stack = LocalStack.start(servers)) {
+        stack.listClasses(programs.get(0).component(), classList);
+      }
+      if (!shared.write(programs, classList, log)) {
+        said.accept("The services share no classes, so they need more memory. See " + log);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write into " + options.cache(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.install.DataFormat;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.model.feature.Features;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -95,12 +96,22 @@ final class NextBuild {
       if (image.getKey().startsWith("*clusterapi/")) {
         ObjectNode next = image.getValue().deepCopy();
         ArrayNode command = next.withArray("entrypoint");
-        int jar = command.size() - 1;
-        command.set(jar, wrap(Path.of(command.get(jar).asText())).toString());
+        command.add(wrap(removeProgram(command)).toString());
         images.set(image.getKey().replace("*", "*" + REPOSITORY + "/"), next);
       }
     }
     return images;
+  }
+
+  /** Cuts a command off after {@code -jar}. The shared classes would hide those of this build. */
+  private static Path removeProgram(ArrayNode command) {
+    String last = command.remove(command.size() - 1).asText();
+    if (last.endsWith(".jar")) {
+      return Path.of(last);
+    }
+    String classPath = command.remove(command.size() - 1).asText();
+    command.set(command.size() - 1, "-jar");
+    return Path.of(classPath.substring(classPath.indexOf(File.pathSeparator) + 1));
   }
 
   /** A jar that runs a program with the changes of this build. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 @Command(
@@ -26,12 +27,18 @@ final class BuildCommand implements Callable<Integer> {
 
   @ParentCommand private Capi capi;
 
+  @Option(
+      names = "--separate",
+      description = "Give each service a whole class-data archive of its own, as an image needs.")
+  private boolean separate;
+
   // The start script has already built the jars.
   @Override
   public Integer call() {
     Instant start = Instant.now();
     capi.terminal().line("Preparing fast starts (once for each build).");
-    boolean made = Training.run(capi.project(), BuildCommand::work, capi.terminal()::line);
+    boolean made =
+        Training.run(capi.project(), !separate, BuildCommand::work, capi.terminal()::line);
     capi.terminal()
         .line(
             made

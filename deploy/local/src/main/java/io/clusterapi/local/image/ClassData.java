@@ -47,7 +47,8 @@ record ClassData(Path java, Path programs) {
 
   /** Has the package write its archives as {@code capi build} does; its output goes to the log. */
   boolean write(Path log) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(programs.resolve("capi").toString(), "build"));
+    List<String> command =
+        new ArrayList<>(List.of(programs.resolve("capi").toString(), "build", "--separate"));
     return run(log, command) == 0;
   }
 
