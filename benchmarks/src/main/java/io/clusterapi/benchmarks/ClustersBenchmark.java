@@ -30,7 +30,12 @@ final class ClustersBenchmark extends Benchmark {
   /** Which keys a cluster's certificates have. */
   enum Keys {
     rsa,
-    ecdsa
+    ecdsa;
+
+    /** The value of {@code encryptionAlgorithm}; empty for the default. */
+    Optional<String> algorithm() {
+      return this == ecdsa ? Optional.of("ECDSA-P256") : Optional.empty();
+    }
   }
 
   /** Whether RSA keys are made ahead of the first cluster. */
@@ -257,7 +262,7 @@ final class ClustersBenchmark extends Benchmark {
         count,
         controlPlane,
         workers,
-        keys == Keys.ecdsa ? Optional.of("ECDSA-P256") : Optional.empty(),
+        keys.algorithm(),
         writers,
         waiting);
   }

@@ -1,5 +1,6 @@
 package io.clusterapi.benchmarks;
 
+import io.clusterapi.benchmarks.ClustersBenchmark.Keys;
 import io.clusterapi.benchmarks.RestartBenchmark.InPlace;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Creation;
@@ -14,7 +15,7 @@ import io.clusterapi.benchmarks.report.Samples;
 import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.clusterctl.Failure;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class GrowthBenchmark extends Benchmark {
   private static final Duration QUIET = Duration.ofSeconds(30);
   private static final int IDLE_MILLIS = 5_000;
   private static final int WARM_UP = 16;
+  private static final int WRITERS = 16;
 
   @Option(
       names = {"-N", "--clusters"},
@@ -54,6 +56,38 @@ final class GrowthBenchmark extends Benchmark {
           "How often each service is killed at the end of each run, with all clusters in place (default: ${DEFAULT-VALUE}).")
   private int restarts;
 
+  @Option(
+      names = "--rest",
+      paramLabel = "SECONDS",
+      defaultValue = "0",
+      description =
+          "How long the stack is watched at rest at the end of each run (default: ${DEFAULT-VALUE}).")
+  private int rest;
+
+  @Option(
+      names = "--workers",
+      defaultValue = "1",
+      description = "Workers of each cluster (default: ${DEFAULT-VALUE}).")
+  private int workers = 1;
+
+  @Option(
+      names = "--keys",
+      defaultValue = "rsa",
+      description = "rsa (RSA-2048) or ecdsa (ECDSA-P256) (default: ${DEFAULT-VALUE}).")
+  private Keys keys = Keys.rsa;
+
+  @Option(
+      names = "--infrastructure",
+      defaultValue = "aws",
+      description = "The provider (default: ${DEFAULT-VALUE}).")
+  private String infrastructure = "aws";
+
+  @Option(
+      names = "--minutes",
+      defaultValue = "1440",
+      description = "No further step begins after this time (default: ${DEFAULT-VALUE}).")
+  private int minutes = 1440;
+
   @Override
   String name() {
     return "growth";
@@ -66,7 +100,12 @@ final class GrowthBenchmark extends Benchmark {
 
   @Override
   Map<String, String> parameters() {
-    return Map.of("clusters", listed(counts));
+    Map<String, String> parameters = new LinkedHashMap<>();
+    parameters.put("clusters", listed(counts));
+    parameters.put("machines", "1+" + workers);
+    parameters.put("keys", keys.toString());
+    parameters.put("infrastructure", infrastructure);
+    return parameters;
   }
 
   @Override
@@ -80,17 +119,18 @@ final class GrowthBenchmark extends Benchmark {
       try (BenchStack stack =
               choice.open(
                   bench.project(),
-                  Set.of("aws"),
+                  Set.of(infrastructure),
                   steps.get(steps.size() - 1),
                   Map.of("capi.pki.key-pool-size", Integer.toString(KeyPools.size(false, 0))));
           StackProbe probe = new StackProbe(stack)) {
         bench.say("Run %d of %d".formatted(run, times));
-        // Each run is shown and kept at once: it took half an hour.
-        for (Result result : grow(bench, choice, stack, probe, steps, figures)) {
-          bench.show(result, choice);
+        InPlace clusters = grow(bench, choice, stack, probe, steps, figures);
+        if (rest > 0) {
+          bench.show(
+              IdleBenchmark.once(rest).measure(bench, choice, probe, clusters.all()), choice);
         }
         if (restarts > 0) {
-          restart(bench, choice, stack, probe, steps, restarted);
+          restart(bench, choice, stack, probe, clusters, restarted);
         }
       }
     }
@@ -103,12 +143,9 @@ final class GrowthBenchmark extends Benchmark {
       StackChoice choice,
       BenchStack stack,
       StackProbe probe,
-      List<Integer> steps,
+      InPlace clusters,
       Samples figures)
       throws InterruptedException {
-    int all = steps.get(steps.size() - 1);
-    int before = steps.size() > 1 ? steps.get(steps.size() - 2) : 0;
-    InPlace clusters = new InPlace(all, prefix(all), all - before);
     try {
       bench.show(
           new RestartBenchmark().measure(bench, choice, stack, probe, clusters, restarts, figures),
@@ -118,7 +155,8 @@ final class GrowthBenchmark extends Benchmark {
     }
   }
 
-  private List<Result> grow(
+  /** Shows and keeps each step at once, since it may take half an hour. */
+  private InPlace grow(
       Bench bench,
       StackChoice choice,
       BenchStack stack,
@@ -126,7 +164,8 @@ final class GrowthBenchmark extends Benchmark {
       List<Integer> steps,
       Map<Integer, Samples> figures)
       throws InterruptedException {
-    try (ClusterBatch warmUp = new ClusterBatch(stack.api(), Shape.of("warm-up", WARM_UP))) {
+    Instant lastBegin = Instant.now().plus(Duration.ofMinutes(minutes));
+    try (ClusterBatch warmUp = new ClusterBatch(stack.api(), shape("warm-up", WARM_UP))) {
       warmUp.create(Duration.ofSeconds(patience));
       warmUp.delete(Duration.ofSeconds(patience));
       warmUp.deleteRest();
@@ -137,16 +176,16 @@ final class GrowthBenchmark extends Benchmark {
     Reading idle = probe.read().since(atRest);
     Memory empty = probe.memory();
 
-    List<Result> results = new ArrayList<>();
     Reading before = probe.read();
     Creation creation = new Creation(List.of(), List.of());
-    int there = 0;
+    InPlace there = new InPlace(0, "", 0);
     for (int count : steps) {
+      there = new InPlace(count, "to-" + count, count - there.all());
       try (ClusterBatch batch =
-          new ClusterBatch(stack.api(), Shape.of(prefix(count), count - there))) {
+          new ClusterBatch(
+              stack.api(), shape(there.prefix(), there.scalable()), count - there.scalable())) {
         creation = creation.then(batch.create(Duration.ofSeconds(patience)));
       }
-      there = count;
       probe.awaitQuiet(QUIET);
       Reading made = probe.read().since(before);
       ClusterFigures of = new ClusterFigures(figures.get(count), count);
@@ -155,18 +194,23 @@ final class GrowthBenchmark extends Benchmark {
       bench.say(
           "  %d ready after %.1f s, %.2f CPU-s a cluster"
               .formatted(count, creation.seconds(), made.stackCpu() / count));
-      results.add(result(bench, choice, count, figures.get(count), of.plots(creation, made)));
+      bench.show(
+          result(bench, choice, count, figures.get(count), of.plots(creation, made)), choice);
+      if (Instant.now().isAfter(lastBegin)) {
+        break;
+      }
     }
-    return results;
+    return there;
   }
 
-  private static String prefix(int count) {
-    return "to-" + count;
+  private Shape shape(String prefix, int count) {
+    return new Shape(
+        infrastructure, "benchmark", prefix, count, 1, workers, keys.algorithm(), WRITERS, false);
   }
 
   private Result result(
       Bench bench, StackChoice choice, int count, Samples figures, List<Plot> plots) {
-    Map<String, String> parameters = new LinkedHashMap<>();
+    Map<String, String> parameters = new LinkedHashMap<>(parameters());
     parameters.put("clusters", Integer.toString(count));
     parameters.put("steps", listed(counts));
     return new Result(
@@ -179,7 +223,7 @@ final class GrowthBenchmark extends Benchmark {
         plots,
         List.of(
             choice.aboutLimits(),
-            "Machines 1+1 on AWS with RSA keys, made when they are needed. Times of several steps are added; what lies between them is not counted.",
+            "Keys are made when they are needed. Times of several steps are added; what lies between them is not counted.",
             ClusterFigures.ABOUT_CPU,
             ClusterFigures.ABOUT_MEMORY));
   }

@@ -38,6 +38,16 @@ final class IdleBenchmark extends Benchmark {
       description = "How long each run is (default: ${DEFAULT-VALUE}).")
   private int seconds = 60;
 
+  private int runsByItself = 5;
+
+  /** One run of so many seconds, for the stack of another benchmark. */
+  static IdleBenchmark once(int seconds) {
+    IdleBenchmark idle = new IdleBenchmark();
+    idle.seconds = seconds;
+    idle.runsByItself = 1;
+    return idle;
+  }
+
   @Override
   String name() {
     return "idle";
@@ -93,7 +103,7 @@ final class IdleBenchmark extends Benchmark {
     Memory memory = probe.memory();
     Samples figures = new Samples();
     Reading last = null;
-    for (int run = 0; run < runs(5); run++) {
+    for (int run = 0; run < runs(runsByItself); run++) {
       Reading before = probe.read();
       Thread.sleep(seconds * 1000L);
       last = probe.read().since(before);
@@ -110,6 +120,12 @@ final class IdleBenchmark extends Benchmark {
       figures.add("planning turns a minute", "", last.counter("capi_reconcile_total") / minutes);
     }
     figures.add("memory", "MB", memory.usedBytes() / (1 << 20));
+    memory
+        .used()
+        .forEach((name, bytes) -> figures.add("memory of " + name, "MB", bytes / (1 << 20)));
+    memory
+        .live()
+        .forEach((name, bytes) -> figures.add("live objects of " + name, "MB", bytes / (1 << 20)));
     figures.add("live objects, all JVMs", "MB", memory.liveBytes() / (1 << 20));
     Map<String, String> parameters = new LinkedHashMap<>(parameters());
     parameters.put("clusters", Integer.toString(count));

@@ -10,11 +10,15 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Replica;
+import io.clusterapi.schemas.RecordKey;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,6 +26,7 @@ import picocli.CommandLine.Option;
 @Command(name = "replicas", sortOptions = false)
 final class ReplicasBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(60);
+  private static final int PARTITIONS = 6;
 
   @Option(
       names = {"-N", "--clusters"},
@@ -85,6 +90,7 @@ final class ReplicasBenchmark extends Benchmark {
             List.of(
                 "The gateway, Kafka, PostgreSQL and the simulator have no limit. The figures count only if the machine had CPU to spare.",
                 "The first replica of a service takes all requests and leads, so it also publishes the journal.",
+                "The clusters' names spread them evenly over the partitions.",
                 choice.aboutLimits())));
   }
 
@@ -96,9 +102,12 @@ final class ReplicasBenchmark extends Benchmark {
     choice.useReplicas(replicas);
     try (BenchStack stack =
             choice.open(
-                bench.project(), Set.of("aws"), count, Map.of("capi.kafka.partitions", "6"));
+                bench.project(),
+                Set.of("aws"),
+                count,
+                Map.of("capi.kafka.partitions", "" + PARTITIONS));
         ClusterBatch first = new ClusterBatch(stack.api(), Shape.of("warm", warmUp * replicas));
-        ClusterBatch batch = new ClusterBatch(stack.api(), Shape.of("made", count))) {
+        ClusterBatch batch = new ClusterBatch(stack.api(), Shape.of(findEvenPrefix(), count))) {
       stack.own();
       first.create(PATIENCE);
       Map<Replica, ProcessHandle> processes = processes(stack, replicas);
@@ -117,6 +126,23 @@ final class ReplicasBenchmark extends Benchmark {
                   (CpuLimit.cpuNanos(process) - before.get(replica)) / 1e9 / seconds));
       return count * 60 / seconds;
     }
+  }
+
+  /** Thousands of clusters spread evenly over the partitions. A few do so only with some names. */
+  private String findEvenPrefix() {
+    return IntStream.range(0, 2_000)
+        .mapToObj(number -> "made" + number)
+        .min(Comparator.comparingLong(this::countFullestPartition))
+        .orElseThrow();
+  }
+
+  private long countFullestPartition(String prefix) {
+    Shape shape = Shape.of(prefix, count);
+    long[] clusters = new long[PARTITIONS];
+    for (int i = 0; i < count; i++) {
+      clusters[RecordKey.partition(shape.namespace() + "/" + shape.name(i), PARTITIONS)]++;
+    }
+    return Arrays.stream(clusters).max().orElseThrow();
   }
 
   private static Map<Replica, ProcessHandle> processes(BenchStack stack, int replicas) {

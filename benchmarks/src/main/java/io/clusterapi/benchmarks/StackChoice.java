@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.common.utils.AppInfoParser;
 import picocli.CommandLine.Option;
 
@@ -77,7 +78,8 @@ final class StackChoice {
   String serviceFlags() {
     return onRunning
         ? "what the stack was started with"
-        : "-Xmx%dm -XX:+UseSerialGC -XX:TieredStopAtLevel=1".formatted(usedHeap);
+        : "-Xmx%dm -XX:+UseSerialGC -XX:TieredStopAtLevel=1".formatted(usedHeap)
+            + (settings.isEmpty() ? "" : " and " + new TreeMap<>(settings));
   }
 
   /** What a reader must know of how calls to the cloud were limited. */

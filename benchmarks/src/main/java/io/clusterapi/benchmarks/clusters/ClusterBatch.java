@@ -72,6 +72,11 @@ public final class ClusterBatch implements AutoCloseable {
     public static Shape of(String prefix, int count) {
       return new Shape("aws", "benchmark", prefix, count, 1, 1, Optional.empty(), 16, false);
     }
+
+    /** The name of the cluster with this number. */
+    public String name(int number) {
+      return "%s-%04d".formatted(prefix, number);
+    }
   }
 
   /**
@@ -109,6 +114,13 @@ public final class ClusterBatch implements AutoCloseable {
   }
 
   public ClusterBatch(ApiClient api, Shape shape) {
+    this(api, shape, 0);
+  }
+
+  /**
+   * @param earlier how many clusters of other batches exist; they have the first addresses
+   */
+  public ClusterBatch(ApiClient api, Shape shape, int earlier) {
     this.api = api;
     this.shape = shape;
     this.appliedAt = new double[shape.count()];
@@ -117,16 +129,16 @@ public final class ClusterBatch implements AutoCloseable {
       ready.add(new CountDownLatch(1));
       gone.add(new CountDownLatch(1));
       numbers.put(name(i), i);
-      bundles.add(bundle(i));
+      bundles.add(bundle(i, earlier + i));
     }
     this.watch = api.watch(CORE, "Cluster", shape.namespace(), "", () -> {}, this::saw);
   }
 
   private String name(int number) {
-    return "%s-%04d".formatted(shape.prefix(), number);
+    return shape.name(number);
   }
 
-  private Bundle bundle(int number) {
+  private Bundle bundle(int number, int address) {
     Bundle bundle =
         new Recipe(
                 shape.infrastructure(),
@@ -135,7 +147,7 @@ public final class ClusterBatch implements AutoCloseable {
                 Recipe.KUBERNETES,
                 shape.controlPlane(),
                 shape.workers())
-            .bundle(List.of(values(number)));
+            .bundle(List.of(values(address)));
     shape
         .encryptionAlgorithm()
         .ifPresent(

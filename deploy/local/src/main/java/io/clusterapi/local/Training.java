@@ -131,8 +131,22 @@ public final class Training {
         work.accept(stack);
       } catch (RuntimeException e) {
         said.accept(
-            "The archives only cover the start, since the work after it failed: " + e.getMessage());
+            "The archives only cover the start, since the work after it failed: %s. See %s"
+                .formatted(e.getMessage(), keepLogs(options)));
       }
+    }
+  }
+
+  /** Moves the stack's logs out of its temporary folder. */
+  private static Path keepLogs(Options options) {
+    Path kept = options.cache().resolve("failed-training");
+    try {
+      if (Files.exists(kept)) {
+        deleteTree(kept);
+      }
+      return Files.move(options.state().logs(), kept);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write " + kept, e);
     }
   }
 

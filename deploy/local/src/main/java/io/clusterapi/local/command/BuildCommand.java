@@ -67,7 +67,7 @@ final class BuildCommand implements Callable<Integer> {
     try {
       for (Recipe recipe : recipes) {
         if (!ClusterWait.untilReady(api, recipe, CREATION, objects -> {})) {
-          throw new Failure("the cluster was not ready in time", "");
+          throw new Failure("the cluster %s was not ready in time".formatted(recipe.name()), "");
         }
       }
       new Bundle(bundles.stream().flatMap(bundle -> bundle.objects().stream()).toList())
