@@ -6,10 +6,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.NetSocket;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +27,7 @@ public final class ApiConnection implements AutoCloseable {
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   private final String cluster;
+  private final Vertx vertx;
   private final WorkloadSettings settings;
   private final WatchOutages outages = new WatchOutages();
   private final EndpointClient endpoint;
@@ -32,6 +37,7 @@ public final class ApiConnection implements AutoCloseable {
       String cluster, Config config, Vertx vertx, Executor executor, WorkloadSettings settings)
       throws MalformedURLException {
     this.cluster = cluster;
+    this.vertx = vertx;
     this.settings = settings;
     URL server = new URL(config.getMasterUrl());
     this.endpoint = new EndpointClient(vertx, server.getHost());
@@ -43,7 +49,7 @@ public final class ApiConnection implements AutoCloseable {
             .withHttpClientBuilderConsumer(
                 http ->
                     http.addOrReplaceInterceptor("outages", outages)
-                        .addOrReplaceInterceptor("ascii", new AsciiWatchEvents()))
+                        .addOrReplaceInterceptor("ascii", new PlainWatchEvents()))
             .withTaskExecutor(executor)
             .withKubernetesSerialization(SERIALIZATION)
             .build();
@@ -92,6 +98,24 @@ public final class ApiConnection implements AutoCloseable {
 
   public KubernetesClient client() {
     return client;
+  }
+
+  public Vertx vertx() {
+    return vertx;
+  }
+
+  /** Opens a connection of its own, which the headers switch to another protocol. */
+  public Future<NetSocket> upgrade(String path, Map<String, String> headers) {
+    Config config = client.getConfiguration();
+    RequestOptions request =
+        new RequestOptions()
+            .setAbsoluteURI(config.getMasterUrl().replaceAll("/+$", "") + path)
+            .setTimeout(settings.requestTimeout().toMillis());
+    headers.forEach(request::putHeader);
+    if (config.getOauthToken() != null) {
+      request.putHeader("Authorization", "Bearer " + config.getOauthToken());
+    }
+    return endpoint.upgrade(request);
   }
 
   /** Requests {@code /}. If no answer comes in time, the next request gets a new connection. */

@@ -15,6 +15,7 @@ import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.impl.VertxInternal;
 import io.vertx.core.impl.VertxWrapper;
+import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The HTTP client for one control-plane endpoint. It adds two features that Go's client has and
@@ -43,6 +45,7 @@ final class EndpointClient {
   private final Set<HttpConnection> http2Connections = ConcurrentHashMap.newKeySet();
   private HttpClientOptions options;
   private volatile HttpClient client;
+  private volatile HttpClient upgrades;
   private volatile String lastGoodAddress;
   private volatile String silentAddress;
   private boolean closed;
@@ -89,11 +92,14 @@ final class EndpointClient {
       return openWebSocket(webSocket);
     }
     if (onlyArgument instanceof RequestOptions request) {
-      return openRequest(request);
+      return openRequest(() -> client, request);
     }
     if (method.getName().equals("close")) {
       synchronized (this) {
         closed = true;
+        if (upgrades != null) {
+          upgrades.close();
+        }
       }
     }
     try {
@@ -104,12 +110,16 @@ final class EndpointClient {
   }
 
   /** Nothing is sent before the future completes, so a write never reaches two servers. */
-  private Future<HttpClientRequest> openRequest(RequestOptions request) {
+  private Future<HttpClientRequest> openRequest(
+      Supplier<HttpClient> sender, RequestOptions request) {
     return connect(
             address ->
-                client.request(
-                    new RequestOptions(request)
-                        .setServer(SocketAddress.inetSocketAddress(request.getPort(), address))),
+                sender
+                    .get()
+                    .request(
+                        new RequestOptions(request)
+                            .setServer(
+                                SocketAddress.inetSocketAddress(request.getPort(), address))),
             loser -> loser.exceptionHandler(reset -> {}).reset())
         .map(this::trackConnection);
   }
@@ -127,6 +137,30 @@ final class EndpointClient {
                     .setHost(address)
                     .putHeader("Host", host + ":" + webSocket.getPort())),
         WebSocket::close);
+  }
+
+  /** Switches a connection of its own to another protocol, which only HTTP/1.1 can do. */
+  synchronized Future<NetSocket> upgrade(RequestOptions request) {
+    if (closed) {
+      return Future.failedFuture("the connection is closed");
+    }
+    if (upgrades == null) {
+      upgrades =
+          vertx.createHttpClient(
+              new HttpClientOptions(options)
+                  .setProtocolVersion(HttpVersion.HTTP_1_1)
+                  .setUseAlpn(false));
+    }
+    return openRequest(() -> upgrades, request)
+        .compose(opened -> opened.exceptionHandler(reportedByTheFuture -> {}).connect())
+        .compose(
+            response -> {
+              if (response.statusCode() == 101) {
+                return Future.succeededFuture(response.netSocket());
+              }
+              response.request().connection().close();
+              return Future.failedFuture("the API server answered " + response.statusCode());
+            });
   }
 
   private <T> Future<T> connect(Function<String, Future<T>> connector, Consumer<T> closer) {

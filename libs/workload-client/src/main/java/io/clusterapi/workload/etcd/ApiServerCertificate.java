@@ -35,7 +35,11 @@ public final class ApiServerCertificate {
    * @throws WorkloadException UNREACHABLE when the API server does not answer
    */
   public Instant readExpiry(String nodeName) {
-    try (EtcdTunnels.Tunnel tunnel = tunnels.open(nodeName);
+    return tunnels.use(nodeName, tunnel -> readExpiry(nodeName, tunnel));
+  }
+
+  private Instant readExpiry(String nodeName, EtcdTunnels.Tunnel tunnel) {
+    try (tunnel;
         Socket socket = new Socket()) {
       int millis = Math.toIntExact(timeout.toMillis());
       socket.connect(

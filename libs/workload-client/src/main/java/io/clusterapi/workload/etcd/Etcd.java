@@ -180,7 +180,7 @@ public final class Etcd {
   // committed change.
   private static boolean readLinearizably(EtcdSession session, boolean mayRetry) {
     try {
-      session.keys("read from etcd", stub -> stub.range(ANY_KEY));
+      session.read(ANY_KEY);
       return true;
     } catch (WorkloadException failure) {
       return mayRetry

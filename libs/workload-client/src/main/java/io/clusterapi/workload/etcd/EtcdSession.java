@@ -6,6 +6,7 @@ import io.clusterapi.workload.api.WorkloadSettings;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.ManagedChannel;
@@ -13,6 +14,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractStub;
+import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -44,16 +46,22 @@ final class EtcdSession implements AutoCloseable {
       ExecutorService executor,
       WorkloadSettings settings) {
     var tls = EtcdTls.context(identity);
-    EtcdTunnels.Tunnel tunnel = tunnels.open(nodeName);
+    return tunnels.use(nodeName, tunnel -> connect(nodeName, tunnel, tls, executor, settings));
+  }
+
+  private static EtcdSession connect(
+      String nodeName,
+      EtcdTunnels.Tunnel tunnel,
+      SslContext tls,
+      ExecutorService executor,
+      WorkloadSettings settings) {
     ManagedChannel channel = null;
     EtcdSession session = null;
     try {
       channel =
           NettyChannelBuilder.forAddress("127.0.0.1", tunnel.localPort())
-              // kubeadm's serving certificates name localhost and the Node, but not the tunnel's
-              // address.
-              .overrideAuthority("localhost")
-              .sslContext(tls)
+              .overrideAuthority(tunnel.serverName())
+              .sslContext(EtcdTls.naming(tls, tunnel.serverName()))
               .executor(executor)
               .build();
       session = new EtcdSession(nodeName, tunnel, channel, settings.etcdCallTimeout());
@@ -87,8 +95,22 @@ final class EtcdSession implements AutoCloseable {
     return call(action, ClusterGrpc.newBlockingStub(channel), callTimeout, call);
   }
 
-  <T> T keys(String action, Function<KVGrpc.KVBlockingStub, T> call) {
-    return call(action, KVGrpc.newBlockingStub(channel), callTimeout, call);
+  /** Reads through the quorum. Upstream's in-memory etcd has no keys, so its leader must do. */
+  void read(RangeRequest request) {
+    call(
+        "read from etcd",
+        KVGrpc.newBlockingStub(channel),
+        callTimeout,
+        stub -> {
+          try {
+            return stub.range(request);
+          } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED || status.getLeader() == 0) {
+              throw e;
+            }
+            return null;
+          }
+        });
   }
 
   <T> T maintenance(String action, Function<MaintenanceGrpc.MaintenanceBlockingStub, T> call) {

@@ -3,6 +3,7 @@ package io.clusterapi.workload.etcd;
 import io.clusterapi.workload.api.ApiConnection;
 import io.clusterapi.workload.node.Component;
 import io.fabric8.kubernetes.client.LocalPortForward;
+import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -45,6 +46,13 @@ public final class PodTunnels implements EtcdTunnels {
         return Stream.concat(
                 forward.getServerThrowables().stream(), forward.getClientThrowables().stream())
             .findFirst();
+      }
+
+      @Override
+      public Optional<Tunnel> fallback() {
+        return failure()
+            .filter(WebSocketHandshakeException.class::isInstance)
+            .map(refusal -> new SpdyTunnel(connection, pod, port));
       }
 
       @Override

@@ -106,6 +106,10 @@ public final class KubeadmConfigMap {
 
   private ObjectNode parse(ConfigMap configMap) {
     String text = configMap.getData() == null ? null : configMap.getData().get(KEY);
+    if (text != null && text.isBlank()) {
+      // Upstream's in-memory provider leaves it empty.
+      return JsonNodeFactory.instance.objectNode();
+    }
     try {
       JsonNode tree = text == null ? null : YAML.readTree(text);
       if (tree instanceof ObjectNode object) {

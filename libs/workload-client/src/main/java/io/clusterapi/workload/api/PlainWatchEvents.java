@@ -14,9 +14,10 @@ import java.util.List;
 /**
  * Rewrites the characters of watch events that are outside ASCII as JSON escapes. fabric8 decodes
  * each chunk of an HTTP watch by itself, and adds a NUL character for every extra byte. One umlaut
- * in a Node's annotation would break the next event.
+ * in a Node's annotation would break the next event. fabric8 also takes each line for an event,
+ * while upstream's in-memory server indents its events and ends none with a line break.
  */
-final class AsciiWatchEvents implements Interceptor {
+final class PlainWatchEvents implements Interceptor {
   @Override
   public AsyncBody.Consumer<List<ByteBuffer>> consumer(
       AsyncBody.Consumer<List<ByteBuffer>> next, HttpRequest request) {
@@ -38,12 +39,30 @@ final class AsciiWatchEvents implements Interceptor {
   }
 
   /** Escapes the chunks of one response, in order. */
-  private static final class Escaper {
+  static final class Escaper {
     private final CharsetDecoder decoder =
         StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
 
     /** The first bytes of a character that the next chunk completes. */
     private byte[] incomplete = new byte[0];
+
+    private int depth;
+    private boolean inString;
+    private boolean escaped;
+
+    /** Follows the nesting of the JSON text. */
+    private void track(char character) {
+      if (inString) {
+        inString = escaped || character != '"';
+        escaped = !escaped && character == '\\';
+      } else if (character == '"') {
+        inString = true;
+      } else if (character == '{') {
+        depth++;
+      } else if (character == '}') {
+        depth--;
+      }
+    }
 
     ByteBuffer escape(ByteBuffer chunk) {
       ByteBuffer bytes =
@@ -59,7 +78,12 @@ final class AsciiWatchEvents implements Interceptor {
       StringBuilder ascii = new StringBuilder(text.remaining());
       while (text.hasRemaining()) {
         char character = text.get();
-        if (character < 0x80) {
+        track(character);
+        if (character == '}' && !inString && depth == 0) {
+          ascii.append("}\n");
+        } else if (character == '\n') {
+          ascii.append(depth == 0 ? "" : " ");
+        } else if (character < 0x80) {
           ascii.append(character);
         } else {
           ascii.append("\\u").append(HexFormat.of().toHexDigits(character));
