@@ -46,7 +46,7 @@ class CrashTest {
         .limit(rounds)
         .flatMap(
             round ->
-                Component.services().stream()
+                Component.simulatedStackServices().stream()
                     .filter(service -> service.infrastructure().map("aws"::equals).orElse(true))
                     .map(
                         service ->

@@ -8,6 +8,9 @@ import io.clusterapi.certificates.CertificateAuthority;
 import io.clusterapi.certificates.CertificateAuthority.Issued;
 import io.clusterapi.certificates.CertificateAuthority.Use;
 import io.clusterapi.embedded.Ports;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,6 +187,13 @@ final class RealApiServer implements AutoCloseable {
     Run run = run(arguments);
     assertThat(run.code()).as("kubectl %s: %s", List.of(arguments), run.output()).isZero();
     return run.output();
+  }
+
+  /** A client of the administrator. Its watches are plain requests, as those of Go's client. */
+  KubernetesClient client() {
+    Config config = Config.fromKubeconfig(folder.resolve("kubeconfig").toFile());
+    config.setOnlyHttpWatches(true);
+    return new KubernetesClientBuilder().withConfig(config).build();
   }
 
   /** Writes a manifest to a file, and returns the option that names the file. */

@@ -3,15 +3,12 @@ package io.clusterapi.e2e.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
-import io.clusterapi.local.Options;
+import io.clusterapi.model.LeftVersions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -33,8 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("real")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealHostTest {
-  private static final Path COMPONENT =
-      Settings.root().resolve("deploy/kubernetes/components/host-api").toAbsolutePath();
 
   private static final String CLUSTER =
       """
@@ -60,71 +55,26 @@ class RealHostTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   static Path folder;
 
+  private static HostedStack hosted;
   private static RealApiServer host;
   private static LocalStack stack;
   private static ToolCases tools;
 
   @BeforeAll
   static void start() throws Exception {
-    host = new RealApiServer(Files.createDirectories(folder.resolve("host")));
-    host.start();
-    host.ok("create", "namespace", "capi-system");
-    host.ok("create", "serviceaccount", "gateway", "-n", "capi-system");
-    host.ok(
-        "apply", "-f", COMPONENT + "/gateway-rights.yaml", "-f", COMPONENT + "/user-roles.yaml");
-    Path token =
-        Files.writeString(
-            folder.resolve("gateway.token"),
-            host.ok("create", "token", "gateway", "-n", "capi-system"));
-    Map<String, String> settings = new HashMap<>(Settings.services());
-    settings.put("capi.host.enabled", "true");
-    settings.put("capi.host.url", host.url());
-    settings.put("capi.host.token-file", token.toString());
-    settings.put("capi.host.ca-file", host.authorityFile().toString());
-    stack =
-        LocalStack.start(
-            Options.onFreePorts(Settings.root(), folder.resolve("stack"))
-                .withServiceSettings(settings));
-    registerGateway();
-    host.startControllers();
+    hosted = new HostedStack(folder);
+    hosted.start(LeftVersions.NONE);
+    host = hosted.host();
+    stack = hosted.stack();
+    eventually(() -> assertThat(host.ok("api-resources")).contains("awsmachinetemplates"));
     tools = new ToolCases(host, folder);
     tools.createCluster();
   }
 
-  /**
-   * Without nodes, the Service is a name for this machine. The stack's certificate lacks its name.
-   */
-  private static void registerGateway() throws Exception {
-    host.ok(
-        "create",
-        "service",
-        "externalname",
-        "gateway",
-        "-n",
-        "capi-system",
-        "--external-name=localhost");
-    String services =
-        Files.readString(COMPONENT.resolve("api-services.yaml"))
-            .replace("port: 443", "port: " + stack.port(Component.GATEWAY))
-            .replace("\nspec:\n", "\nspec:\n  insecureSkipTLSVerify: true\n");
-    host.ok("apply", host.file(services));
-    host.ok("wait", "--for=condition=Available", "--timeout=120s", host.file(services));
-    eventually(
-        () ->
-            assertThat(host.ok("api-resources"))
-                .contains("awsmachinetemplates", "clusterresourcesets"));
-  }
-
   @AfterAll
   static void stop() {
-    try {
-      if (stack != null) {
-        stack.close();
-      }
-    } finally {
-      if (host != null) {
-        host.close();
-      }
+    if (hosted != null) {
+      hosted.close();
     }
   }
 
@@ -357,6 +307,13 @@ class RealHostTest {
     eventually(() -> host.ok("get", older));
     eventually(() -> host.ok("get", "clusters,clusterresourcesets,helmchartproxies", "-A"));
     assertThat(host.ok("get", "apiservices")).doesNotContain("False");
+  }
+
+  @Test
+  void aForeignProviderMakesScalesUpgradesAndDeletesACluster() throws Exception {
+    try (ForeignProviderStory story = new ForeignProviderStory(host, stack)) {
+      story.run();
+    }
   }
 
   @Test

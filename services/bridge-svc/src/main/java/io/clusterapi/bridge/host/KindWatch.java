@@ -92,7 +92,7 @@ final class KindWatch {
                     .formatted(resource))
             : Lookup.pending(
                 "the host cluster does not list %s (%s); bridge-svc tries again"
-                    .formatted(resource, code > 0 ? "status " + code : "no answer"));
+                    .formatted(resource, describe(cause)));
     if (obstacle == null) {
       LOG.info(next.message());
     } else if (!next.equals(obstacle)) {
@@ -100,6 +100,16 @@ final class KindWatch {
       obstacle = next;
       listener.onState();
     }
+  }
+
+  /** With 503 the gateway says which setting leaves a hidden CRD's version to the host. */
+  private static String describe(Throwable cause) {
+    if (!(cause instanceof KubernetesClientException refusal) || refusal.getCode() <= 0) {
+      return "no answer";
+    }
+    return refusal.getCode() == 503 && refusal.getStatus() != null
+        ? "status 503: " + refusal.getStatus().getMessage()
+        : "status " + refusal.getCode();
   }
 
   /**
