@@ -322,6 +322,12 @@ class RealHostTest {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE - 4)
+  void theTemplateOfWorkersWithoutMachinesHasItsCapacity() throws Exception {
+    tools.readCapacity();
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE - 3)
   void anAddOnProviderInstallsIntoTheClusterThatItSelects() throws Exception {
     tools.installAddOn();

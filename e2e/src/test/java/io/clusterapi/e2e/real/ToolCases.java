@@ -127,6 +127,16 @@ record ToolCases(RealApiServer host, Path folder) {
     host.ok("wait", "extensionconfig/gate", "--for=condition=Discovered", "--timeout=90s");
   }
 
+  /** The autoscaler reads it to scale from zero. */
+  void readCapacity() throws Exception {
+    eventually(
+        () -> {
+          String template =
+              read("machinedeployments", ".items[0].spec.template.spec.infrastructureRef.name");
+          assertThat(read("awsmachinetemplate/" + template, ".status.capacity.cpu")).isEqualTo("2");
+        });
+  }
+
   /** The host deletes the objects of a definition with it, but only those in its own store. */
   void deleteStandIn() throws Exception {
     String standIn = "customresourcedefinition/clusters.cluster.x-k8s.io";

@@ -47,6 +47,13 @@ public interface ClusterSnapshot {
   /** Own object in the namespace, in this cluster or in none: how templates are found. */
   <T extends HasMetadata> Optional<T> sharedNamed(Class<T> type, String name);
 
+  /** The {@link #shared} objects that are named {@code CLUSTER} or {@code CLUSTER-...}. */
+  default <T extends HasMetadata> List<T> sharedNamedAfterCluster(Class<T> type) {
+    return shared(type).stream()
+        .filter(object -> (object.getMetadata().getName() + "-").startsWith(cluster() + "-"))
+        .toList();
+  }
+
   /** Own cluster-scoped objects of this kind, sorted by name. */
   <T extends HasMetadata> List<T> clusterScoped(Class<T> type);
 

@@ -24,6 +24,11 @@ class SharedReaders {
     add(reader, id(namespace, type, name));
   }
 
+  /** A cluster read the shared objects that have its name, alone or before a dash. */
+  void namedAfter(ClusterKey reader, String namespace, Class<?> type) {
+    add(reader, id(namespace, type, reader.cluster() + ANY));
+  }
+
   /** A cluster read all shared objects of a type. */
   void all(ClusterKey reader, String namespace, Class<?> type) {
     add(reader, id(namespace, type, ANY));
@@ -40,6 +45,10 @@ class SharedReaders {
         new HashSet<>(readers.getOrDefault(id(namespace, type, name), Set.of()));
     woken.addAll(readers.getOrDefault(id(namespace, type, ANY), Set.of()));
     woken.addAll(readers.getOrDefault(id(ANY, type, ANY), Set.of()));
+    for (int end = name.length(); end > 0; end = name.lastIndexOf('-', end - 1)) {
+      woken.addAll(
+          readers.getOrDefault(id(namespace, type, name.substring(0, end) + ANY), Set.of()));
+    }
     return woken;
   }
 

@@ -135,6 +135,15 @@ final class WorkingSnapshot implements ClusterSnapshot {
   }
 
   @Override
+  public <T extends HasMetadata> List<T> sharedNamedAfterCluster(Class<T> type) {
+    readers.namedAfter(key(), namespace(), type);
+    // No character of a name sorts before the dash, and the dot follows it.
+    return held(shared, type).subMap(cluster(), cluster() + ".").values().stream()
+        .map(held -> type.cast(held.typed()))
+        .toList();
+  }
+
+  @Override
   public <T extends HasMetadata> Optional<T> sharedNamed(Class<T> type, String name) {
     Optional<T> own = named(type, name);
     if (own.isPresent()) {

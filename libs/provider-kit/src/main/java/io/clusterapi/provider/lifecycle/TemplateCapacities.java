@@ -47,12 +47,14 @@ public record TemplateCapacities<T extends HasMetadata>(
   }
 
   /**
-   * The templates with the cluster's label, and those of its machines. Reading all templates of the
-   * namespace would plan every cluster there again whenever a template changes.
+   * The templates that are named after the cluster, as those of upstream's flavors and of a class
+   * are, and those of its machines. Reading all templates of the namespace would plan every cluster
+   * there again whenever a template changes.
    */
   private Stream<T> templates(ClusterSnapshot snapshot, Class<? extends HasMetadata> machineType) {
     return Stream.concat(
-            snapshot.all(type).stream().map(template -> template.getMetadata().getName()),
+            snapshot.sharedNamedAfterCluster(type).stream()
+                .map(template -> template.getMetadata().getName()),
             snapshot.all(machineType).stream()
                 .flatMap(machine -> Marks.annotation(machine, Marks.CLONED_FROM_NAME).stream()))
         .distinct()
