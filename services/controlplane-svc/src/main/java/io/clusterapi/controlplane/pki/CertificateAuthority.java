@@ -20,11 +20,14 @@ import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 
@@ -146,10 +149,16 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
                   | (keys.getPublic() instanceof RSAPublicKey ? KeyUsage.keyEncipherment : 0)));
       builder.addExtension(
           Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth));
-      builder.addExtension(
-          Extension.authorityKeyIdentifier,
-          false,
-          new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
+      // Other programs derive the identifier in other ways, and Java and OpenSSL compare it.
+      var identifier =
+          SubjectKeyIdentifier.fromExtensions(
+              new JcaX509CertificateHolder(certificate).getExtensions());
+      if (identifier != null) {
+        builder.addExtension(
+            Extension.authorityKeyIdentifier,
+            false,
+            new AuthorityKeyIdentifier(identifier.getKeyIdentifier()));
+      }
       X509Certificate issued = Signing.sign(builder, key, certificate.getPublicKey());
       return new Credentials(
           Pem.encode(issued), KubeadmKeys.encode(keys.getPrivate(), keys.getPublic()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.certificates.Pem;
 import io.clusterapi.certificates.PkiException;
+import io.clusterapi.certificates.Signing;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -15,6 +16,11 @@ import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.util.io.pem.PemReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +55,27 @@ class CertificateAuthorityTest {
     assertThat(certificate.getNotBefore().toInstant()).isEqualTo(NOW.minus(Duration.ofMinutes(5)));
     assertThat(certificate.getNotAfter().toInstant()).isEqualTo(NOW.plus(Duration.ofDays(3650)));
     assertThat(certificate.getSerialNumber().signum()).isPositive();
+  }
+
+  @Test
+  void aClientNamesItsAuthorityByThatAuthoritysOwnKeyIdentifier() throws Exception {
+    byte[] identifier = HexFormat.of().parseHex("0102030405060708090a0b0c0d0e0f1011121314");
+    X509Certificate ours = authority.certificate();
+    var builder =
+        new JcaX509v3CertificateBuilder(ours)
+            .replaceExtension(
+                Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(identifier));
+    var foreign =
+        new CertificateAuthority(
+            Signing.sign(builder, authority.key(), ours.getPublicKey()), authority.key());
+
+    Credentials client =
+        foreign.issueEtcdClient(KeyAlgorithm.ECDSA_P256.generate(RANDOM), NOW, RANDOM);
+
+    var issued = new JcaX509CertificateHolder(Pem.certificate(client.certificate()));
+    assertThat(
+            AuthorityKeyIdentifier.fromExtensions(issued.getExtensions()).getKeyIdentifierOctets())
+        .isEqualTo(identifier);
   }
 
   @Test
