@@ -61,6 +61,17 @@ class TopologyPlannerTest {
   }
 
   @Test
+  void anEmptyEndpointInATemplateIsLeftToTheProvider() {
+    world
+        .template("AWSClusterTemplate", "aws")
+        .withObject("/spec/template/spec/controlPlaneEndpoint")
+        .put("host", "")
+        .put("port", 0);
+
+    assertThat(world.plan().apply().get(3).path("spec").has("controlPlaneEndpoint")).isFalse();
+  }
+
+  @Test
   void plannedAgainNothingChanges() {
     assertThat(world.apply()).hasSize(7);
     world.controlPlaneIsReady();
