@@ -86,10 +86,17 @@ public final class SecurityRules {
   }
 
   private List<Rule> bastionHost() {
-    List<String> from = cluster.getSpec().bastion.allowedCIDRBlocks;
-    return Boolean.TRUE.equals(cluster.getSpec().bastion.disableIngressRules)
+    List<String> declared = orNone(cluster.getSpec().bastion.allowedCIDRBlocks);
+    // Upstream's default has ::/0, also in a network without IPv6.
+    List<String> from =
+        declared.isEmpty()
+            ? anywhere
+            : declared.stream()
+                .filter(range -> vpcRanges.size() > 1 || !range.contains(":"))
+                .toList();
+    return Boolean.TRUE.equals(cluster.getSpec().bastion.disableIngressRules) || from.isEmpty()
         ? List.of()
-        : List.of(from("SSH", 22, 22, from == null || from.isEmpty() ? anywhere : from));
+        : List.of(from("SSH", 22, 22, from));
   }
 
   private List<Rule> ssh() {

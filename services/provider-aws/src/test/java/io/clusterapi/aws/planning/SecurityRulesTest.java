@@ -2,12 +2,14 @@ package io.clusterapi.aws.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec;
 import io.clusterapi.model.infrastructure.aws.IngressRule;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SecurityRulesTest {
@@ -32,6 +34,21 @@ class SecurityRulesTest {
           .extracting(Params.Rule::groups)
           .containsExactly(List.of("group-controlplane"));
     }
+  }
+
+  @Test
+  void aBastionWithoutIpv6GetsNoRuleForIt() {
+    AWSCluster cluster =
+        Mapper.fromTree(
+            Mapper.valueToTree(
+                Map.of(
+                    "spec",
+                    Map.of("bastion", Map.of("allowedCIDRBlocks", List.of("0.0.0.0/0", "::/0"))))),
+            AWSCluster.class);
+    SecurityRules rules = new SecurityRules(cluster, 6443, List.of("10.1.0.0/16"), List.of());
+    assertThat(rules.of(SecurityRules.BASTION))
+        .extracting(Params.Rule::cidrs)
+        .containsExactly(List.of("0.0.0.0/0"));
   }
 
   /** The sources allowed on the API port of a load balancer that an office may use. */
