@@ -87,6 +87,20 @@ final class Imported implements Store {
     }
   }
 
+  /** A copy of an object as it would arrive here; the object itself if it would be refused. */
+  static ObjectNode withOurDefaults(ObjectNode object) {
+    try {
+      return Admission.admit(
+              typeOf(object).orElseThrow(),
+              object.deepCopy(),
+              Optional.empty(),
+              FieldValidation.IGNORE)
+          .object();
+    } catch (AdmissionRefused refused) {
+      return object;
+    }
+  }
+
   static Optional<Kind> typeOf(JsonNode object) {
     String apiVersion = object.path("apiVersion").asText();
     return Kinds.find(

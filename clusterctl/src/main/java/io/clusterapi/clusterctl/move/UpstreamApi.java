@@ -329,16 +329,17 @@ final class UpstreamApi extends Upstream {
     Refusal.ifAny(objects.problems());
   }
 
-  /** Upstream may reach an account by keys of its own. */
+  /** Upstream may reach an account by keys of its own. Our defaults are no difference. */
   private static boolean mayShare(ObjectNode ours, ObjectNode theirs) {
     boolean credential =
         kind(ours).endsWith("Identity")
             || ProviderCatalog.all().stream()
                 .anyMatch(provider -> provider.namespace().equals(namespace(ours)));
+    ObjectNode defaulted = Imported.withOurDefaults(theirs);
     return credential
         || (Selection.isShareable(ours)
             && Stream.of("spec", "data", "binaryData")
-                .allMatch(field -> covers(theirs.path(field), ours.path(field))));
+                .allMatch(field -> covers(defaulted.path(field), ours.path(field))));
   }
 
   /** Upstream's defaults are no difference. */
@@ -394,7 +395,9 @@ final class UpstreamApi extends Upstream {
     }
     // In a circle of owners, one is not there yet.
     Fitness.retain(sent, "ownerReferences", reference -> !reference.path("uid").asText().isEmpty());
-    sent.withObject("/metadata").remove(List.of("uid", "creationTimestamp", "generation"));
+    // Upstream's topology would remove our defaults if it managed them, and replace the machines.
+    sent.withObject("/metadata")
+        .remove(List.of("uid", "creationTimestamp", "generation", "managedFields"));
     sent.remove("status");
     newUids.put(uid(object), uid(get(object).orElseGet(() -> send(sent))));
   }

@@ -260,6 +260,29 @@ class UpstreamMoverTest {
   }
 
   @Test
+  void aTemplateThatLacksOnlyOurDefaultsIsShared() {
+    String path = "/apis/infrastructure.cluster.x-k8s.io/v1beta2/namespaces/team/";
+    web.get("AWSMachineTemplate", "web").withObject("/metadata").remove("ownerReferences");
+    web.get("AWSMachine", "web-md-7xk2p")
+        .withArray("/metadata/managedFields")
+        .addObject()
+        .put("manager", "capi-topology")
+        .put("apiVersion", "infrastructure.cluster.x-k8s.io/v1beta2");
+    web.serve(api, web.objects);
+    takeOver();
+    assertThat(ours("AWSMachineTemplate", "web").toString()).contains("instanceMetadataOptions");
+    assertThat(ours("AWSMachine", "web-md-7xk2p").toString()).contains("capi-topology");
+
+    handOver();
+
+    assertHandedOver();
+    assertThat(api.object(path + "awsmachinetemplates/web").toString())
+        .doesNotContain("instanceMetadataOptions");
+    assertThat(api.object(path + "awsmachines/web-md-7xk2p").toString())
+        .doesNotContain("capi-topology");
+  }
+
+  @Test
   void aTemplateThatAnotherClusterUsesStaysWithoutItsOwner() {
     ObjectNode other = web.get("MachineDeployment", "web-md").deepCopy();
     other.putObject("metadata").put("name", "shop-md").put("namespace", "team");
