@@ -169,7 +169,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
     }
     IpPermission ssh = permission(run, "bastion", 22);
     assertThat(ssh.ipRanges()).extracting(r -> r.cidrIp()).containsExactly("0.0.0.0/0");
-    assertThat(ssh.ipv6Ranges()).extracting(r -> r.cidrIpv6()).containsExactly("::/0");
+    assertThat(ssh.ipv6Ranges()).as("IPv6 ranges in a network without IPv6").isEmpty();
     assertThat(tags(bastion.id))
         .containsEntry("Name", "demo-bastion")
         .containsEntry("sigs.k8s.io/cluster-api-provider-aws/role", "bastion");
