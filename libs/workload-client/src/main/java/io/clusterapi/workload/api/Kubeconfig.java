@@ -30,6 +30,8 @@ final class Kubeconfig {
     Cluster cluster = cluster(kubeconfig, context.getCluster());
     AuthInfo user = user(kubeconfig, context.getUser());
     refuseUnsafeFields(cluster, user);
+    String key =
+        user.getClientKeyData() == null ? null : ClientKeys.forFabric8(user.getClientKeyData());
     int timeout = Math.toIntExact(settings.requestTimeout().toMillis());
     return new ConfigBuilder(io.fabric8.kubernetes.client.Config.empty())
         .withMasterUrl(cluster.getServer())
@@ -39,12 +41,9 @@ final class Kubeconfig {
         .withTrustCerts(Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify()))
         .withDisableHostnameVerification(Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify()))
         .withClientCertData(user.getClientCertificateData())
-        .withClientKeyData(user.getClientKeyData())
+        .withClientKeyData(key)
         .withClientKeyAlgo(
-            user.getClientKeyData() == null
-                ? null
-                : io.fabric8.kubernetes.client.Config.getKeyAlgorithm(
-                    null, user.getClientKeyData()))
+            key == null ? null : io.fabric8.kubernetes.client.Config.getKeyAlgorithm(null, key))
         .withOauthToken(user.getToken())
         .withUsername(user.getUsername())
         .withPassword(user.getPassword())
