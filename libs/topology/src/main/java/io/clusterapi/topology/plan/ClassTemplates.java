@@ -104,24 +104,14 @@ final class ClassTemplates {
     }
   }
 
+  /** A foreign template keeps its version, and its empty lists, whose meaning is unknown. */
   private static ObjectNode normalize(ObjectNode template) {
-    if (!ForeignKinds.isForeign(template)) {
-      ObjectNode stored = Conversion.toStorage(template);
-      dropEmptyLists(stored.path("spec"), false);
-      return stored;
+    if (ForeignKinds.isForeign(template)) {
+      return template.deepCopy();
     }
-    ObjectNode copy = template.deepCopy();
-    // Go's types write an empty endpoint. Applying it would erase the one that the provider sets.
-    if (copy.at("/spec/template/spec/controlPlaneEndpoint") instanceof ObjectNode endpoint) {
-      endpoint
-          .properties()
-          .removeIf(
-              field -> field.getValue().asText().matches("0?") && field.getValue().isValueNode());
-      if (endpoint.isEmpty()) {
-        copy.withObject("/spec/template/spec").remove("controlPlaneEndpoint");
-      }
-    }
-    return copy;
+    ObjectNode stored = Conversion.toStorage(template);
+    dropEmptyLists(stored.path("spec"), false);
+    return stored;
   }
 
   /** The object and the field that will refer to what is made from a template. */

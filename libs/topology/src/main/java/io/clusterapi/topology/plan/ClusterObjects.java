@@ -44,7 +44,18 @@ final class ClusterObjects {
     object.set(
         "spec",
         inner.path("spec").isObject() ? inner.path("spec").deepCopy() : object.objectNode());
+    dropEmptyEndpoint(object);
     return object;
+  }
+
+  /** Upstream's webhooks write these values into templates. They would undo the provider's. */
+  private static void dropEmptyEndpoint(ObjectNode object) {
+    if (object.at("/spec/controlPlaneEndpoint") instanceof ObjectNode endpoint) {
+      endpoint.removeIf(value -> value.isNumber() ? value.asInt() == 0 : value.asText().isEmpty());
+      if (endpoint.isEmpty()) {
+        object.withObject("/spec").remove("controlPlaneEndpoint");
+      }
+    }
   }
 
   /**

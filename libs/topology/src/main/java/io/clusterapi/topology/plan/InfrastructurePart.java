@@ -23,20 +23,9 @@ record InfrastructurePart(
     ObjectNode object =
         ClusterObjects.fromTemplate(
             cluster, template.result(), cluster.getSpec().infrastructureRef);
-    dropEmptyEndpoint(object);
     Metadata.markClonedFrom(object, templateRef);
     ClassTemplates.admit(object, templateRef);
     return PartPlan.applying(object, List.of(), List.of(template));
-  }
-
-  /** Upstream's webhooks write these values into templates. They would undo the provider's. */
-  private static void dropEmptyEndpoint(ObjectNode object) {
-    if (object.at("/spec/controlPlaneEndpoint") instanceof ObjectNode endpoint) {
-      endpoint.removeIf(value -> value.isNumber() ? value.asInt() == 0 : value.asText().isEmpty());
-      if (endpoint.isEmpty()) {
-        object.withObject("/spec").remove("controlPlaneEndpoint");
-      }
-    }
   }
 
   @Override
