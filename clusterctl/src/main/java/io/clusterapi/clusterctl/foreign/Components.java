@@ -51,10 +51,12 @@ public record Components(
       for (ObjectNode object : objects) {
         object.remove("status");
         object.withObject("/metadata").remove("creationTimestamp");
-        object
-            .withObject("/metadata/labels")
-            .put(PROVIDER_LABEL, request.label())
-            .put("clusterctl.cluster.x-k8s.io", "");
+        ObjectNode labels = object.withObject("/metadata/labels");
+        labels.put("clusterctl.cluster.x-k8s.io", "");
+        // Providers may share their namespace, and would take its label from each other.
+        if (!object.path("kind").asText().equals("Namespace")) {
+          labels.put(PROVIDER_LABEL, request.label());
+        }
         streamContainers(object)
             .forEach(
                 container ->

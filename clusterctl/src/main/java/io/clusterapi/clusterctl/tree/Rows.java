@@ -61,8 +61,7 @@ final class Rows {
     return switch (object.path("kind").asText()) {
       case "Cluster" -> cluster(object);
       case "Machine" ->
-          new Counters(
-              "1", one(object, "Available"), one(object, "Ready"), one(object, "UpToDate"));
+          new Counters("1", one(object, "Available"), one(object, "Ready"), upToDate(object));
       case "MachineDeployment", "MachinePool", "MachineSet" ->
           replicas(object, object.at("/spec/replicas").isNumber());
       default ->
@@ -104,6 +103,13 @@ final class Rows {
     return controlPlane.isNumber() || workers.isNumber()
         ? Integer.toString(controlPlane.asInt(0) + workers.asInt(0))
         : "";
+  }
+
+  /** The Machine of a foreign control plane may never get this condition. */
+  private static String upToDate(ObjectNode machine) {
+    boolean unreported =
+        condition(machine, "UpToDate").isEmpty() && condition(machine, "Paused").isPresent();
+    return unreported ? "" : one(machine, "UpToDate");
   }
 
   private static String one(ObjectNode machine, String type) {
