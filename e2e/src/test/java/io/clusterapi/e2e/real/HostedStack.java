@@ -50,6 +50,28 @@ final class HostedStack implements AutoCloseable {
         "--filename=" + COMPONENTS.resolve("host-api/gateway-rights.yaml"),
         "--filename=" + COMPONENTS.resolve("host-api/user-roles.yaml"),
         "--filename=" + COMPONENTS.resolve("bridge/bridge-rights.yaml"));
+    host.ok("create", "serviceaccount", "gateway", "-n", "capi-system");
+    host.ok("create", "serviceaccount", "bridge", "-n", "capi-system");
+    startStack(left);
+  }
+
+  /**
+   * Starts the stack with the accounts and roles that clusterctl has installed in the running host.
+   * It takes the place of the Pods, which no node runs.
+   */
+  void takeOverInstallation(LeftVersions left) throws Exception {
+    host.ok("delete", "service/gateway", "-n", "capi-system");
+    String names =
+        host.ok(
+            "get",
+            "apiservices",
+            "-o",
+            "jsonpath={.items[?(@.spec.service.name=='gateway')].metadata.name}");
+    host.ok(("delete apiservices " + names).split(" "));
+    startStack(left);
+  }
+
+  private void startStack(LeftVersions left) throws Exception {
     Options usual = Options.onFreePorts(Settings.root(), folder.resolve("stack"));
     Set<Component> components = new TreeSet<>(usual.components());
     components.add(Component.BRIDGE);
@@ -72,7 +94,6 @@ final class HostedStack implements AutoCloseable {
   }
 
   private void writeToken(Component service, String account) throws Exception {
-    host.ok("create", "serviceaccount", account, "-n", "capi-system");
     Files.writeString(
         folder.resolve(service.id() + ".token"),
         host.ok("create", "token", account, "-n", "capi-system"));

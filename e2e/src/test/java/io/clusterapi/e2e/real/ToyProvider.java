@@ -147,6 +147,22 @@ final class ToyProvider implements AutoCloseable {
     client.secrets().inNamespace(namespace).resource(secret).serverSideApply();
   }
 
+  /** Creates an object from JSON with single quotes, unless it exists. */
+  void createIfAbsent(String json) throws Exception {
+    GenericKubernetesResource object =
+        Mapper.json().readValue(json.replace('\'', '"'), GenericKubernetesResource.class);
+    var resource = resources(object.getApiVersion(), object.getKind()).resource(object);
+    if (resource.get() == null) {
+      resource.create();
+    }
+  }
+
+  void delete(JsonNode object) {
+    resources(object.path("apiVersion").asText(), object.path("kind").asText())
+        .withName(name(object))
+        .delete();
+  }
+
   /** Merges JSON with single quotes into an object, unless that has changed. */
   void patch(JsonNode object, String json) throws Exception {
     ObjectNode patch = (ObjectNode) Mapper.json().readTree(json.replace('\'', '"'));
