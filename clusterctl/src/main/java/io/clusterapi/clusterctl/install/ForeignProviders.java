@@ -8,7 +8,7 @@ import io.clusterapi.clusterctl.ResourceType;
 import io.clusterapi.clusterctl.foreign.Components;
 import io.clusterapi.clusterctl.foreign.ProviderRequest;
 import io.clusterapi.model.Kinds;
-import io.clusterapi.model.schema.StandIns;
+import io.clusterapi.model.StandIns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

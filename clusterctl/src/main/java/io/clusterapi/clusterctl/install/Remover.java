@@ -6,7 +6,7 @@ import io.clusterapi.clusterctl.foreign.ProviderRequest;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.schema.StandIns;
+import io.clusterapi.model.StandIns;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.StandIns;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.Machine;
-import io.clusterapi.model.schema.StandIns;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

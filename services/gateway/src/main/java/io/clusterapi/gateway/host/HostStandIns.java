@@ -5,7 +5,7 @@ import io.clusterapi.gateway.host.client.HostApi;
 import io.clusterapi.gateway.http.Answer;
 import io.clusterapi.gateway.http.CollectionListener;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.schema.StandIns;
+import io.clusterapi.model.StandIns;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

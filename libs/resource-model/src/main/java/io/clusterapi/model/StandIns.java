@@ -1,11 +1,7 @@
-package io.clusterapi.model.schema;
+package io.clusterapi.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.model.Groups;
-import io.clusterapi.model.Kind;
-import io.clusterapi.model.Mapper;
-import io.clusterapi.model.ProviderCatalog;
 
 /**
  * CustomResourceDefinitions that stand in for our kinds in a host cluster (ADR 0055). Upstream's
