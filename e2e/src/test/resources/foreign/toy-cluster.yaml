@@ -19,10 +19,12 @@ spec:
     preKubeadmCommands: [swapoff -a]
     initConfiguration:
       nodeRegistration:
-        kubeletExtraArgs: [{name: provider-id, value: "toy://{{ v1.local_hostname }}"}]
+        name: "{{ v1.instance_id }}"
+        kubeletExtraArgs: [{name: provider-id, value: "toy://{{ v1.instance_id }}"}]
     joinConfiguration:
       nodeRegistration:
-        kubeletExtraArgs: [{name: provider-id, value: "toy://{{ v1.local_hostname }}"}]
+        name: "{{ v1.instance_id }}"
+        kubeletExtraArgs: [{name: provider-id, value: "toy://{{ v1.instance_id }}"}]
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment

@@ -11,7 +11,7 @@ spec: {template: {spec: {image: custom/ubuntu-2404-kube}}}
 apiVersion: bootstrap.example.com/v1alpha1
 kind: ToyConfigTemplate
 metadata: {name: toy}
-spec: {template: {spec: {providerID: "toy://{{ v1.local_hostname }}"}}}
+spec: {template: {spec: {providerID: "toy://{{ v1.instance_id }}"}}}
 ---
 apiVersion: bootstrap.example.com/v1alpha1
 kind: ToyConfigTemplate

@@ -32,7 +32,7 @@ final class ToyBootstrap {
           discovery:
             bootstrapToken: {apiServerEndpoint: "%s:%s", token: "%s", caCertHashes: ["sha256:%s"]}
           nodeRegistration:
-            name: "{{ ds.meta_data.local_hostname }}"
+            name: "{{ v1.instance_id }}"
             kubeletExtraArgs: [{name: provider-id, value: "%s"}]
       runcmd:
       - swapoff -a

@@ -25,6 +25,7 @@ final class ToyInfrastructure {
   final Map<String, String> names = new ConcurrentHashMap<>();
 
   private final Map<String, String> apiServerAddresses = new ConcurrentHashMap<>();
+  private final Map<String, Integer> uses = new ConcurrentHashMap<>();
   private final ToyProvider provider;
   private final ToyCloud cloud;
 
@@ -81,7 +82,7 @@ final class ToyInfrastructure {
       provider.patch(
           object,
           "{'spec': {'providerID': 'toy://%s'}, 'status': {'initialization': {'provisioned': true}}}"
-              .formatted(servers.get(uid).path("hostname").asText()));
+              .formatted(instanceId(servers.get(uid))));
     }
   }
 
@@ -91,6 +92,7 @@ final class ToyInfrastructure {
     String image = object.at("/spec/image").asText() + "-" + machine.at("/spec/version").asText();
     JsonNode server = cloud.call("POST", "machines/?op=allocate", Map.of("tags", "worker"));
     servers.put(uid, server);
+    uses.merge(server.path("system_id").asText(), 1, Integer::sum);
     started.put(uid, name(machine));
     JsonNode deployed =
         cloud.call(
@@ -105,6 +107,12 @@ final class ToyInfrastructure {
     String addresses = apiServerAddresses.values().stream().collect(Collectors.joining(" "));
     cloud.call(
         "PUT", names.get(name(provider.findCluster(object))), Map.of("ip_addresses", addresses));
+  }
+
+  /** The name that cloud-init knows. A server gets a new one with each use. */
+  private String instanceId(JsonNode server) {
+    String id = server.path("system_id").asText();
+    return id + "-" + uses.get(id);
   }
 
   private static String path(JsonNode server, String operation) {
