@@ -45,7 +45,7 @@ spec: {template: {spec: {}}}
 apiVersion: bootstrap.example.com/v1alpha1
 kind: ToyConfigTemplate
 metadata: {name: toys}
-spec: {template: {spec: {providerID: "toy://{{ v1.local_hostname }}"}}}
+spec: {template: {spec: {providerID: "toy://{{ v1.instance_id }}"}}}
 ---
 # The host refuses this image.
 apiVersion: cluster.x-k8s.io/v1beta2

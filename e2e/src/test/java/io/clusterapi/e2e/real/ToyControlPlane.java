@@ -103,7 +103,7 @@ final class ToyControlPlane {
         """
         {'apiVersion': 'bootstrap.cluster.x-k8s.io/v1beta2', 'kind': 'KubeadmConfig', 'metadata': %s,
          'spec': {'preKubeadmCommands': ['swapoff -a'], 'initConfiguration': {'nodeRegistration': {
-           'kubeletExtraArgs': [{'name': 'provider-id', 'value': 'toy://{{ v1.local_hostname }}'}]}}}}"""
+           'kubeletExtraArgs': [{'name': 'provider-id', 'value': 'toy://{{ v1.instance_id }}'}]}}}}"""
             .formatted(part));
     provider.createIfAbsent(
         """
