@@ -49,6 +49,9 @@ public final class Forwarding {
   /** A watch whose client does not read holds a few buffers of this size. */
   private static final int WATCH_BUFFER_BYTES = 8 << 10;
 
+  /** Less than a Pod's shutdown delay, so that no idle connection leads to a Pod at its end. */
+  private static final int IDLE_SECONDS = 3;
+
   /** Kubernetes' limit for a request that is not a watch. */
   private static final long TIMEOUT_MILLIS = 60_000;
 
@@ -92,15 +95,19 @@ public final class Forwarding {
     this.watcherTimeout = watcherTimeout;
     this.outages = new Outages(nanos);
     this.requests = tls.client(vertx, clientOptions(), poolOptions());
-    this.watches =
-        tls.client(vertx, clientOptions().setReceiveBufferSize(WATCH_BUFFER_BYTES), poolOptions());
+    this.watches = tls.client(vertx, watchOptions(), poolOptions());
   }
 
   private static HttpClientOptions clientOptions() {
     return new HttpClientOptions()
         .setConnectTimeout(2_000)
-        .setKeepAliveTimeout(30)
+        .setKeepAliveTimeout(IDLE_SECONDS)
         .setDecompressionSupported(false);
+  }
+
+  /** A process that stops ends its watches. The next watch must not use the same connection. */
+  private static HttpClientOptions watchOptions() {
+    return clientOptions().setReceiveBufferSize(WATCH_BUFFER_BYTES).setKeepAlive(false);
   }
 
   private static PoolOptions poolOptions() {

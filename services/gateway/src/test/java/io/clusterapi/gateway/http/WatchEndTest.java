@@ -3,12 +3,23 @@ package io.clusterapi.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.gateway.access.User;
+import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.model.Owner;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,5 +55,47 @@ class WatchEndTest {
 
       assertThat(next).succeedsWithin(SOON);
     }
+  }
+
+  @Test
+  void theNextWatchDoesNotFollowTheConnectionOfAnEndedOne() {
+    Vertx vertx = Vertx.vertx();
+    try {
+      Set<Integer> ports = ConcurrentHashMap.newKeySet();
+      HttpServer owner =
+          finish(
+              vertx
+                  .createHttpServer()
+                  .requestHandler(
+                      request -> {
+                        ports.add(request.remoteAddress().port());
+                        request.response().setChunked(true).end("{}\n");
+                      })
+                  .listen(0, "127.0.0.1"));
+      Forwarding forwarding =
+          new Forwarding(
+              vertx,
+              new InternalTls(key -> Optional.empty()),
+              new Owners(Map.of(Owner.CONTROLPLANE, "http://127.0.0.1:" + owner.actualPort())),
+              InternalToken.of("token"));
+
+      for (int i = 0; i < 5; i++) {
+        finish(
+            forwarding
+                .openWatch(Owner.CONTROLPLANE, CONFIG_MAPS, new User("reader", "", List.of()))
+                .compose(answer -> answer.resume().end()));
+      }
+
+      assertThat(ports).hasSize(5);
+    } finally {
+      finish(vertx.close());
+    }
+  }
+
+  private static <T> T finish(Future<T> work) {
+    return work.toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(SOON.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 }
