@@ -290,8 +290,8 @@ public final class MachineController implements Controller<Machine> {
               MachineStatus status = machine.getStatus();
               if (status.nodeRef == null) {
                 status.nodeRef = new MachineStatus.NodeReference();
-                status.nodeRef.name = node.getMeta().getName();
               }
+              status.nodeRef.name = node.getMeta().getName();
               status.nodeInfo = NodeInfos.of(node.getNodeInfo());
             });
   }

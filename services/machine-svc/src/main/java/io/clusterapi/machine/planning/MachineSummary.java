@@ -115,9 +115,26 @@ public record MachineSummary(
       // Another Machine's host may have registered a Node under the same name since.
       return snapshot
           .view(NodeObserved.class, "Node", machine.getStatus().nodeRef.name)
-          .filter(
-              node -> node.getProviderId().isEmpty() || node.getProviderId().equals(providerId));
+          .filter(node -> node.getProviderId().isEmpty() || node.getProviderId().equals(providerId))
+          .or(() -> findNode(providerId, snapshot).filter(other -> mayFollow(machine, snapshot)));
     }
+    return findNode(providerId, snapshot);
+  }
+
+  /**
+   * A reused host keeps its providerID, so its new Machine may first meet the Node of the former
+   * one. Only the Machine that has the host now may change to another Node.
+   */
+  private static boolean mayFollow(Machine machine, ClusterSnapshot snapshot) {
+    return !Objects.isDeleting(machine)
+        && snapshot.all(Machine.class).stream()
+                .filter(each -> !Objects.isDeleting(each))
+                .filter(each -> machine.getSpec().providerID.equals(each.getSpec().providerID))
+                .count()
+            == 1;
+  }
+
+  private static Optional<NodeObserved> findNode(String providerId, ClusterSnapshot snapshot) {
     return snapshot.views(NodeObserved.class).stream()
         .filter(node -> node.getProviderId().equals(providerId))
         .findFirst();

@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.InfraMachineDesired;
@@ -55,6 +56,38 @@ class MachineControllerTest extends MachineFixture {
     world.cluster.succeed(last.begun().get(0), "{}");
     world.cluster.reconcile();
     assertThat(world.cluster.reconcile().isIdle()).isTrue();
+  }
+
+  /** The Node of the host's former Machine may still be visible when the host is used again. */
+  @Test
+  void aMachineFollowsItsProviderIdFromAStaleNodeToItsOwn() {
+    running();
+
+    replaceNode();
+    world.settle();
+
+    assertThat(machine().getStatus().nodeRef.name).isEqualTo("fresh");
+    assertThat(Conditions.isTrue(machine().getStatus().conditions, "NodeReady")).isTrue();
+  }
+
+  @Test
+  void aDeletedMachineLeavesTheNodeOfItsHostsNextUseAlone() {
+    world.cluster.delete(running());
+
+    replaceNode();
+    world.settle();
+
+    assertThat(world.story).containsExactly("deprovision m", "discard m");
+  }
+
+  private void replaceNode() {
+    world.retract(NodeObserved.class, "Node", "node-m");
+    world.publish(
+        NodeObserved.newBuilder()
+            .setMeta(World.meta("Node", "fresh", "uid-fresh", null))
+            .setProviderId("aws:///m")
+            .setReady(ConditionStatus.TRUE)
+            .build());
   }
 
   @Test
