@@ -8,7 +8,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.sun.net.httpserver.HttpServer;
-import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import java.net.InetAddress;
@@ -16,9 +15,12 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,9 @@ import org.junit.jupiter.api.Test;
 class TracingTest {
 
   private static final String SERVICES = "capi.e2e.services";
+
+  /** A service exports its spans every five seconds. */
+  private static final Duration EXPORT = Duration.ofSeconds(30);
 
   private record Span(ByteString parent, String name, String text) {}
 
@@ -55,16 +60,27 @@ class TracingTest {
       cluster.scaleWorkers(1);
       cluster.awaitReady(1, 1);
 
-      await().atMost(Settings.patience()).until(() -> !findPathOfScaling().isEmpty());
+      await()
+          .atMost(EXPORT)
+          .untilAsserted(
+              () -> assertThat(findPathOfScaling()).as("one of %s", listPaths()).isNotEmpty());
       System.out.printf("%d spans; %s%n", spans.size(), String.join(" > ", findPathOfScaling()));
       assertThat(findPathOfScaling())
           .containsSubsequence(
-              "commit MachineDeployment",
-              "reconcile",
-              "send capi.provisioning.aws.commands.v1",
-              "receive capi.provisioning.aws.commands.v1",
-              "reconcile",
-              "call RunInstances");
+              "commit MachineDeployment", "reconcile", "operation part:ensure", "call RunInstances")
+          .anyMatch(name -> name.startsWith("receive capi."));
+      // A step follows the newest record of its cluster, which need not be the command.
+      String commands = "capi.provisioning.aws.commands.v1";
+      await()
+          .atMost(EXPORT)
+          .untilAsserted(
+              () ->
+                  assertThat(listPaths())
+                      .anySatisfy(
+                          path ->
+                              assertThat(path)
+                                  .startsWith("PATCH machinedeployments")
+                                  .endsWith("send " + commands, "receive " + commands)));
       String key = cluster.secret("traced-ca", "tls.key").orElseThrow().lines().toList().get(1);
       assertThat(spans.values())
           .extracting(Span::text)
@@ -87,18 +103,24 @@ class TracingTest {
 
   /** The spans from the request for more workers down to the start of an instance. */
   private List<String> findPathOfScaling() {
+    return listPaths().stream()
+        .filter(path -> path.get(0).equals("PATCH machinedeployments"))
+        .filter(path -> path.get(path.size() - 1).equals("call RunInstances"))
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /** For one span of each name in each request, the names from its root down to it. */
+  private Collection<List<String>> listPaths() {
+    Map<String, List<String>> paths = new TreeMap<>();
     for (Span last : spans.values()) {
       List<String> path = new ArrayList<>();
-      if (last.name().equals("call RunInstances")) {
-        for (Span span = last; span != null; span = spans.get(span.parent())) {
-          path.add(0, span.name());
-        }
-        if (path.get(0).equals("PATCH machinedeployments")) {
-          return path;
-        }
+      for (Span span = last; span != null; span = spans.get(span.parent())) {
+        path.add(0, span.name());
       }
+      paths.putIfAbsent(path.get(0) + " " + last.name(), path);
     }
-    return List.of();
+    return paths.values();
   }
 
   /** The numbers are those of the fields in OTLP's messages. */
