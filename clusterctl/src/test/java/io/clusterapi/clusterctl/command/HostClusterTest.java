@@ -111,7 +111,12 @@ abstract class HostClusterTest extends CommandTest {
   }
 
   void assertGolden(String name) {
-    String actual = transcript.toString().replace(server.url(), "SERVER");
+    // The name of the settings' ConfigMap changes with every default setting.
+    String actual =
+        transcript
+            .toString()
+            .replace(server.url(), "SERVER")
+            .replaceAll("capi-settings-\\p{XDigit}{10}", "capi-settings-HASH");
     assertThat(actual).isEqualTo(TestObjects.golden(name, actual));
   }
 
