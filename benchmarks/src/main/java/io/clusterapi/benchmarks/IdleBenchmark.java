@@ -127,6 +127,7 @@ final class IdleBenchmark extends Benchmark {
         .live()
         .forEach((name, bytes) -> figures.add("live objects of " + name, "MB", bytes / (1 << 20)));
     figures.add("live objects, all JVMs", "MB", memory.liveBytes() / (1 << 20));
+    figures.add("size of the database", "MB", probe.databaseBytes() / (1 << 20));
     Map<String, String> parameters = new LinkedHashMap<>(parameters());
     parameters.put("clusters", Integer.toString(count));
     return new Result(

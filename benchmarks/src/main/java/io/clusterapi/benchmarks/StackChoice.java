@@ -12,6 +12,9 @@ import picocli.CommandLine.Option;
 
 /** Which stack is measured, and whether the result is kept. */
 final class StackChoice {
+  /** Every JVM of the stack inherits these options, and they win over its command line. */
+  private static final String OVERRIDES = System.getenv("_JAVA_OPTIONS");
+
   @Option(
       names = "--on-running",
       description = "Measure the stack that runs instead of one of the benchmark's own.")
@@ -79,6 +82,7 @@ final class StackChoice {
     return onRunning
         ? "what the stack was started with"
         : "-Xmx%dm -XX:+UseSerialGC -XX:TieredStopAtLevel=1".formatted(usedHeap)
+            + (OVERRIDES == null ? "" : ", overridden by " + OVERRIDES)
             + (settings.isEmpty() ? "" : " and " + new TreeMap<>(settings));
   }
 

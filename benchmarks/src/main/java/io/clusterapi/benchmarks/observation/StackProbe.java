@@ -66,6 +66,15 @@ public final class StackProbe implements AutoCloseable {
     }
   }
 
+  /** Bytes of the tables and indexes of all services. */
+  public double databaseBytes() {
+    try {
+      return number("select pg_database_size(current_database())");
+    } catch (SQLException e) {
+      throw new IllegalStateException("Cannot read the database's size: " + e.getMessage(), e);
+    }
+  }
+
   /** Seconds of CPU by component. */
   public Map<String, Double> cpu() {
     Map<String, Double> cpu = new TreeMap<>();

@@ -1,6 +1,7 @@
 package io.clusterapi.benchmarks.report;
 
 import static java.util.function.Function.identity;
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 
 import java.io.IOException;
@@ -20,13 +21,14 @@ import java.util.regex.Pattern;
  * {@code docs/benchmarks.md}: a template with the figures of {@code benchmarks/results} filled in.
  *
  * <p>The template names a figure by its run, {@code {{run / figure}}}, which becomes the cells
- * median, range and wanted. {@code {{plot run / title}}} becomes a plot's lines, and {@code
- * {{environment run}}} the machine a run had.
+ * median, range and wanted. {@code {{median run / figure}}} becomes the median alone, and {@code
+ * {{plot run / title}}} a plot's lines. {@code {{environment}}} names every commit and machine of
+ * the results, so a page of mixed runs says so.
  */
 public final class Page {
   private static final String TEMPLATE = "/benchmarks-page.md";
   private static final Pattern FIGURE =
-      Pattern.compile("\\{\\{(?:(plot|environment) )?([\\w-]+)(?: / ([^}]+))?}}");
+      Pattern.compile("\\{\\{(?:(plot|median) )?([\\w-]+)(?: / ([^}]+))?}}");
 
   private final Map<String, Result> results;
 
@@ -64,8 +66,12 @@ public final class Page {
   private String replacement(MatchResult found) {
     Optional<Result> result = Optional.ofNullable(results.get(found.group(2)));
     String kind = found.group(1);
-    if ("environment".equals(kind)) {
-      return result.map(run -> machine(run.environment())).orElse("not measured");
+    if ("environment".equals(found.group(2))) {
+      return results.values().stream()
+          .map(run -> describe(run.environment()))
+          .distinct()
+          .sorted()
+          .collect(joining("; "));
     }
     if ("plot".equals(kind)) {
       return result
@@ -73,14 +79,17 @@ public final class Page {
           .map(plot -> String.join("\n", plot.lines()))
           .orElse("not measured");
     }
-    return result
-        .flatMap(
+    Optional<Measurement> measured =
+        result.flatMap(
             run ->
                 run.measurements().stream()
                     .filter(figure -> figure.name().equals(found.group(3)))
-                    .findFirst())
-        .map(Page::cells)
-        .orElse("not measured | | ");
+                    .findFirst());
+    return "median".equals(kind)
+        ? measured
+            .map(figure -> Figures.text(figure.median(), figure.unit()))
+            .orElse("not measured")
+        : measured.map(Page::cells).orElse("not measured | | ");
   }
 
   private static java.util.function.Predicate<Plot> is(String title) {
@@ -96,9 +105,10 @@ public final class Page {
         .formatted(Figures.text(figure.median(), figure.unit()), TextReport.range(figure), wanted);
   }
 
-  private static String machine(Environment environment) {
-    return "these ran on %d cores, Java %s, %s"
+  private static String describe(Environment environment) {
+    return "commit %s on %d cores, Java %s, %s"
         .formatted(
+            environment.commit(),
             environment.cores(),
             environment.versions().get("java"),
             environment.versions().getOrDefault("system", "an unknown system").split("-")[0]);

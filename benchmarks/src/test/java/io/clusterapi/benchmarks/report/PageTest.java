@@ -40,6 +40,21 @@ class PageTest {
   }
 
   @Test
+  void aMedianStandsAloneInASentence() {
+    assertThat(
+            Page.text("It takes {{median one / until all are ready}}.", List.of(result("one", 1))))
+        .isEqualTo("It takes 2 s.");
+  }
+
+  @Test
+  void thePageNamesEachCommitOnce() {
+    List<Result> results = List.of(result("one", 1), result("two", 1), result("three", 1, "abc"));
+    assertThat(Page.text("{{environment}}", results))
+        .isEqualTo(
+            "commit 0123456789 on 2 cores, Java 17, an unknown system; commit abc on 2 cores, Java 17, an unknown system");
+  }
+
+  @Test
   void whatNobodyMeasuredIsSaidSo() {
     assertThat(Page.text("| CPU | {{two / CPU}} |", List.of())).contains("not measured");
   }
@@ -50,13 +65,16 @@ class PageTest {
   }
 
   private static Result result(String name, double cpu) {
+    return result(name, cpu, "0123456789");
+  }
+
+  private static Result result(String name, double cpu, String commit) {
     return new Result(
         name,
         "clusters",
         "What clusters cost.",
         Map.of("clusters", "10"),
-        new Environment(
-            "2026-11-22T12:00:00Z", "0123456789", 2, 1.5, 2, 99.5, Map.of("java", "17"), ""),
+        new Environment("2026-11-22T12:00:00Z", commit, 2, 1.5, 2, 99.5, Map.of("java", "17"), ""),
         List.of(
             new Measurement("CPU of a cluster", "CPU-s", 0.6, List.of(cpu)),
             new Measurement("until all are ready", "s", null, List.of(3.0, 1.0, 2.0))),
