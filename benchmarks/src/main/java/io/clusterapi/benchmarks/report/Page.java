@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 public final class Page {
   private static final String TEMPLATE = "/benchmarks-page.md";
   private static final Pattern FIGURE =
-      Pattern.compile("\\{\\{(?:(plot|median) )?([\\w-]+)(?: / ([^}]+))?}}");
+      Pattern.compile("\\{\\{(?:(plot|median) )?([\\w-]+)(?: / (.+?))?}}(?!})");
 
   private final Map<String, Result> results;
 
