@@ -122,7 +122,8 @@
     <!-- Tests are short-lived JVMs that spend most of their time loading classes. The first compiler tier and the serial
          collector halve the CPU of a start. The other options spare collections and the verification of bytecode,
          which the services of the end-to-end tests still do. -->
-    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -Xmx512m -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsun.reflect.inflationThreshold=2000 ${surefire.pages}</surefire.argLine>
+    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -Xmx${surefire.heap} -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsun.reflect.inflationThreshold=2000 ${surefire.pages}</surefire.argLine>
+    <surefire.heap>512m</surefire.heap>
     <surefire.pages></surefire.pages>
     <!-- A test that waits for ever fails, with the stacks of all threads: a method after 8 minutes, a module's tests
          after these seconds. The longest module but e2e takes under 3 minutes on two busy cores. -->
@@ -284,6 +285,8 @@
         <surefire.timeout>2700</surefire.timeout></properties></profile>
     <profile><id>long</id>
       <properties><test.lane>long</test.lane><test.left-out>real</test.left-out>
+        <!-- A fault scenario keeps every record of its run. -->
+        <surefire.heap>2g</surefire.heap>
         <surefire.timeout>28800</surefire.timeout><surefire.method.timeout>90 m</surefire.method.timeout></properties></profile>
     <profile><id>containers</id>
       <properties><test.servers>containers</test.servers></properties>

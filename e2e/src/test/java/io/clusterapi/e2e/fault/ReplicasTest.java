@@ -105,8 +105,9 @@ class ReplicasTest {
         faults.merge(disturb(run, random, made.get()), 1, Integer::sum);
         made.incrementAndGet();
       }
-      users.get();
+      // The users need the replica that the last pause ends.
       settle();
+      users.get();
       run.converge(Duration.ofSeconds(60 + CLUSTERS), clusters.toArray(FaultCluster[]::new));
       run.awaitQuiet();
       assertThatEveryReplicaServes(run);
