@@ -9,7 +9,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
@@ -74,6 +76,29 @@ final class GatewayClient implements AutoCloseable {
                 new PemKeyCertOptions()
                     .setCertPath(folder.resolve(name + ".crt").toString())
                     .setKeyPath(folder.resolve(name + ".key").toString())));
+  }
+
+  /** One that sends all requests on one connection, as the host's API server does. */
+  static GatewayClient overHttp2(String url) {
+    return new GatewayClient(
+        url, new HttpClientOptions().setUseAlpn(true).setProtocolVersion(HttpVersion.HTTP_2));
+  }
+
+  /** Opens a watch and cancels it. Returns the connection that carried it. */
+  HttpConnection cancelWatch(String path, String authorization) {
+    return client
+        .request(options("GET", path, authorization))
+        .compose(request -> request.send())
+        .map(
+            answer -> {
+              answer.exceptionHandler(cancelled -> {});
+              answer.request().reset();
+              return answer.request().connection();
+            })
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(30, TimeUnit.SECONDS)
+        .join();
   }
 
   /**

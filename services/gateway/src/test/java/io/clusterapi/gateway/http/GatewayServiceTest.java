@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 
@@ -145,6 +146,19 @@ class GatewayServiceTest {
         .get(CLUSTERS)
         .then()
         .statusCode(200);
+  }
+
+  /** The host's API server carries the watches of all its users on one connection. */
+  @Test
+  void manyCancelledWatchesLeaveTheirConnectionOpen() {
+    try (GatewayClient client = GatewayClient.overHttp2("https://127.0.0.1:" + url.getPort())) {
+      assertThat(
+              IntStream.range(0, 220)
+                  .mapToObj(
+                      watch -> client.cancelWatch(CLUSTERS + "?watch=1", "Bearer admin-token"))
+                  .distinct())
+          .hasSize(1);
+    }
   }
 
   @Test
