@@ -7,6 +7,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.common.KafkaFuture;
 
@@ -17,6 +19,9 @@ import org.apache.kafka.common.KafkaFuture;
  * heartbeat, as any new member would make them do.
  */
 public final class Predecessors {
+  /** Every broker has to answer a listing, so a broker that hangs delays a takeover this long. */
+  private static final Duration LONGEST_LISTING = Duration.ofSeconds(3);
+
   private Predecessors() {}
 
   /** Blocks. If it fails, Kafka waits for its usual time. */
@@ -31,7 +36,7 @@ public final class Predecessors {
   public static void remove(Admin admin, Collection<String> groups, Duration timeout)
       throws InterruptedException {
     List<KafkaFuture<Void>> removals =
-        groups.stream()
+        findExisting(admin, groups).stream()
             .map(
                 group ->
                     admin
@@ -43,8 +48,33 @@ public final class Predecessors {
       try {
         removal.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException | TimeoutException e) {
-        // For example because the group does not exist before its first process.
+        // For example because the group has no members.
       }
+    }
+  }
+
+  /**
+   * A new broker has no groups and no coordinators. The client would ask for a coordinator without
+   * a pause until the broker has made one, which takes seconds of CPU time on both sides.
+   *
+   * @return all groups if the brokers do not list theirs
+   */
+  private static Collection<String> findExisting(Admin admin, Collection<String> groups)
+      throws InterruptedException {
+    if (groups.isEmpty()) {
+      return groups;
+    }
+    try {
+      return admin
+          .listGroups(new ListGroupsOptions().timeoutMs((int) LONGEST_LISTING.toMillis()))
+          .all()
+          .get()
+          .stream()
+          .map(GroupListing::groupId)
+          .filter(groups::contains)
+          .toList();
+    } catch (ExecutionException e) {
+      return groups;
     }
   }
 }

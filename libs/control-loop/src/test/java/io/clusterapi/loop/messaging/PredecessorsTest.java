@@ -7,9 +7,13 @@ import io.clusterapi.schemas.Predecessors;
 import io.clusterapi.schemas.TopicCreation;
 import io.clusterapi.schemas.Topics;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ForwardingAdmin;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupResult;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -35,6 +39,24 @@ class PredecessorsTest {
     Predecessors.remove(servers, List.of(GROUP + "-commands", GROUP), PATIENCE);
 
     assertThat(members(servers)).isZero();
+  }
+
+  @Test
+  void nobodyLooksForTheCoordinatorOfAGroupThatDoesNotExist() throws Exception {
+    List<String> asked = new ArrayList<>();
+    try (Admin admin =
+        new ForwardingAdmin(Map.of("bootstrap.servers", EmbeddedServers.addresses().kafka())) {
+          @Override
+          public RemoveMembersFromConsumerGroupResult removeMembersFromConsumerGroup(
+              String group, RemoveMembersFromConsumerGroupOptions options) {
+            asked.add(group);
+            return super.removeMembersFromConsumerGroup(group, options);
+          }
+        }) {
+      Predecessors.remove(admin, List.of(GROUP + "-absent"), PATIENCE);
+    }
+
+    assertThat(asked).isEmpty();
   }
 
   private static void dieAsAMember(String servers) {
