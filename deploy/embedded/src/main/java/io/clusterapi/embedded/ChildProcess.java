@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class ChildProcess implements Running {
   private static final long LOG_KEPT_BYTES = 8L << 20;
   private static final Duration KILLED_WITHIN = Duration.ofSeconds(20);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+  private static final Duration ASK_AGAIN = Duration.ofMillis(30);
 
   private final ChildSettings settings;
   private final Process process;
@@ -111,13 +111,14 @@ public final class ChildProcess implements Running {
     StartPatience patience = new StartPatience(idle, start);
     try {
       while (!ready.getAsBoolean()) {
-        if (process.waitFor(10, TimeUnit.MILLISECONDS)) {
+        if (process.waitFor(ASK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new StartException(
               "%s ended while it was starting (exit code %d).%s"
                   .formatted(settings.name(), process.exitValue(), lastWords()));
         }
         long now = System.nanoTime();
-        if (now - looked > LOOK_AGAIN.toNanos()) {
+        // Seldom, since finding the children reads the whole process table.
+        if (now - looked > idle.toNanos() / 10) {
           looked = now;
           if (patience.isOver(now, cpu())) {
             kill();

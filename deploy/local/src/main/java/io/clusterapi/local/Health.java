@@ -9,7 +9,8 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** Asks a component over HTTP whether it is ready. */
 final class Health implements BooleanSupplier {
-  private static final long AGAIN_AFTER_NANOS = 40_000_000;
+  // The questions take CPU time from the starting processes: 40 ms would cost a start one second.
+  private static final long AGAIN_AFTER_NANOS = 200_000_000;
   private static final int PATIENCE_MILLIS = 2_000;
 
   private final URI address;
@@ -31,7 +32,7 @@ final class Health implements BooleanSupplier {
     return new Health(URI.create("http://127.0.0.1:" + port + path), null);
   }
 
-  /** Whether it reports that it is ready. Returns false within 40 ms of the last question. */
+  /** Whether it reports that it is ready. Returns false within 200 ms of the last question. */
   @Override
   public boolean getAsBoolean() {
     if (System.nanoTime() - lastAsked < AGAIN_AFTER_NANOS) {
