@@ -37,7 +37,9 @@ class Planners {
               Thread thread = new Thread(task, "capi-planner");
               thread.setDaemon(true);
               return thread;
-            });
+            },
+            // Only after the stop. The next process plans every cluster again.
+            new ThreadPoolExecutor.DiscardPolicy());
   }
 
   /** Runs a step of a reconciliation of this cluster. */
