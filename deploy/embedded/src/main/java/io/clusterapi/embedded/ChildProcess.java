@@ -117,7 +117,7 @@ public final class ChildProcess implements Running {
                   .formatted(settings.name(), process.exitValue(), lastWords()));
         }
         long now = System.nanoTime();
-        // Seldom, since finding the children reads the whole process table.
+        // This check is rare, since cpu() reads the whole process table.
         if (now - looked > idle.toNanos() / 10) {
           looked = now;
           if (patience.isOver(now, cpu())) {

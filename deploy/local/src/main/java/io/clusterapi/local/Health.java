@@ -9,7 +9,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** Asks a component over HTTP whether it is ready. */
 final class Health implements BooleanSupplier {
-  // The questions take CPU time from the starting processes: 40 ms would cost a start one second.
+  // Each question takes CPU time from the starting processes.
   private static final long AGAIN_AFTER_NANOS = 200_000_000;
   private static final int PATIENCE_MILLIS = 2_000;
 

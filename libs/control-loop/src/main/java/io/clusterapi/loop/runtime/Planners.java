@@ -38,7 +38,7 @@ class Planners {
               thread.setDaemon(true);
               return thread;
             },
-            // Only after the stop. The next process plans every cluster again.
+            // Drops the steps that arrive after the stop. The next process plans again.
             new ThreadPoolExecutor.DiscardPolicy());
   }
 
