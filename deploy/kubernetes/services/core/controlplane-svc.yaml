@@ -28,4 +28,4 @@ spec:
       serviceAccountName: controlplane-svc
       containers:
       - name: service
-        image: clusterapi/capi-controlplane-svc:0.1.0
+        image: clusterapi/capi-controlplane-svc:0.4.0

@@ -28,4 +28,4 @@ spec:
       serviceAccountName: provider-azure
       containers:
       - name: service
-        image: clusterapi/capi-provider-azure:0.1.0
+        image: clusterapi/capi-provider-azure:0.4.0

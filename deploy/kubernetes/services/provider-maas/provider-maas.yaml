@@ -28,4 +28,4 @@ spec:
       serviceAccountName: provider-maas
       containers:
       - name: service
-        image: clusterapi/capi-provider-maas:0.1.0
+        image: clusterapi/capi-provider-maas:0.4.0
