@@ -56,7 +56,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <quarkus.version>3.34.2</quarkus.version>
+    <quarkus.version>3.33.2</quarkus.version>
     <!-- Services load their classes through the JDK's own loader, the only one whose classes a class-data
          archive can hold: a start takes 0.86 s instead of 2.0 s. -->
     <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
