@@ -11,10 +11,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "bench",
-    description = "Measures the system; without a name lists what can be measured.",
+    description = "Runs a benchmark on a separate stack; without a name, lists them.",
     mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", arity = "0..*", description = "Which, and its options.")
+  @Parameters(paramLabel = "NAME", arity = "0..*", description = "The benchmark and its options.")
   @SuppressWarnings("unused") // The start script reads them; here they are for --help.
   private String[] arguments = {};
 

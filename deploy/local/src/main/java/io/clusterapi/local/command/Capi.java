@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code ./capi} command. */
 @Command(
@@ -17,6 +19,7 @@ import picocli.CommandLine.Spec;
     description = "Runs Cluster API on Kafka on this machine.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
+    footer = {"", "Begin with: ./capi quickstart", "Options of a command: ./capi help COMMAND"},
     subcommands = {
       QuickstartCommand.class,
       BootstrapCommand.class,
@@ -64,13 +67,21 @@ public final class Capi implements Runnable {
     line.getCommandSpec().version("Cluster API on Kafka " + Clusterctl.version());
     return line.setExecutionExceptionHandler(new PlainErrors(capi))
         .setParameterExceptionHandler(new UsageErrors())
+        .setExecutionStrategy(Capi::execute)
         .setUsageHelpAutoWidth(true);
+  }
+
+  /** Refuses an unknown command also beside {@code --help}, where picocli would ignore it. */
+  private static int execute(ParseResult parsed) {
+    if (!parsed.unmatched().isEmpty()) {
+      throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
+    }
+    return new RunLast().execute(parsed);
   }
 
   @Override
   public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "Say what to do, for example: ./capi quickstart");
+    spec.commandLine().usage(spec.commandLine().getOut());
   }
 
   /** The project's folder. */

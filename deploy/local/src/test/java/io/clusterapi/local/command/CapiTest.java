@@ -163,6 +163,12 @@ class CapiTest {
   }
 
   @Test
+  void theHelpOfAnUnknownCommandIsAUsageError() {
+    assertThat(run("quickstrat", "--help")).isEqualTo(2);
+    assertThat(err.toString()).startsWith("error: ./capi has no command 'quickstrat'.\n");
+  }
+
+  @Test
   void anUnknownOptionIsExplainedInTwoLines() {
     assertThat(run("up", "--background")).isEqualTo(2);
     assertThat(err.toString())
