@@ -30,7 +30,7 @@ final class CompareBenchmark extends Benchmark {
       names = "--with",
       required = true,
       paramLabel = "FOLDER",
-      description = "A checkout of the other build, such as one of commit e64ac5d.")
+      description = "A checkout of the other build, such as an earlier release.")
   private Path other;
 
   @Option(

@@ -30,6 +30,8 @@ public final class LaunchedStack implements AutoCloseable {
     this.checkout = checkout;
     this.folder = Files.createTempDirectory("capi-bench-");
     environment.put(LocalSettings.variable("capi.local.state"), state().root().toString());
+    // The launcher of release 0.2 would leave the limits on, also for simulated clouds.
+    environment.put(LocalSettings.variable("capi.provider.rate-limits"), "false");
     for (Component component : Component.values()) {
       environment.put(
           LocalSettings.variable(component.portSetting()), Integer.toString(Ports.free()));
