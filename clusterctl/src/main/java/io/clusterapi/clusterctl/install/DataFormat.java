@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  *
  * @param migrations of the tables, in order, such as {@code V3 leadership}
  * @param events a digest of the event schemas
- * @param featureLevel the newest level that it knows; 0 for the first releases, which read nothing
- *     that is newer than they are
+ * @param featureLevel the newest level that it knows; 0 for releases 0.1 and 0.2, which read
+ *     nothing that is newer than they are
  * @param oldestBuild the migration that a release must know to run on these tables
  */
 public record DataFormat(

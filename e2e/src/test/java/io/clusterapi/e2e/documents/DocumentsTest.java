@@ -23,6 +23,7 @@ class DocumentsTest {
   private static final Path ROOT = Path.of(System.getProperty("capi.root", "..")).toAbsolutePath();
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+  private static final Pattern WORD = Pattern.compile("\\S+");
   private static final Pattern ADR_REFERENCE = Pattern.compile("ADR (\\d{4})");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Z]\\w+)(?:\\.\\w+)?`");
 
@@ -108,6 +109,18 @@ class DocumentsTest {
           .noneMatch(line -> line.startsWith("|") && line.length() > 400);
     }
     assertThat(lines).as("lines of docs/ and README.md").isLessThan(4000);
+  }
+
+  /** Counts as {@code wc -w} does. */
+  @Test
+  void theManualStaysWithinItsWords() throws IOException {
+    long words = 0;
+    for (Path document : documents()) {
+      words += WORD.matcher(text(document)).results().count();
+    }
+    assertThat(words)
+        .as("words of README.md, CONTRIBUTING.md and docs/")
+        .isLessThanOrEqualTo(56_000);
   }
 
   private static boolean isReadme(Path document) {

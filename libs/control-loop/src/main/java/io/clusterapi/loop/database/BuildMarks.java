@@ -21,7 +21,7 @@ public final class BuildMarks {
 
   /**
    * The schemas of services that run a build without feature levels. Such a build holds the lock of
-   * a leader without a mark, or it is the first release, which has only its driver's name.
+   * a leader without a mark, or it is release 0.1, which has only its driver's name.
    */
   public static final String SERVICES_WITHOUT_LEVELS =
       """

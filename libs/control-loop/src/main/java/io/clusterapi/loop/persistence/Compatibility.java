@@ -49,7 +49,7 @@ final class Compatibility {
         });
   }
 
-  /** The first releases cannot learn schemas: they would set this build's records aside. */
+  /** Releases 0.1 and 0.2 cannot learn schemas: they would set this build's records aside. */
   void refuseUnsafeRoll() {
     inSession(
         connection -> {
