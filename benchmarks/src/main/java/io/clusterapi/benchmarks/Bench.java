@@ -123,7 +123,7 @@ public final class Bench implements Runnable {
     began = Environment.now(project);
   }
 
-  /** Where and with what everything of this run is measured. */
+  /** The machine, versions and flags of this run. */
   Environment environment(StackChoice choice) {
     return began.ended(choice.versions(), choice.serviceFlags());
   }

@@ -28,16 +28,16 @@ abstract class Benchmark implements java.util.concurrent.Callable<Integer> {
   /** The name it is called by. */
   abstract String name();
 
-  /** What it measures, a sentence. */
+  /** One sentence that describes the benchmark. */
   abstract String measures();
 
-  /** How it is run, as its user chose. */
+  /** The options of this run, by name. */
   abstract Map<String, String> parameters();
 
   /** Measures. */
   abstract List<Result> measure(Bench bench, StackChoice choice) throws Exception;
 
-  /** How often it is measured: as its user says, else so often. */
+  /** The number of runs: the user's choice, or else the given default. */
   final int runs(int byItself) {
     return runs > 0 ? runs : byItself;
   }

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What is told of clusters that were made and deleted: each figure of all of them, or of one.
+ * Records the figures of a batch of clusters, as totals and for each cluster.
  *
- * @param figures where they are noted
- * @param count how many clusters there were
+ * @param figures collects the figures
+ * @param count the number of clusters
  */
 record ClusterFigures(Samples figures, int count) {
   static final String ABOUT_CPU =
@@ -30,11 +30,11 @@ record ClusterFigures(Samples figures, int count) {
       Component.services().stream().map(Component::id).collect(Collectors.toSet());
 
   /**
-   * What their creation took.
+   * Records the time and the cost of the creation.
    *
-   * @param made what the stack did meanwhile
-   * @param idle what it does while nothing happens
-   * @param promised whether 0.3 s a cluster were promised
+   * @param made the stack's usage during the creation
+   * @param idle its usage at rest
+   * @param promised whether the target of 0.3 s for each cluster applies
    */
   void creation(Creation creation, Reading made, Reading idle, boolean promised) {
     if (promised) {
@@ -68,7 +68,7 @@ record ClusterFigures(Samples figures, int count) {
         "conflicts of a cluster", "", made.counter("capi_transitions_conflicts_total") / count);
   }
 
-  /** How much longer the last tenth took than the first; nothing of fewer than twenty. */
+  /** Records the latency of the last tenth against the first. It needs 20 clusters or more. */
   void slowdown(Creation creation) {
     if (count < 20) {
       return;
@@ -82,7 +82,7 @@ record ClusterFigures(Samples figures, int count) {
         1.2);
   }
 
-  /** What the stack keeps of them, by what it kept before there was any. */
+  /** Records the memory of a cluster, as the difference to the empty stack. */
   void memory(Memory empty, Memory full) {
     figures.add("memory without clusters", "MB", empty.usedBytes() / (1 << 20), 2560);
     figures.add(
@@ -108,7 +108,7 @@ record ClusterFigures(Samples figures, int count) {
             figures.add("live objects of a cluster in " + component, "kB", kilobytes));
   }
 
-  /** What their deletion took. */
+  /** Records the time and the cost of the deletion. */
   void deletion(double seconds, Reading deleted) {
     figures.add("until all are gone", "s", seconds);
     figures.add("CPU of a deletion", "CPU-s", deleted.stackCpu() / count);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 /** Clusters made and deleted through the public API. */
 @Command(name = "clusters", sortOptions = false)
 final class ClustersBenchmark extends Benchmark {
-  /** Which keys a cluster's certificates have. */
+  /** The key algorithm of a cluster's certificates. */
   enum Keys {
     rsa,
     ecdsa;
@@ -108,7 +108,7 @@ final class ClustersBenchmark extends Benchmark {
       description = "Show of which classes the live objects of each service are.")
   private boolean byClass;
 
-  /** What else can be measured while the clusters are there. */
+  /** Further benchmarks that can run while the clusters exist. */
   enum Also {
     idle,
     restart
@@ -238,7 +238,7 @@ final class ClustersBenchmark extends Benchmark {
     }
   }
 
-  /** What happens between the clusters' creation and their deletion. */
+  /** A step between the creation and the deletion of the clusters. */
   private interface InPlace {
     void with(String prefix) throws InterruptedException;
   }
@@ -332,7 +332,7 @@ final class ClustersBenchmark extends Benchmark {
     if (!stack.components().contains(Component.SIMULATOR)) {
       return 0;
     }
-    // What was there before the first cluster, such as images, belongs to no cluster.
+    // Resources that predate the first cluster, such as images, belong to no cluster.
     return LedgerReader.read(stack.port(Component.SIMULATOR), true).size();
   }
 }

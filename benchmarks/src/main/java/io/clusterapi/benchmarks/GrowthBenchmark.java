@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * A stack that grows: clusters are made beside those there are, and none is deleted. Several runs
- * of many clusters come from it in the time {@code clusters} takes for one of each number.
+ * Adds clusters to one stack in steps, and deletes none. This measures several fleet sizes faster
+ * than {@code clusters}, which starts each size from zero.
  */
 @Command(name = "growth", sortOptions = false)
 final class GrowthBenchmark extends Benchmark {

@@ -19,7 +19,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What a stack uses when nobody asks it for anything. */
+/** Measures the CPU and memory of a stack at rest. */
 @Command(name = "idle", sortOptions = false)
 final class IdleBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
@@ -40,7 +40,7 @@ final class IdleBenchmark extends Benchmark {
 
   private int runsByItself = 5;
 
-  /** One run of so many seconds, for the stack of another benchmark. */
+  /** A single run of the given length, for use on another benchmark's stack. */
   static IdleBenchmark once(int seconds) {
     IdleBenchmark idle = new IdleBenchmark();
     idle.seconds = seconds;
@@ -95,7 +95,7 @@ final class IdleBenchmark extends Benchmark {
     return results;
   }
 
-  /** Measures the stack with what is in place. */
+  /** Measures the stack with its existing clusters. */
   Result measure(Bench bench, StackChoice choice, StackProbe probe, int count)
       throws InterruptedException {
     bench.say("At rest with %d clusters.".formatted(count));

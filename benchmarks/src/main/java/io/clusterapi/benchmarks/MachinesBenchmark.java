@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 final class MachinesBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
 
-  /** What follows on 450 machines that joined at once, such as the removal of their secrets. */
+  /** Time for the work after 450 machines have joined, such as deleting their secrets. */
   private static final Duration QUIET = Duration.ofMinutes(10);
 
   private static final String NAMESPACE = "benchmark";

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Each service killed, and started again when something has changed meanwhile. */
+/** Kills each service, makes a change while it is down, and starts it again. */
 @Command(name = "restart", sortOptions = false)
 final class RestartBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
@@ -29,11 +29,11 @@ final class RestartBenchmark extends Benchmark {
   private static final String PREFIX = "kept";
 
   /**
-   * The clusters there are.
+   * The existing clusters.
    *
    * @param all their number
-   * @param prefix of the names of those that may be scaled
-   * @param scalable the number of these
+   * @param prefix the name prefix of the clusters that may be scaled
+   * @param scalable the number of those clusters
    */
   record InPlace(int all, String prefix, int scalable) {
     private String name(int turn) {
@@ -84,10 +84,10 @@ final class RestartBenchmark extends Benchmark {
   }
 
   /**
-   * Measures a stack of the benchmark's own with the clusters that are in place.
+   * Measures restarts on a stack that the benchmark has started and filled with clusters.
    *
    * @param rounds how often each service is killed
-   * @param figures of the stacks measured before, to which this one's are added
+   * @param figures the figures of earlier stacks; this method adds to them
    */
   Result measure(
       Bench bench,
@@ -170,7 +170,7 @@ final class RestartBenchmark extends Benchmark {
     return caughtUp;
   }
 
-  // What is stored of settled clusters stands until its turn: caught up, but not yet looked at.
+  // Waits until cluster-svc has probed every cluster again. Settled clusters are probed late.
   private static void awaitLinks(StackProbe probe, long start, Samples figures)
       throws InterruptedException {
     await(

@@ -113,7 +113,7 @@ final class ScaleBenchmark extends Benchmark {
           List<Round> own = new ArrayList<>();
           for (int round = 0; round < rounds && (load == 0 || !creation.isDone()); round++) {
             if (load == 0) {
-              // The last round's conditions are still being told when its machines are gone.
+              // The last round's conditions are still being published after its machines are gone.
               probe.awaitQuiet(Duration.ofSeconds(30));
             }
             own.add(round(stack, tap, trail));
@@ -189,8 +189,8 @@ final class ScaleBenchmark extends Benchmark {
         });
   }
 
-  // A stack of the benchmark's own ends with what is on it: to wait until 500 clusters are ready
-  // and gone would be 12 of 20 minutes.
+  // Ends the background load. Its clusters are deleted only if the stack keeps running, since
+  // waiting for 500 clusters would take 12 of the run's 20 minutes.
   private static void end(ClusterBatch others, FutureTask<?> creation, boolean stackStays)
       throws Exception {
     if (others == null) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.utils.AppInfoParser;
 import picocli.CommandLine.Option;
 
-/** Which stack is measured, and whether the result is kept. */
+/** The options that choose the stack to measure, and whether to keep the result. */
 final class StackChoice {
   /** Every JVM of the stack inherits these options, and they win over its command line. */
   private static final String OVERRIDES = System.getenv("_JAVA_OPTIONS");
@@ -54,12 +54,12 @@ final class StackChoice {
   private int usedHeap = heapFor(0);
   private int replicas = 1;
 
-  /** The stacks that are opened from now on have so many replicas of each service. */
+  /** Sets the number of replicas of each service for the stacks that are opened later. */
   void useReplicas(int count) {
     replicas = count;
   }
 
-  /** Versions of what the stack runs on, once there was one. */
+  /** The versions of the software under the stack; known once a stack has been opened. */
   Map<String, String> versions() {
     return versions;
   }
@@ -68,7 +68,7 @@ final class StackChoice {
     return !noKeep;
   }
 
-  /** What tells a result from the one a stack without further providers gives. */
+  /** The suffix of the result's name for a run with all providers. */
   String suffix() {
     return allProviders ? "-all-providers" : "";
   }
@@ -86,7 +86,7 @@ final class StackChoice {
             + (settings.isEmpty() ? "" : " and " + new TreeMap<>(settings));
   }
 
-  /** What a reader must know of how calls to the cloud were limited. */
+  /** A note for the result that says whether the clouds' rate limits applied. */
   String aboutLimits() {
     if (onRunning) {
       return "The running stack's own settings applied; with simulated clouds it has no rate limits unless capi.provider.rate-limits=true.";
@@ -97,17 +97,17 @@ final class StackChoice {
   }
 
   /**
-   * The stack, started unless it runs.
+   * Starts a stack, or connects to the running stack.
    *
-   * @param clusters how many there will be
-   * @param more keys for the services and the simulator; those of the user win
+   * @param clusters the expected number of clusters
+   * @param more keys for the services and the simulator; the user's keys take precedence
    */
   BenchStack open(
       Path project, Set<String> infrastructures, int clusters, Map<String, String> more) {
     return openWithHeap(project, infrastructures, heapFor(clusters), more);
   }
 
-  /** The same with a heap of so many megabytes, unless the user chose another. */
+  /** Opens a stack with the given heap, unless the user has chosen a heap. */
   BenchStack openWithHeap(
       Path project, Set<String> infrastructures, int megabytes, Map<String, String> more) {
     usedHeap = heap > 0 ? heap : megabytes;

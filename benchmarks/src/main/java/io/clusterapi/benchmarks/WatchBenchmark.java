@@ -12,7 +12,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The way of a change to those who watch. */
+/** Measures how long a change takes to reach its watchers. */
 @Command(name = "watch", sortOptions = false)
 final class WatchBenchmark extends Benchmark {
   @Option(

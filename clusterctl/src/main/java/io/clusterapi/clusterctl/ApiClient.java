@@ -143,7 +143,7 @@ public final class ApiClient {
       String query = next.isEmpty() ? "" : "&continue=" + ResourceType.encode(next);
       JsonNode page = connection.getJson(path + query, ONLY_METADATA);
       if (!page.has("items")) {
-        // The ordinary list works where this one is not offered, or says why it fails.
+        // Falls back to the ordinary list, which either works or reports the failure.
         return list(apiVersion, kind, namespace).items().stream().map(ApiClient::name).toList();
       }
       page.path("items").forEach(item -> names.add(name(item)));
@@ -261,7 +261,7 @@ public final class ApiClient {
     return create(target(manifest), manifest, "", "create").isPresent();
   }
 
-  /** What the API would store if this field manager applied the object. Nothing is written. */
+  /** Returns the object that this field manager's apply would store. Nothing is written. */
   public ObjectNode tryApplyAs(String manager, ObjectNode object) {
     return patch(
         target(object), patchContext(PatchType.SERVER_SIDE_APPLY, manager, true), object, "change");

@@ -28,7 +28,7 @@ final class CredentialPlugin {
   private Instant renewAt = Instant.MIN;
 
   /**
-   * @param cluster what the program learns with {@code provideClusterInfo}
+   * @param cluster the cluster's details, passed to the program with {@code provideClusterInfo}
    */
   CredentialPlugin(JsonNode exec, ObjectNode cluster, Path kubeconfig) {
     this.exec = exec;

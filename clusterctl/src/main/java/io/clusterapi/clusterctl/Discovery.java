@@ -55,7 +55,7 @@ final class Discovery {
     askedForAll = false;
   }
 
-  /** One request, if the API supports it (Kubernetes since 1.26). */
+  /** Reads all groups in one request, if the API supports that (Kubernetes 1.26 and later). */
   private synchronized void readAllGroups() {
     if (askedForAll) {
       return;

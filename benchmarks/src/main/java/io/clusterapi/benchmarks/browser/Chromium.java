@@ -19,7 +19,7 @@ import org.openqa.selenium.logging.LoggingPreferences;
  * addresses only. Selenium gets the paths of both programs, so it downloads and reports nothing.
  */
 public final class Chromium implements AutoCloseable {
-  /** Says what to do if {@link #isInstalled} is false. */
+  /** The advice to print if {@link #isInstalled} is false. */
   public static final String MISSING =
       "chromium and chromedriver are not on the PATH: install Debian's packages chromium and"
           + " chromium-driver";

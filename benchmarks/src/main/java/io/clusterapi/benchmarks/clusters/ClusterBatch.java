@@ -43,14 +43,14 @@ public final class ClusterBatch implements AutoCloseable {
   private final Watch watch;
 
   /**
-   * What the clusters are like and who makes them.
+   * The shape of the clusters, and the way they are applied.
    *
    * @param infrastructure the provider
-   * @param namespace of all
+   * @param namespace the namespace of all clusters
    * @param prefix of their names
-   * @param count how many
-   * @param controlPlane machines of each
-   * @param workers machines of each
+   * @param count the number of clusters
+   * @param controlPlane the control-plane machines of each cluster
+   * @param workers the workers of each cluster
    * @param encryptionAlgorithm of their keys, as {@code clusterConfiguration} names it; empty for
    *     the default, RSA-2048
    * @param writers how many clusters are applied at the same time
@@ -80,10 +80,10 @@ public final class ClusterBatch implements AutoCloseable {
   }
 
   /**
-   * When what happened, in seconds since the first apply.
+   * The times of a creation, in seconds since the first apply.
    *
-   * @param applied when the last object of each was accepted
-   * @param ready when each was seen to be ready
+   * @param applied when the last object of each cluster was accepted
+   * @param ready when each cluster was seen ready
    */
   public record Creation(List<Double> applied, List<Double> ready) {
     /** Until the last was ready. */
@@ -91,7 +91,7 @@ public final class ClusterBatch implements AutoCloseable {
       return ready.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
     }
 
-    /** This one and a later one, as if that had begun when the last of this one was ready. */
+    /** Appends a later creation, as if it had begun when this creation's last cluster was ready. */
     public Creation then(Creation later) {
       double before = ready.stream().mapToDouble(Double::doubleValue).max().orElse(0);
       return new Creation(
@@ -187,15 +187,15 @@ public final class ClusterBatch implements AutoCloseable {
     return System.nanoTime() / 1e9;
   }
 
-  /** How many have been seen ready. */
+  /** The number of clusters that have been seen ready. */
   public int readyCount() {
     return readyCount.get();
   }
 
   /**
-   * Makes all and returns when the last is ready.
+   * Creates all clusters and waits until they are ready.
    *
-   * @throws Failure when one is not within the patience
+   * @throws Failure if a cluster is not ready in time
    */
   public Creation create(Duration patience) {
     double began = now();
@@ -235,7 +235,7 @@ public final class ClusterBatch implements AutoCloseable {
     return now() - began;
   }
 
-  /** Deletes what a Cluster's deletion leaves: templates and what else the manifests had. */
+  /** Deletes the manifests' objects that outlive their Cluster, such as templates. */
   public void deleteRest() {
     withWriters(number -> bundles.get(number).delete(api, Duration.ZERO, line -> {}));
   }

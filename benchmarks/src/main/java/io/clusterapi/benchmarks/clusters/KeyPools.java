@@ -5,7 +5,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
 import java.time.Duration;
 
-/** How many RSA keys lie ready in controlplane-svc before clusters are made. */
+/** Controls how many RSA keys controlplane-svc has generated before the clusters are created. */
 public final class KeyPools {
   private static final int KEYS_OF_A_CLUSTER = 5;
   private static final String READY = "capi_pki_keys_ready";

@@ -6,7 +6,7 @@ import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Meta;
 import java.time.Instant;
 
-/** What cluster-svc tells of a cluster that is ready for machines. */
+/** The records that cluster-svc publishes for a cluster that is ready for machines. */
 final class Facts {
   static final String NAMESPACE = "default";
   static final String CLUSTER = "c1";

@@ -34,7 +34,7 @@ public class PlanningHop {
           "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"workers"}}}}}
       """;
 
-  /** Where a cluster asks for machines it does not have. */
+  /** A cluster whose machines do not exist yet. */
   @State(Scope.Thread)
   public static class Asking {
     @Param({"3", "30"})
@@ -49,7 +49,7 @@ public class PlanningHop {
     }
   }
 
-  /** Where all that was to be done is done or asked for. */
+  /** A cluster that has been reconciled, so that no work is left. */
   @State(Scope.Thread)
   public static class Settled {
     @Param({"3", "30"})
@@ -79,7 +79,7 @@ public class PlanningHop {
     return cluster;
   }
 
-  /** A deployment becomes a set, machines and what they ask others for. */
+  /** Plans a MachineDeployment into its MachineSet, Machines and commands. */
   @Benchmark
   public Reconciliation planMachines(Asking asking) {
     return asking.cluster.reconcile();

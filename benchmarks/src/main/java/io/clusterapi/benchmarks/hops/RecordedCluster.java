@@ -34,9 +34,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What every service has stored of one cluster of a stack that ran, so that planners can be
- * measured over what they meet and not over what a benchmark thinks they do. It is recorded anew
- * for each run: a file that is kept would fall behind the schemas.
+ * The rows that each service has stored for one cluster of a running stack, so that planners are
+ * measured on real input. Each run records them again, since a kept file would fall behind the
+ * schemas.
  */
 public final class RecordedCluster {
   /** The system property that names the file to a benchmark's own JVM. */
@@ -45,7 +45,7 @@ public final class RecordedCluster {
   private static final Map<String, Kind> KINDS =
       Kinds.all().stream().collect(Collectors.toMap(Kind::toString, Function.identity()));
 
-  // One for all, as in a service: a new one reads all schemas ever released, which takes 5 ms.
+  // Shared, as in a service: a new codec takes 5 ms to read all released schemas.
   private static final EventCodec CODEC = new EventCodec();
 
   private final JsonNode root;
@@ -54,7 +54,7 @@ public final class RecordedCluster {
     this.root = root;
   }
 
-  /** Writes what the services' tables hold of a cluster, and of what its namespace shares. */
+  /** Writes the services' rows of a cluster, and of its namespace's shared objects, to a file. */
   public static void record(
       BenchStack stack, List<String> services, String namespace, String cluster, Path file)
       throws IOException, SQLException {
@@ -114,7 +114,7 @@ public final class RecordedCluster {
     }
   }
 
-  /** The one this JVM was told of. */
+  /** The recording that the system property {@link #FILE} names. */
   static RecordedCluster given() throws IOException {
     String file = System.getProperty(FILE);
     if (file == null) {
@@ -127,7 +127,7 @@ public final class RecordedCluster {
     return new RecordedCluster(Mapper.json().readTree(file.toFile()));
   }
 
-  /** What a service has stored of the cluster itself, kinds it does not plan with left out. */
+  /** A service's rows of the cluster itself, without the kinds that it does not plan with. */
   ClusterRows.Rows own(ServiceDefinition service) {
     return rows(
         service, new ClusterKey(root.path("namespace").asText(), root.path("cluster").asText()));

@@ -23,8 +23,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Each service's planners over what it had stored of a ready cluster of one control plane machine
- * and one worker, when there is nothing to do: what most turns are.
+ * Measures each service's planners on a ready cluster with one control-plane machine and one
+ * worker. They find nothing to do, as in most reconciliations.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -91,7 +91,7 @@ public class RecordedClusterHop {
     return atRest.cluster.reconcile();
   }
 
-  /** One state another service published again; each of the cluster's in its turn. */
+  /** Reconciles after one repeated state of another service. Each call takes the next state. */
   @Benchmark
   public Reconciliation planOneState(AtRest atRest) {
     return atRest.cluster.reconcile(List.of(), List.of(atRest.nextState()), Set.of(), false);

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a cluster takes of a service's memory between turns: the heap that many copies of it hold,
- * which repeats where the growth of a service's heap depends on when its collector ran.
+ * Measures a cluster's memory in a service between reconciliations, from the heap of many copies.
+ * Unlike the growth of a service's heap, this figure does not depend on the collector's timing.
  */
 public final class SnapshotWeight {
   private static final int COPIES = 64;

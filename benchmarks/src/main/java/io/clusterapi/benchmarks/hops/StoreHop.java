@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * One transition: an object of 1 kB and a published state of 200 bytes, with their journal rows, by
- * the product's own statement.
+ * Measures one commit with the services' own statement: an object of 1 kB, a published state of 200
+ * bytes, and their journal rows.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

@@ -37,7 +37,7 @@ public final class FleetLoad {
     return id.startsWith(NAMESPACE + "/");
   }
 
-  /** Adds copies until there are so many. */
+  /** Adds copies until the fleet has the given size. */
   public void growTo(int count) throws InterruptedException, ExecutionException {
     List<Callable<String>> creations =
         IntStream.range(size, count)

@@ -38,9 +38,9 @@ final class HttpApi {
   }
 
   /**
-   * One request.
+   * Sends a request.
    *
-   * @throws Failure when it is refused
+   * @throws Failure if the API refuses it
    */
   HttpResponse<String> send(String method, String path, String body)
       throws IOException, InterruptedException {

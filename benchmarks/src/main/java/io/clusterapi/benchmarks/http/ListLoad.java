@@ -20,7 +20,7 @@ public final class ListLoad implements AutoCloseable {
     this.api = new HttpApi(stack);
   }
 
-  /** How a list is asked for. */
+  /** The version and format in which a list is requested. */
   public enum Form {
     STORED("in the stored version", "", "application/json"),
     TABLE("as a Table", "", "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"),

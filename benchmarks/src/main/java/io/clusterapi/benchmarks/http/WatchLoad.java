@@ -52,12 +52,12 @@ public final class WatchLoad {
   }
 
   /**
-   * What was seen, milliseconds of each change at each watcher.
+   * The latencies of each change at each watcher, in milliseconds.
    *
    * @param fromCommit since the change was written to the journal, just before its commit
    * @param fromSending since it was sent to the API
    * @param ended watches that ended early
-   * @param refused tries to connect that failed before one succeeded
+   * @param refused tries to connect that failed before a try succeeded
    */
   public record Seen(List<Double> fromCommit, List<Double> fromSending, int ended, int refused) {}
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * Memory by component, after each JVM has collected its garbage.
  *
  * @param used bytes of all its processes, pages shared with others counted in part
- * @param classes of those that are JVMs, bytes of objects still referred to, by class
+ * @param classes for each JVM, the bytes of live objects by class
  */
 public record Memory(Map<String, Double> used, Map<String, Map<String, Double>> classes) {
   /** Bytes of the whole stack. */
@@ -16,7 +16,7 @@ public record Memory(Map<String, Double> used, Map<String, Map<String, Double>> 
     return sum(used);
   }
 
-  /** Bytes of live objects by component, of those that are JVMs. */
+  /** The bytes of live objects in each JVM component. */
   public Map<String, Double> live() {
     Map<String, Double> live = new TreeMap<>();
     classes.forEach((component, bytes) -> live.put(component, sum(bytes)));

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** What the kernel says a process and those it started have used. */
+/** Reads the kernel's usage counters of a process and its descendants. */
 final class ProcessUse {
   // sysconf(_SC_CLK_TCK), which Linux fixes at 100 for everything user space sees.
   private static final double TICKS_PER_SECOND = 100;
@@ -19,8 +19,8 @@ final class ProcessUse {
   private ProcessUse() {}
 
   /**
-   * Seconds of CPU since it was started: its own, of children it has waited for, and of those that
-   * live. PostgreSQL has a process for each connection, which come and go.
+   * The CPU-seconds of a process and of its living and ended children. PostgreSQL has a child
+   * process for each connection.
    */
   static double cpuSeconds(long pid) {
     return family(pid).mapToDouble(each -> ticks(each, each == pid)).sum() / TICKS_PER_SECOND;
@@ -100,8 +100,8 @@ final class ProcessUse {
         ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).map(ProcessHandle::pid));
   }
 
-  // Fields 14 to 17 of /proc/PID/stat, counted from behind the name, which may have blanks: utime,
-  // stime, and those of children that ended and were waited for.
+  // Sums fields 14 to 17 of /proc/PID/stat: utime, stime, cutime and cstime. It counts the fields
+  // from behind the name, which may contain spaces.
   private static double ticks(long pid, boolean root) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));

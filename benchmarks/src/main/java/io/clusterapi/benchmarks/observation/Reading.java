@@ -5,9 +5,9 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * What a stack has used up to an instant, or, of the difference of two, between them.
+ * The usage counters of a stack at one instant, or the difference between two instants.
  *
- * @param seconds of a clock that only goes forward
+ * @param seconds the time on a monotonic clock
  * @param cpu seconds of CPU, by component; {@code this benchmark} is the measuring process itself
  * @param journal rows of each service's journal, by schema
  * @param records of each topic
@@ -29,7 +29,7 @@ public record Reading(
   /** The name under which the measuring process' own CPU stands. */
   public static final String SELF = "this benchmark";
 
-  /** What was used since an earlier one. */
+  /** The usage since an earlier reading. */
   public Reading since(Reading earlier) {
     return new Reading(
         seconds - earlier.seconds,
@@ -51,7 +51,7 @@ public record Reading(
     return difference;
   }
 
-  /** Seconds of CPU of the stack, without those of the measuring process. */
+  /** The CPU-seconds of the stack, without the measuring process. */
   public double stackCpu() {
     return cpu.entrySet().stream()
         .filter(each -> !each.getKey().equals(SELF))

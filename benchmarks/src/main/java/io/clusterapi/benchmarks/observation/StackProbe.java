@@ -28,7 +28,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads what a stack has used, from outside: the kernel, the database, the broker, the services'
+ * Reads a stack's usage from outside: from the kernel, the database, the broker, the services'
  * metrics and the simulator.
  */
 public final class StackProbe implements AutoCloseable {
@@ -120,7 +120,7 @@ public final class StackProbe implements AutoCloseable {
     }
   }
 
-  /** How many records were ever published on each topic of the project. */
+  /** The number of records ever published, by topic. */
   private Map<String, Double> records() {
     try {
       Set<String> topics = new java.util.TreeSet<>(broker.listTopics().names().get());
@@ -153,7 +153,7 @@ public final class StackProbe implements AutoCloseable {
     }
   }
 
-  /** How many records the services have not taken yet, of the topics they have subscribed to. */
+  /** The number of records that the services have not consumed yet. */
   public long consumerLag() {
     try {
       long lag = 0;
@@ -264,10 +264,10 @@ public final class StackProbe implements AutoCloseable {
   }
 
   /**
-   * Returns when nothing has been written for a second, or when the patience is at its end: what
-   * follows from the last change is published by then.
+   * Waits until nothing has been written for a second, so that the effects of the last change are
+   * published.
    *
-   * @return whether it got quiet
+   * @return false if the time ran out first
    */
   public boolean awaitQuiet(Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The way of changes of one cluster through the services, by when each committed what followed from
- * them: between which two steps the time goes.
+ * Follows the changes of one cluster through the services' journals, to show how long each step
+ * takes.
  */
 public final class Trail implements AutoCloseable {
   private final Connection database;

@@ -10,17 +10,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where and with what something was measured.
+ * The machine and software of a measurement.
  *
  * @param date when the run began
  * @param commit of the sources, with {@code +} when they were changed; empty outside a checkout
- * @param cores the machine's
+ * @param cores the number of cores
  * @param loadBefore the machine's load average over a minute when the run began
  * @param loadAfter the same when it ended
- * @param yardstickMicros what a fixed piece of work took before the run, see {@link Yardstick};
- *     null in results of before there was one
- * @param versions by what they are the version of
- * @param serviceFlags with which JVM options services were started
+ * @param yardstickMicros the {@link Yardstick}'s time before the run; null in older results
+ * @param versions by the name of the software
+ * @param serviceFlags the JVM options of the services
  */
 public record Environment(
     String date,

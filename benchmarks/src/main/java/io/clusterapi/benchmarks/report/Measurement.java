@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * One figure of a benchmark, measured once or several times.
  *
- * @param name what it is, as a reader of the table understands it
+ * @param name the figure's label in the table
  * @param unit of the values, such as {@code s}, {@code ms}, {@code CPU-s}, {@code rows}
- * @param wanted the most it should be; null where nothing was promised
- * @param values one of each run, in the order of the runs
+ * @param wanted the upper target; null if there is none
+ * @param values a value for each run, in the order of the runs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Measurement(String name, String unit, Double wanted, List<Double> values) {
@@ -22,7 +22,7 @@ public record Measurement(String name, String unit, Double wanted, List<Double> 
     values = values.stream().map(Measurement::rounded).toList();
   }
 
-  /** One that was measured once. */
+  /** A figure with a single value and no target. */
   public static Measurement of(String name, String unit, double value) {
     return new Measurement(name, unit, null, List.of(value));
   }
@@ -47,7 +47,7 @@ public record Measurement(String name, String unit, Double wanted, List<Double> 
     return values.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
   }
 
-  /** Whether the median is what was wanted; true where nothing was. */
+  /** Whether the median meets the target; true if there is no target. */
   public boolean met() {
     return wanted == null || median() <= wanted;
   }
@@ -69,7 +69,7 @@ public record Measurement(String name, String unit, Double wanted, List<Double> 
     return sorted.get(Math.max(0, Math.min(size, rank) - 1));
   }
 
-  // Four significant digits: what repeats at all repeats in the first two.
+  // Rounds to four significant digits. Repeated runs agree in two at best.
   private static double rounded(double value) {
     if (value == 0 || Double.isNaN(value) || Double.isInfinite(value)) {
       return 0;

@@ -36,7 +36,7 @@ public final class Page {
     this.results = results.stream().collect(toMap(Result::name, identity()));
   }
 
-  /** Where a project has the page. */
+  /** The page's file in a checkout. */
   public static Path file(Path project) {
     return project.resolve("docs").resolve("benchmarks.md");
   }

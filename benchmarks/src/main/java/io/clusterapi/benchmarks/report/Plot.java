@@ -3,15 +3,15 @@ package io.clusterapi.benchmarks.report;
 import java.util.List;
 
 /**
- * Values drawn with characters, so that they show on a terminal and in a text file alike.
+ * A chart drawn with characters, for terminals and text files.
  *
- * @param title what is shown
+ * @param title the heading
  * @param unit of the values
- * @param shape how
+ * @param shape the type of chart
  * @param points in the order they are drawn
  */
 public record Plot(String title, String unit, Shape shape, List<Point> points) {
-  /** How values are drawn. */
+  /** The type of chart. */
   public enum Shape {
     /** A line with a bar for each. */
     BARS,
@@ -19,7 +19,7 @@ public record Plot(String title, String unit, Shape shape, List<Point> points) {
     COURSE
   }
 
-  /** A value and what it is the value of. */
+  /** A labelled value. */
   public record Point(String label, double value) {}
 
   private static final String EIGHTHS = "▏▎▍▌▋▊▉█";

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Makes plots of what was measured. */
+/** Makes plots of measurements. */
 public final class Plots {
   private static final int BARS = 12;
   private static final int COURSE = 60;
@@ -38,7 +38,7 @@ public final class Plots {
     return new Plot(title, unit, Plot.Shape.BARS, shown);
   }
 
-  /** What comes one after another, first what has the least value. */
+  /** A bar for each step, in ascending order of the values. */
   public static Plot steps(String title, String unit, Map<String, Double> values) {
     return new Plot(
         title,
@@ -51,9 +51,9 @@ public final class Plots {
   }
 
   /**
-   * How many things happened in each part of the time.
+   * A histogram of events over time.
    *
-   * @param seconds when each happened
+   * @param seconds the time of each event
    */
   public static Plot course(String title, String unit, List<Double> seconds) {
     double end = seconds.stream().mapToDouble(Double::doubleValue).max().orElse(0);

@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a run of a benchmark has measured; a file of {@code benchmarks/results}.
+ * The result of one benchmark run; a file in {@code benchmarks/results}.
  *
- * @param name of the file, without its ending: the benchmark, and what tells this run from others
- * @param benchmark whose run it was
- * @param measures what it measures, a sentence
- * @param parameters how it was run
- * @param environment where and with what
+ * @param name the file's name without its extension: the benchmark and its distinguishing options
+ * @param benchmark the benchmark's name
+ * @param measures one sentence that describes the benchmark
+ * @param parameters the options of the run
+ * @param environment the machine and software
  * @param measurements the figures
- * @param plots drawings of some of them
- * @param notes what a reader of the figures must know
+ * @param plots charts of some figures
+ * @param notes caveats for the reader
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Result(
@@ -47,7 +47,7 @@ public record Result(
         other, benchmark, measures, parameters, environment, measurements, plots, notes);
   }
 
-  /** Where a project keeps its results. */
+  /** The folder of the results in a checkout. */
   public static Path folder(Path project) {
     return project.resolve("benchmarks").resolve("results");
   }

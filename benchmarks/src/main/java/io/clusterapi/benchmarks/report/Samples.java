@@ -18,7 +18,7 @@ public final class Samples {
     units.put(name, unit);
   }
 
-  /** Notes a value of a figure of which something was promised. */
+  /** Adds a value to a figure that has an upper target. */
   public void add(String name, String unit, double value, double most) {
     add(name, unit, value);
     wanted.put(name, most);

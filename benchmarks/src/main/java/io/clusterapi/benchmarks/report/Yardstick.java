@@ -12,24 +12,24 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * How fast the machine is just now, by the CPU one fixed piece of work takes: an object of the size
- * of a Machine is read from JSON and written again, as services do all day. Machines of the same
- * number of cores differed by 2.5 in what a cluster cost on them, by their neighbours as much as by
- * themselves; figures of two runs compare as far as their yardsticks do.
+ * Measures the machine's current speed by a fixed piece of work: parsing and writing the JSON of an
+ * object of a Machine's size. A cluster's cost has differed by a factor of 2.5 between machines
+ * with equal cores, so two runs are comparable only if their yardsticks are.
  */
 public final class Yardstick {
   private static final int WARM_UP = 3_000;
   private static final int ROUNDS = 9;
   private static final int IN_ROUND = 400;
-  // 40 objects are some 4 ms: under 1 % of a core, so what it stands beside costs the same.
+  // A sample of 40 objects takes about 4 ms. That is under 1 % of a core, and does not disturb a
+  // run.
   private static final int IN_LOOK = 40;
   private static final long PAUSE_MILLIS = 500;
 
   private Yardstick() {}
 
   /**
-   * The yardstick while something else goes on, looked at twice a second: neighbours come and go
-   * within a run, and two runs of 20 clusters within a minute were seen to differ by a third.
+   * Samples the yardstick twice a second during a benchmark, because other load on the host changes
+   * within a run. Two runs within one minute have differed by a third.
    */
   public static final class Beside implements AutoCloseable {
     private final List<Double> looks = new ArrayList<>();

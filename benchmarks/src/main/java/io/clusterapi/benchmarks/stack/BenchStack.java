@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The stack a benchmark measures: one of its own, or the one that runs. */
+/** The stack that a benchmark measures: a temporary stack, or the user's running stack. */
 public final class BenchStack implements AutoCloseable {
   private final Path project;
   private final StateFolder state;
@@ -46,11 +46,11 @@ public final class BenchStack implements AutoCloseable {
   }
 
   /**
-   * How a stack of the benchmark's own is started.
+   * The settings of a temporary stack.
    *
    * @param infrastructures the providers that run
    * @param heapMegabytes the largest heap of a service
-   * @param rateLimits whether providers hold back calls to what real clouds allow
+   * @param rateLimits whether providers keep the rate limits of real clouds
    * @param serviceSettings further {@code capi.*} keys for every service
    * @param simulatorSettings further {@code capi.simulator.*} keys
    */
@@ -170,7 +170,7 @@ public final class BenchStack implements AutoCloseable {
     return api;
   }
 
-  /** What runs. */
+  /** The running components. */
   public Set<Component> components() {
     return new StackRecords(state).running().keySet();
   }
@@ -191,7 +191,7 @@ public final class BenchStack implements AutoCloseable {
         .orElseThrow(() -> new IllegalStateException(component.id() + " does not run"));
   }
 
-  /** Where the database is, for its owner. */
+  /** The database's address, with its owner's credentials. */
   public String jdbcUrl() {
     return "jdbc:postgresql://127.0.0.1:%d/capi?user=capi&password=%s"
         .formatted(port(Component.POSTGRES), ManagementPki.secret(state.postgresPassword()));
@@ -240,7 +240,7 @@ public final class BenchStack implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(atExit);
     } catch (IllegalStateException ending) {
-      // This JVM is ending and the hook runs already, or waits for what was just done.
+      // The JVM is shutting down, so the hook has started and cannot be removed.
       return;
     }
   }

@@ -34,7 +34,7 @@ final class AddOns {
     return StatusConditions.problem(controlPlane, "AddOnsUpToDate");
   }
 
-  /** What is missing in the workload cluster. A cluster need not have either add-on. */
+  /** Names an add-on that is not up to date in the workload cluster. A cluster may lack either. */
   static Optional<String> pending(ApiClient workload, JsonNode controlPlane, String version) {
     return read(workload, controlPlane, "DaemonSet", PROXY)
         .flatMap(proxy -> pendingProxy(workload, proxy, version))

@@ -73,7 +73,10 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
     return Optional.ofNullable(request.images().get(group.name() + ":" + version));
   }
 
-  /** One image must not take the place of different ones, such as one with drivers for GPUs. */
+  /**
+   * The image that was given for all groups. Refuses it if their images differ, as with GPU
+   * drivers.
+   */
   private Optional<String> common(MachineGroup group, String version) {
     if (!request.images().containsKey(version)) {
       return Optional.empty();

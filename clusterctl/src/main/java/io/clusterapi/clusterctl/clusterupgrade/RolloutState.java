@@ -11,7 +11,9 @@ import java.util.function.UnaryOperator;
 final class RolloutState {
   private RolloutState() {}
 
-  /** What is missing; empty when the group has only ready Machines that run the version. */
+  /**
+   * Describes the remaining work; empty when all Machines of the group are ready at the version.
+   */
   static Optional<String> pending(MachineGroup group, String version) {
     if (group.isManagedControlPlane()) {
       return group.isComplete() && !hasOtherVersion(group, version)

@@ -113,7 +113,8 @@ public final class UpgradePlan {
     } else if (versions.isEmpty()
         || UpgradeRequest.minor(versions.get(0)) > first
         || !facts.topology().isMissingNode()) {
-      // Otherwise a later patch release takes the place of the one under way.
+      // Keeps the unfinished upgrade as the first step. Otherwise a later patch release replaces
+      // it.
       versions.add(0, declared);
     }
     return versions;
@@ -135,7 +136,7 @@ public final class UpgradePlan {
     return byMinor;
   }
 
-  /** The newest that the class lists, else the one release that every minor version has. */
+  /** The newest release of a minor version that the class lists, or else its release 0. */
   private String standardVersion(int minor) {
     Optional<String> listed =
         facts.classVersions().stream()

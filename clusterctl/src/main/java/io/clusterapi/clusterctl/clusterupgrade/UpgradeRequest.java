@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.semver4j.Semver;
 
 /**
- * What the user asks for. Versions begin with {@code v}.
+ * The options of a cluster upgrade. Versions begin with {@code v}.
  *
  * @param via the versions to use for the minor versions on the way
  * @param images machine images by {@code VERSION} or {@code GROUP:VERSION}

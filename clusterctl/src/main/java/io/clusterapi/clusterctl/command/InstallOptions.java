@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that say what an installation consists of. */
+/** The options that choose the parts of an installation. */
 final class InstallOptions {
   @Mixin private ProviderOptions providers;
   @Mixin private ReleaseOptions release;

@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the user chose for an installation. Later commands start from it.
+ * The user's choices for an installation. Later commands start from them.
  *
  * @param kafka {@code evaluation}, {@code strimzi} or {@code USER@HOST:PORT,...}
  * @param postgres {@code evaluation}, {@code cloudnativepg} or {@code postgresql://USER@HOST/DB}
  * @param replicas of each service; 0 for one with the evaluation servers and two otherwise
- * @param imageRepository what precedes the names of this project's images; may be empty
+ * @param imageRepository the prefix of the names of this project's images; may be empty
  * @param serverImageRepository the same for the images of Kafka and PostgreSQL
  * @param imageTag of this project's images; empty for the version
  * @param bridge whether the service for foreign providers runs
@@ -50,7 +50,7 @@ public record Choices(
   private static final Pattern POSTGRES =
       Pattern.compile("postgres(?:ql)?://([^:@/\\s]+)@([^@/\\s]+/[^@/?\\s]+)");
 
-  /** Those of {@code init} without options. */
+  /** The choices of {@code init} without options. */
   public static final Choices DEFAULT =
       new Choices(List.of(), EVALUATION, EVALUATION, false, 0, Map.of(), "", "", "", false);
 

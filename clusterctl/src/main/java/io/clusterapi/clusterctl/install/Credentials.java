@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the user hands to {@code init} for Secrets. A Secret that exists stays as it is.
+ * The values from which {@code init} creates Secrets. It never changes an existing Secret.
  *
  * @param forClouds whether the providers get their credentials from the environment
  * @param authorities PEM texts, by {@code kafka} and {@code postgres}

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a release writes, and which other releases read it (ADR 0050).
+ * The format of a release's tables and events, which decides the releases that can run beside it
+ * (ADR 0050).
  *
  * @param migrations of the tables, in order, such as {@code V3 leadership}
  * @param events a digest of the event schemas

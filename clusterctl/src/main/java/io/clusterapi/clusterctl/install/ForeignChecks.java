@@ -111,7 +111,10 @@ final class ForeignChecks {
             .formatted(String.join(",", versions), describeLoss(left)));
   }
 
-  /** What the users of the host lose if these versions are left to it. */
+  /**
+   * Describes the providers and API versions that users lose if these versions are left to the
+   * host.
+   */
   static String describeLoss(LeftVersions left) {
     List<String> displaced =
         ProviderCatalog.all().stream()

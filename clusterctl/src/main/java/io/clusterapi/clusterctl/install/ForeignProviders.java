@@ -182,7 +182,7 @@ final class ForeignProviders {
     return List.of();
   }
 
-  /** The objects of the provider's kinds, but for those of its own components. */
+  /** The objects of the provider's kinds, except those that its components file installed. */
   List<String> listObjects(ForeignRecord provider) {
     return readDefinitions(provider)
         .flatMap(

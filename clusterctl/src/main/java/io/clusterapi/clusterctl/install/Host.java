@@ -28,7 +28,7 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
 
   private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
 
-  /** Ends a wait for something that will not come. */
+  /** Ends a wait for a condition that can never become true. */
   static final class Hopeless extends Failure {
     private static final long serialVersionUID = 1L;
 
@@ -37,7 +37,7 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
     }
   }
 
-  /** What is missing, or why the API did not tell. */
+  /** The result of one check: the missing items, or the error if the API did not answer. */
   private record Look(List<String> missing, boolean answered) {
     static Look at(Supplier<List<String>> pending) {
       try {
@@ -95,7 +95,7 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
         .toList();
   }
 
-  /** Makes the certificates and keys that are missing, and returns what it did. */
+  /** Creates the missing certificates and keys, and returns a line for each action. */
   List<String> setUp(Release release) {
     List<String> done = new ArrayList<>();
     new Installation(api, Release.NAMESPACE, clock.instant(), done::add)
@@ -104,10 +104,10 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
   }
 
   /**
-   * Waits until nothing is pending. It looks again whenever an object of the watched kinds changes,
-   * and outlasts an outage of the API.
+   * Waits until nothing is pending. It checks again whenever an object of the watched kinds
+   * changes, and survives an outage of the API.
    *
-   * @param pending says what is missing, a line each
+   * @param pending returns a line for each missing item
    */
   void await(List<ObjectId> watched, Supplier<List<String>> pending) {
     await(watched, pending, pending);

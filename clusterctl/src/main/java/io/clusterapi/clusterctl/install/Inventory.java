@@ -5,12 +5,12 @@ import java.util.stream.Stream;
 import org.semver4j.Semver;
 
 /**
- * What clusterctl has installed in a cluster. Each command stores its intent here before it acts.
+ * clusterctl's record of an installation. Each command stores its intent here before it acts.
  *
- * @param release what runs or is about to
- * @param previous what ran before the last upgrade; null when there is nothing to go back to
+ * @param release the release that runs or is being installed
+ * @param previous the release before the last upgrade; null if there is no way back
  * @param data the format of the last release that may have written
- * @param objects all that may exist, also of earlier releases
+ * @param objects all objects that may exist, also of earlier releases
  */
 record Inventory(
     Phase phase, Release release, Release previous, DataFormat data, List<ObjectId> objects) {
@@ -76,7 +76,7 @@ record Inventory(
     return Stream.concat(objects.stream(), next.ids().stream()).distinct().toList();
   }
 
-  /** The objects that the release does not have. Those with data are never among them. */
+  /** The objects that the release no longer has, except objects that hold data. */
   List<ObjectId> obsolete() {
     List<ObjectId> wanted = release.ids();
     return objects.stream()

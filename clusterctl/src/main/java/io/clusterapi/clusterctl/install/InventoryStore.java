@@ -73,7 +73,7 @@ final class InventoryStore {
                     "Run this one again when it has ended.")));
   }
 
-  /** Deletes those of the obsolete objects that pass the test, and forgets them. */
+  /** Deletes the obsolete objects that pass the test, and removes them from the inventory. */
   void prune(Predicate<ObjectId> test) {
     List<ObjectId> gone = stored.obsolete().stream().filter(test).toList();
     gone.forEach(host::delete);

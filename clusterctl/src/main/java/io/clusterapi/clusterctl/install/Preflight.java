@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a cluster must offer. These checks come before the first change. */
+/** Checks that a host cluster meets the requirements, before the first change. */
 final class Preflight {
   private static final int OLDEST_MINOR = 29;
   private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,4})\\b.*");

@@ -176,10 +176,10 @@ public final class Remover {
   }
 
   /**
-   * Somebody has deleted the namespace by hand. The APIServices that stay behind keep it, and every
-   * other namespace, from going.
+   * Removes the APIServices that remain after a user has deleted the namespace by hand. They block
+   * the deletion of every namespace.
    *
-   * @return whether that was the case
+   * @return whether there were such leftovers
    */
   private boolean removeLeftovers(String version) {
     Preflight.requireKubernetes(host);
@@ -214,9 +214,9 @@ public final class Remover {
   }
 
   /**
-   * Whether something in a cloud may lose its management. Refuses that unless the user accepts it.
+   * Whether the deletion may leave clusters unmanaged. Refuses that unless the user accepts it.
    *
-   * @param forGood whether the stored objects would go too
+   * @param forGood whether the stored objects would be deleted too
    */
   private boolean leavesOrphans(Supplier<List<String>> lookUp, boolean forGood, String remedy) {
     List<String> managed;

@@ -36,7 +36,7 @@ public final class Upgrader {
     this.level = new PlaneLevel(host.api());
   }
 
-  /** Says what {@link #apply} would do. */
+  /** Prints the changes that {@link #apply} would make. */
   public void plan(String version, UnaryOperator<Choices> options) {
     target(version, options)
         .ifPresent(
@@ -175,7 +175,7 @@ public final class Upgrader {
     }
   }
 
-  /** Goes back if it can, and returns what the user should know and do. */
+  /** Rolls back if possible, and returns advice for the user. */
   private String recover() {
     if (!canGoBack()) {
       return unreadable()

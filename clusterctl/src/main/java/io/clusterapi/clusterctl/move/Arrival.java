@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.semver4j.Semver;
 
-/** Compares a plan with what the target has, and copies what it lacks. */
+/** Compares a plan with the target's objects, and copies the missing objects. */
 final class Arrival {
   /** Marks a copy of a host cluster's Secret. The target would drop it for lack of the original. */
   private static final String COPY_OF = "capi.clusterapi.io/copy-of";
@@ -54,7 +54,7 @@ final class Arrival {
     return arrival;
   }
 
-  /** What the user should know about objects that the target has already. */
+  /** Notes for the user about objects that the target already has. */
   List<String> notes() {
     return notes;
   }
@@ -116,7 +116,7 @@ final class Arrival {
         missing.add(entry);
       } else if (!found.arrived() && entry.type() == MoveEntry.Type.OBJECT) {
         replaced.add(entry.uid());
-        // One line for a cluster is enough.
+        // If the Cluster itself collides, its other objects get no refusal of their own.
         MoveEntry cluster = there.get(MoveEntry.key("Cluster", entry.namespace(), entry.cluster()));
         if (MovePlan.isCluster(entry)
             || cluster == null
@@ -132,7 +132,9 @@ final class Arrival {
         .forEach(this::compareWithHost);
   }
 
-  /** Older processes of the target would ignore what its feature level has not switched on. */
+  /**
+   * Refuses objects with features above the target's level. Its older processes would ignore them.
+   */
   private void checkFeatures() {
     Features off = target.switchedOff();
     Set<String> kinds = off.kinds();

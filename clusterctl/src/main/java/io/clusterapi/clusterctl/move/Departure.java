@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a source has to say about a move.
+ * The source's plan for a move, and its objections.
  *
- * @param problems what forbids it
- * @param leavingProblems what forbids it unless the source keeps its clusters
+ * @param problems the reasons that forbid the move
+ * @param leavingProblems the reasons that forbid it unless the source keeps its clusters
  */
 record Departure(MovePlan plan, List<String> problems, List<String> leavingProblems) {
   /**
@@ -102,7 +102,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
         .toList();
   }
 
-  /** The plan, unless something forbids it. */
+  /** Returns the plan, or refuses the move if there are problems. */
   MovePlan checked() {
     return checked(true);
   }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What clusters must be like to come from upstream or to go there. Pure. */
+/** Checks that clusters can move from or to upstream. Pure. */
 final class Fitness {
   private static final List<String> REFERENCES =
       List.of("infrastructureRef", "controlPlaneRef", "configRef");

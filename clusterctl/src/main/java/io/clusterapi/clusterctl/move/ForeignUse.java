@@ -20,7 +20,7 @@ final class ForeignUse {
 
   private ForeignUse() {}
 
-  /** One refusal for each such cluster of the plan. */
+  /** Returns a refusal for each cluster of the plan that uses a foreign kind. */
   static List<String> problems(Plane source, MovePlan plan) {
     List<MoveEntry> users =
         plan.moved().stream()

@@ -26,8 +26,8 @@ final class GlobalPools {
   }
 
   /**
-   * @param entries all that the source stores
-   * @param uses the keys of what each object uses, by its key
+   * @param entries all entries of the source
+   * @param uses for each object's key, the keys of the objects that it uses
    * @param paused the keys of the paused pools
    */
   static List<String> problems(

@@ -34,7 +34,9 @@ import java.util.Set;
 final class Imported implements Store {
   private static final String CLONED_FROM = "cluster.x-k8s.io/cloned-from-";
 
-  /** Our planners remove these, and those that are named after a cluster or machine kind. */
+  /**
+   * The finalizers that our planners remove, beside those named after a cluster or machine kind.
+   */
   private static final Set<String> FINALIZERS =
       Set.of(
           "cluster.x-k8s.io/machineset",

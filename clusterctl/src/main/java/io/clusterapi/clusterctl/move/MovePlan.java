@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What leaves a management plane with some namespaces. Pure.
+ * The objects that a move of some namespaces takes from a management plane. Pure.
  *
- * @param moved what the source gives up
- * @param copied what both sides have afterwards: identities, classes and Secrets that are used
- *     across the border of the namespaces
+ * @param moved the objects that leave the source
+ * @param copied the objects that both sides have afterwards: identities, classes and Secrets that
+ *     are used across the border of the namespaces
  * @param namespaceObjects the Namespaces of both, to create where they are missing
  */
 record MovePlan(
@@ -31,8 +31,8 @@ record MovePlan(
     List<MoveEntry> copied,
     List<ObjectNode> namespaceObjects) {
   /**
-   * @param entries all that the source stores
-   * @param uses the keys of what each object uses, by its key
+   * @param entries all entries of the source
+   * @param uses for each object's key, the keys of the objects that it uses
    * @param stored the Namespaces that the source has, by name
    */
   static MovePlan of(

@@ -33,7 +33,7 @@ public final class Mover {
   }
 
   /**
-   * @param clusters those to move, as {@code namespace/name}; empty for whole namespaces
+   * @param clusters the clusters to move, as {@code namespace/name}; empty for whole namespaces
    */
   public Mover(Consumer<String> out, boolean dryRun, List<String> clusters) {
     this.clusters = clusters.stream().distinct().sorted().toList();
@@ -41,7 +41,7 @@ public final class Mover {
     this.dryRun = dryRun;
   }
 
-  /** Prints what would leave the source, whatever the target. */
+  /** Prints the objects that would leave the source. It needs no target. */
   public void preview(Plane source, List<String> namespaces) {
     announce(nonEmpty(source, depart(source, namespaces).checked()), List.of());
   }

@@ -20,7 +20,7 @@ interface ObjectSource {
   /** A Secret of another namespace. */
   Optional<ObjectNode> findSecret(String namespace, String name);
 
-  /** Where providers read the Secrets of cluster-scoped identities. */
+  /** The namespace in which each provider reads the Secrets of cluster-scoped identities. */
   Map<Owner, String> identityNamespaces();
 
   /** Whether objects of a kind may use, or be used by, those of another namespace. */

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * is the first to learn of a move and of its decision, and the last to end it.
  */
 public final class Plane implements Store {
-  /** Who writes to another service over HTTP stops before that one, and resumes after it. */
+  /** A service that writes to another over HTTP stops before that service, and resumes after it. */
   private static final Comparator<Owner> STOPPING =
       Comparator.<Owner, Boolean>comparing(owner -> owner == Owner.CONTROLPLANE)
           .thenComparing(Comparator.naturalOrder());
@@ -71,7 +71,7 @@ public final class Plane implements Store {
     this.self = service(Owner.CLUSTER).state("");
   }
 
-  /** What the gateway says of its plane. */
+  /** The gateway's description of its plane. */
   record Description(List<Owner> services, Map<Owner, String> identityNamespaces) {}
 
   /**
@@ -116,7 +116,7 @@ public final class Plane implements Store {
         "Install one with clusterctl init, or upgrade it with clusterctl upgrade apply.");
   }
 
-  /** By the ordinary API, since namespaces may be those of a host cluster. */
+  /** Creates a missing namespace through the ordinary API, since a host cluster may own it. */
   private static boolean ensure(ApiClient api, ObjectNode namespace) {
     return api.get("v1", "Namespace", "", namespace.at("/metadata/name").asText()).isPresent()
         || api.create(namespace);
@@ -292,9 +292,7 @@ public final class Plane implements Store {
     }
   }
 
-  /**
-   * Sets the next phase unless somebody has set another meanwhile. Answers the move as it is then.
-   */
+  /** Sets the next phase by compare-and-set, and returns the move as it is stored afterwards. */
   Move advance(Move move, Move.Phase next) {
     return move.in(service(Owner.CLUSTER).advance(move.in(next), move.phase()));
   }
@@ -302,7 +300,7 @@ public final class Plane implements Store {
   /**
    * Carries out the decision of a move, and lets the services work again.
    *
-   * @param givenUp what to remove if the clusters are the other side's
+   * @param givenUp the entries to remove if the other side gets the clusters
    */
   void finish(Move move, Supplier<List<MoveEntry>> givenUp) {
     services.values().forEach(service -> service.advance(move, Move.Phase.HELD));

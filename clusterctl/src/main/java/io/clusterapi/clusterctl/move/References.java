@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What an object uses that may be outside its namespace. Pure. */
+/** Finds an object's references that may lead outside its namespace. Pure. */
 final class References {
   private References() {}
 

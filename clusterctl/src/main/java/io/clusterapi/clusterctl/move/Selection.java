@@ -35,9 +35,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The objects of chosen clusters. An object goes if it belongs to them alone and nothing else uses
- * it. Whatever else they use is copied. While objects are removed, children first, the rest of a
- * selection stays the same.
+ * The objects of the chosen clusters. An object moves if it belongs to them alone and no other
+ * object uses it. The other objects that they use are copied. Removing objects, children first,
+ * does not change the rest of the selection.
  */
 final class Selection {
   private static final String PAUSED = "cluster.x-k8s.io/paused";
@@ -181,7 +181,7 @@ final class Selection {
         .toList();
   }
 
-  /** What would be managed twice. */
+  /** Returns a refusal for each copied object that both sides would manage. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     for (ObjectNode object : copied) {

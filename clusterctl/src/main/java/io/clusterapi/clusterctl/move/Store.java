@@ -6,7 +6,7 @@ import io.clusterapi.model.move.MoveItem;
 import java.util.List;
 import java.util.Map;
 
-/** Something that holds clusters: a management plane or an archive. */
+/** A source or target of a move: a management plane or an archive. */
 interface Store {
   /** The same at any address or path. */
   String id();
@@ -17,7 +17,7 @@ interface Store {
   /** Of the services that wrote it. */
   String version();
 
-  /** Where providers read the Secrets of cluster-scoped identities. */
+  /** The namespace in which each provider reads the Secrets of cluster-scoped identities. */
   Map<Owner, String> identityNamespaces();
 
   /** Reads one of {@link Pages#of}. */

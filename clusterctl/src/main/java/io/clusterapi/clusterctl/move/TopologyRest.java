@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Plans the topologies of upstream's Clusters. One differing default would replace all machines.
+ * Plans the topologies of upstream's Clusters, since a single differing default would replace all
+ * machines.
  */
 final class TopologyRest implements StoredObjects {
   private final MovingObjects objects;

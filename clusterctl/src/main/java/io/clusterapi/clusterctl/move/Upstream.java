@@ -103,9 +103,9 @@ public abstract class Upstream implements ObjectSource {
   /** Stores objects. The Clusters are paused. */
   abstract void create(MovingObjects objects, MovePlan plan, Move move, Plane plane);
 
-  /** Removes what an aborted {@link #create} has left and no mark tells of. */
+  /** Removes the leftovers of an aborted {@link #create} that carry no mark of the move. */
   abstract void clear();
 
-  /** What the user has to do after a move from here, or to here. */
+  /** The user's next steps after a move from or to this upstream. */
   abstract List<String> advise(boolean left);
 }

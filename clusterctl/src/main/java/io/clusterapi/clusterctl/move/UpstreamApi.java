@@ -162,7 +162,7 @@ final class UpstreamApi extends Upstream {
     return read.get(0);
   }
 
-  /** What upstream has still to do after a pause. */
+  /** Describes the work that upstream must still finish after a pause. */
   private static Optional<String> findBusy(Selection selection) {
     List<UpstreamLayout> layouts = UpstreamLayout.all();
     for (ObjectNode object : selection.going()) {
@@ -393,7 +393,7 @@ final class UpstreamApi extends Upstream {
           .put("uid", newUids.get(uid(owner)))
           .put("apiVersion", served(owner).apiVersion());
     }
-    // In a circle of owners, one is not there yet.
+    // If owners form a cycle, an owner has no UID yet. Its reference is dropped.
     Fitness.retain(sent, "ownerReferences", reference -> !reference.path("uid").asText().isEmpty());
     // Upstream's topology would remove our defaults if it managed them, and replace the machines.
     sent.withObject("/metadata")

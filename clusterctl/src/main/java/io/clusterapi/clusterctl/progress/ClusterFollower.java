@@ -27,7 +27,8 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
   /**
    * Returns the cluster's objects once nothing is pending.
    *
-   * @param pending says what is missing, or nothing; it may write, and runs again after a conflict
+   * @param pending describes the remaining work, or is empty; it may write, and runs again after a
+   *     conflict
    * @param progress receives each new answer of {@code pending}
    * @throws Failure when the cluster is gone, the API refuses, or the patience ends
    */

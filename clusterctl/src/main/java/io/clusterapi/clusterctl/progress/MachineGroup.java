@@ -163,7 +163,7 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
     return minor.lookingAt() ? "v" + minor.group(1) + ".0" : "";
   }
 
-  /** Where the spec holds what its Machines get. */
+  /** The JSON pointer to the Machines' template within the group's spec. */
   public String machineSpecPath() {
     return isControlPlane() ? "/machineTemplate/spec" : "/template/spec";
   }

@@ -24,13 +24,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The Secrets that the manifests of {@code deploy/kubernetes} name and do not contain. Every step
- * looks at what there is and makes what is missing, so it may be stopped anywhere and run again.
+ * Creates the Secrets that the manifests of {@code deploy/kubernetes} name but do not contain. Each
+ * step creates only missing data, so it may be interrupted and run again.
  *
  * @param api of the cluster the installation runs in
  * @param namespace of the installation
  * @param now the time, for validity
- * @param said gets a line for each thing done
+ * @param said receives a line for each action
  */
 public record Installation(ApiClient api, String namespace, Instant now, Consumer<String> said) {
   private static final List<String> SERVICES =
@@ -39,7 +39,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
           .map(Owner::service)
           .toList();
 
-  /** What {@code kubectl rollout restart} sets. */
+  /** The annotation that {@code kubectl rollout restart} sets. */
   private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";
 
   private static final String API_SERVICES = "apiregistration.k8s.io/v1";
@@ -48,15 +48,15 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /**
-   * Makes what is missing or about to end.
+   * Creates missing Secrets, and renews certificates that expire soon.
    *
-   * @param evaluationServers whether also for the Kafka and PostgreSQL of {@code
+   * @param evaluationServers whether to include the Kafka and PostgreSQL of {@code
    *     components/evaluation-servers}
    */
   public void ensure(boolean evaluationServers) {
     CertificateAuthority authority = authority("capi-ca");
     certificate(authority, "gateway-tls", "gateway", List.of("gateway"));
-    // Who has a certificate of this authority may call the services behind the gateway.
+    // A certificate of this authority lets its holder call the services behind the gateway.
     certificate(authority("capi-internal-ca"), "capi-internal-tls", "capi-service", SERVICES);
     // Never made anew while it exists: with another key, nobody can read the stored Secrets.
     secret(
@@ -144,8 +144,8 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
   }
 
   /**
-   * @param once what is made when it is missing and then stays
-   * @param always what is brought up to date
+   * @param once the keys that are generated if missing, and never changed
+   * @param always the keys that are kept at the given values
    */
   private void secret(String name, Map<String, Supplier<String>> once, Map<String, String> always) {
     Optional<ObjectNode> stored = read(name);
@@ -275,7 +275,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     return created;
   }
 
-  /** Refused when somebody else changed it since it was read. */
+  /** Patches the Secret. The API refuses the patch if the Secret has changed since it was read. */
   private void change(ObjectNode stored, Map<String, String> content, boolean renews) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode metadata = patch.putObject("metadata");

@@ -168,7 +168,7 @@ public final class ClusterTree {
     return state;
   }
 
-  /** Why a machine counts as unhealthy, and what keeps it from being replaced. */
+  /** The reason why a Machine is unhealthy, and why it is not replaced. */
   private static Optional<String> failedHealthCheck(ObjectNode machine) {
     return Rows.condition(machine, "HealthCheckSucceeded")
         .filter(found -> "False".equals(found.getStatus()))

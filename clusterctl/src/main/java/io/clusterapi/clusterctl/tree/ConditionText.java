@@ -50,7 +50,7 @@ record ConditionText(boolean color, Instant now) {
     }
   }
 
-  /** Lines of at most so many columns, broken between words; a broken bullet goes on below it. */
+  /** Wraps text between words at the given width. A wrapped bullet is indented. */
   static List<String> paragraph(String text, int columns) {
     List<String> lines = new ArrayList<>();
     for (String source : text.split("\n", -1)) {

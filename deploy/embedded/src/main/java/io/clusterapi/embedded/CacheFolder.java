@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Where unpacked server programs and class-data archives are kept between runs; everything in it
- * can be deleted at any time when no server runs.
+ * The folder that keeps unpacked servers and class-data archives between runs. It may be deleted
+ * while no server runs.
  */
 public final class CacheFolder {
   /** System property that names the folder. */
@@ -84,7 +84,7 @@ public final class CacheFolder {
     }
   }
 
-  /** Deletes a folder with all that is in it; an absent one is fine. */
+  /** Deletes a folder with its contents, if it exists. */
   static void deleteTree(Path folder) {
     if (!Files.exists(folder)) {
       return;

@@ -97,11 +97,10 @@ public final class ChildProcess implements Running {
   }
 
   /**
-   * Waits until a fact about the process is true, for as long as the process gets on.
+   * Waits until the process is ready, for as long as it keeps using CPU.
    *
-   * @param ready asked every few milliseconds
-   * @param idle how long the process may do nothing; one that works without becoming ready gets ten
-   *     times as long
+   * @param ready checked every few milliseconds
+   * @param idle how long the process may do nothing; a busy process gets ten times as long
    * @throws StartException when the process ends first or the time is over; its last log lines are
    *     in the message. The process is stopped.
    */

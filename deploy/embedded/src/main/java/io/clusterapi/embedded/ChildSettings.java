@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How to run a server process.
+ * The settings of a server process.
  *
- * @param name what to call it in messages
+ * @param name its name in messages
  * @param command program and arguments
- * @param environment variables added to those of this JVM; an empty value takes a variable away
+ * @param environment variables added to this JVM's; an empty value removes a variable
  * @param folder its working folder, or null for that of this JVM
  * @param logFile gets its output, appended
- * @param recordFile remembers number and start of the process, or null
+ * @param recordFile stores the ID and start time of the process, or null
  * @param port the port it serves, 0 when none
- * @param stopSignal how it is asked to stop
+ * @param stopSignal the signal that stops it
  * @param stopWithin how long it may take before SIGKILL
  * @param endsWithThisJvm whether it shall end when this JVM ends, however that happens
  */

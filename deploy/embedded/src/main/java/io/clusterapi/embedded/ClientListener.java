@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How clients reach the broker. The broker speaks with itself on listeners of its own, without TLS.
+ * The broker's listener for clients. Its internal listeners are separate, and have no TLS.
  *
  * @param protocol Kafka's name for it: {@code PLAINTEXT}, {@code SSL}, {@code SASL_SSL} ...
  * @param properties the broker's properties for it, by Kafka's own keys

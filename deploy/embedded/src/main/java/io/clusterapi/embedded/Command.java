@@ -14,7 +14,7 @@ final class Command {
 
   private Command() {}
 
-  /** What a command came to. */
+  /** The exit code and output of a command. */
   record Outcome(int exitCode, String output) {}
 
   static Outcome run(

@@ -17,9 +17,8 @@ import java.util.Set;
 /**
  * A real Kafka broker (KRaft, broker and controller in one) in a JVM of its own.
  *
- * <p>The data folder is formatted when it is new and continued when it is not. What is kept
- * survives the end of the process, however it ends; like any single Kafka broker it does not force
- * every record to the disk, so a power cut may cost the last moments.
+ * <p>The data folder is formatted when it is new and continued when it is not. The data survives a
+ * kill. Kafka does not force each record to disk, so a power cut may lose the newest records.
  */
 public final class EmbeddedKafka extends EmbeddedServer {
   private static final Duration START = Duration.ofSeconds(90);
@@ -55,7 +54,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
     delete(ready);
     ClassDataArchive archive = archive(settings, program);
     if (!settings.endsWithThisJvm()) {
-      // What an earlier broker wrote when another program stopped it.
+      // Completes the archive that an earlier broker wrote when another program stopped it.
       archive.finish(draft(settings));
     }
     boolean train = !archive.exists();
@@ -185,7 +184,8 @@ public final class EmbeddedKafka extends EmbeddedServer {
             Map.entry("share.coordinator.state.topic.replication.factor", "1"),
             Map.entry("share.coordinator.state.topic.min.isr", "1"),
             Map.entry("share.coordinator.state.topic.num.partitions", "3"),
-            // One developer's services join together; waiting 3 s for more members is for fleets.
+            // The local services join at the same time, so the default wait of 3 s for members is
+            // useless.
             Map.entry("group.initial.rebalance.delay.ms", "0"),
             // Otherwise the controller writes an empty record twice a second, for the lag of other
             // controllers to be seen; there are none.
@@ -226,7 +226,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
     }
   }
 
-  /** What clients take as {@code bootstrap.servers}. */
+  /** The value of {@code bootstrap.servers} for clients. */
   public String bootstrapServers() {
     return "127.0.0.1:" + port();
   }

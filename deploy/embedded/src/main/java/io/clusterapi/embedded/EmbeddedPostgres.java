@@ -108,7 +108,7 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     set(command, "max_connections", Integer.toString(settings.maxConnections()));
     set(command, "shared_buffers", "64MB");
     set(command, "max_wal_size", "512MB");
-    // One server without replicas needs no more in its write-ahead log than its own recovery does.
+    // A server without replicas needs only enough write-ahead log for its own recovery.
     set(command, "wal_level", "minimal");
     set(command, "max_wal_senders", "0");
     set(command, "max_logical_replication_workers", "0");
@@ -247,9 +247,9 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     }
   }
 
-  // postmaster.pid of a server that was killed names a process number that somebody else may have
-  // by now; the server would refuse to start for fear of two servers on one folder. Our own record
-  // of that process, with its start, knows better.
+  // Removes the postmaster.pid of a killed server. If another process has reused that ID,
+  // PostgreSQL refuses to start. Our record also has the start time, so it can tell the processes
+  // apart.
   private static void forgetEndedServer(Path data, PostgresSettings settings) {
     Path lock = data.resolve("postmaster.pid");
     String[] lines = read(lock).split("\n");
@@ -298,7 +298,7 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     }
   }
 
-  /** What the reactive client takes as its address: {@code postgresql://host:port/database}. */
+  /** The address for the reactive client: {@code postgresql://host:port/database}. */
   public String reactiveUrl() {
     return "postgresql://127.0.0.1:%d/%s".formatted(port(), settings.database());
   }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 
-/** What Kafka and PostgreSQL have in common once they run: a child process that is the server. */
+/** The base of the embedded Kafka and PostgreSQL: a server that runs as a child process. */
 abstract class EmbeddedServer implements Running {
   private static final int PORT_ATTEMPTS = 5;
 
@@ -15,10 +15,10 @@ abstract class EmbeddedServer implements Running {
   }
 
   /**
-   * Starts a server on the port its settings name, or on one that is free where they name none.
+   * Starts a server on the given port, or on a free port.
    *
    * @param port 0 for any
-   * @param server who wants it, for the message: {@code Kafka}
+   * @param server the server's name in messages: {@code Kafka}
    * @param setting the key with which a user chooses another port
    * @throws PortTakenException when the port of the settings is taken
    */

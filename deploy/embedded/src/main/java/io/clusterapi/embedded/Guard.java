@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ends our children when this JVM ends without having been able to do so.
+ * Ends our children when this JVM ends without stopping them.
  *
  * <p>A test JVM that is killed (a time-out of the build, kill -9) runs no shutdown hook; its broker
  * and its database would stay, with their ports and some 300 MB, until the machine restarts. One
  * small shell holds the reading end of a pipe from this JVM: the operating system closes the pipe
- * however the JVM ends, and the shell then signals what is still on its list.
+ * however the JVM ends, and the shell then signals the processes on its list.
  */
 final class Guard {
   private static final String SCRIPT =
@@ -73,7 +73,7 @@ final class Guard {
       pipe.write(line.getBytes(StandardCharsets.US_ASCII));
       pipe.flush();
     } catch (IOException gone) {
-      // Somebody ended the guard. Our own orderly stop does not depend on it.
+      // The guard has been ended. An orderly stop of the children does not need it.
       return;
     }
   }

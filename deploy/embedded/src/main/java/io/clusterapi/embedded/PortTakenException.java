@@ -1,6 +1,6 @@
 package io.clusterapi.embedded;
 
-/** The port a server was told to use belongs to another program. */
+/** Another program already listens on a server's port. */
 public final class PortTakenException extends StartException {
   private static final long serialVersionUID = 1;
   private final int port;

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A process, told apart from every later process that is given the same number.
+ * Identifies a process by its ID and start time.
  *
- * <p>Process numbers are reused: a launcher that was killed yesterday may have recorded number
- * 4711, which today is somebody's editor. Only number and start together say whom we may stop.
+ * <p>The system reuses IDs, so an ID that was recorded yesterday may belong to another program
+ * today. Only a process that matches both values may be stopped.
  *
  * @param pid the process number
- * @param started when it started, as the operating system says it: on Linux the boot's id and the
- *     ticks since that boot (the wall clock may be set meanwhile, these do not move), elsewhere the
- *     instant
+ * @param started when it started, as the operating system reports it: on Linux the boot's id and
+ *     the ticks since that boot (the wall clock may be set meanwhile, these do not move), elsewhere
+ *     the instant
  */
 public record ProcessIdentity(long pid, String started) {
 

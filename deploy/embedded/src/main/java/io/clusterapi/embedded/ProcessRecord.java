@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * What a file remembers of a process we started, for the next program that looks after it.
+ * The record of a started process, kept in a file so that a later program can find and stop it.
  *
- * @param name what the process is to a reader, such as {@code kafka}
- * @param identity number and start
+ * @param name the name in messages, such as {@code kafka}
+ * @param identity its ID and start time
  * @param port the port it serves, 0 when none
  */
 public record ProcessRecord(String name, ProcessIdentity identity, int port) {
@@ -58,7 +58,7 @@ public record ProcessRecord(String name, ProcessIdentity identity, int port) {
     }
   }
 
-  /** The process, when it is still the one that was recorded. */
+  /** The recorded process, if it still runs. */
   public Optional<ProcessHandle> running() {
     return identity.running();
   }

@@ -18,7 +18,7 @@ public interface Running extends AutoCloseable {
   /** Whether the process runs. */
   boolean isAlive();
 
-  /** Where it writes what it has to say. */
+  /** The file that receives its output. */
   Path logFile();
 
   /** Done with its exit code when the process has ended, whoever ended it. */

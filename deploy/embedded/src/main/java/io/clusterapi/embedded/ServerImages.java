@@ -14,7 +14,7 @@ import java.util.List;
  * processes, and the stand-ins of those images run them in containers.
  */
 public final class ServerImages {
-  /** How PostgreSQL is asked to stop, as its image says. */
+  /** The stop signal that PostgreSQL's image declares. */
   public static final String POSTGRES_STOP_SIGNAL = "INT";
 
   // The heap is a variable of the container, too, so a shell has to put it into the command.

@@ -3,18 +3,18 @@ package io.clusterapi.embedded;
 import java.time.Duration;
 
 /**
- * Decides how long a starting process is waited for: as long as it gets on. On a slow or busy
- * machine it takes long and uses all the CPU it gets; one that hangs uses next to none.
+ * Decides how long to wait for a starting process: for as long as it keeps using CPU. A slow start
+ * uses all the CPU that it gets, and a hanging process uses almost none.
  */
 final class StartPatience {
-  // A JVM that waits for something uses less than a hundredth of a CPU.
+  // A waiting JVM uses less than a hundredth of a CPU.
   private static final int WORKING = 50;
-  // One that is busy and never ready, such as with trying again, is given up after so many times.
+  // A busy process that is still not ready after this many idle limits counts as failed.
   private static final int MOST = 10;
 
   private final Duration idle;
   private final long start;
-  private long gotOn;
+  private long lastProgress;
   private Duration cpuThen = Duration.ZERO;
 
   /**
@@ -24,20 +24,20 @@ final class StartPatience {
   StartPatience(Duration idle, long nowNanos) {
     this.idle = idle;
     this.start = nowNanos;
-    this.gotOn = nowNanos;
+    this.lastProgress = nowNanos;
   }
 
   /**
-   * Whether it is time to give up.
+   * Whether the process has been idle too long, or has taken too long in all.
    *
-   * @param cpu what the process has used since it began
+   * @param cpu the CPU time of the process since its start
    */
   boolean isOver(long nowNanos, Duration cpu) {
     if (cpu.minus(cpuThen).compareTo(idle.dividedBy(WORKING)) >= 0) {
-      gotOn = nowNanos;
+      lastProgress = nowNanos;
       cpuThen = cpu;
     }
-    return nowNanos - gotOn > idle.toNanos()
+    return nowNanos - lastProgress > idle.toNanos()
         || nowNanos - start > idle.multipliedBy(MOST).toNanos();
   }
 }

@@ -3,7 +3,7 @@ package io.clusterapi.embedded;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** How a server is asked to stop. */
+/** The signal that stops a server. */
 public enum StopSignal {
   /** The ordinary request; a JVM runs its shutdown hooks. */
   TERM,

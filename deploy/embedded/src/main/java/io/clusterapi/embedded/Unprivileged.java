@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How to run PostgreSQL, which refuses to run as root and as a user without a name (containers are
- * often started with a bare number).
+ * Runs PostgreSQL, which refuses to run as root or as a user without a name, as in many containers.
  *
- * <p>First choice is a user namespace in which we are nobody: files stay ours on the disk and
- * folders that only we may enter are no obstacle. Where the system forbids those (some containers
- * and hardened kernels), root's process becomes the user {@code nobody}, to whom the data folder is
- * given.
+ * <p>The first choice is a user namespace that maps the caller to {@code nobody}, so that files
+ * keep their owner and private folders stay readable. Where the system forbids user namespaces,
+ * root runs the server as {@code nobody} and gives that user the data folder.
  */
 enum Unprivileged {
   /** We are an ordinary user; nothing is needed. */
@@ -67,7 +65,7 @@ enum Unprivileged {
   /** Words to put before the command. */
   abstract List<String> prefix();
 
-  /** Gives the data folder, with what is in it, to the user the server will be. */
+  /** Gives the data folder and its contents to the server's user. */
   abstract void own(Path folder);
 
   /** The way that works on this machine. */

@@ -102,7 +102,7 @@ public final class Component implements Comparable<Component> {
     return owner.flatMap(ProviderCatalog::of);
   }
 
-  /** How it reaches its simulated cloud; empty for all but the providers that have one. */
+  /** The provider's settings for its simulated cloud; empty for other components. */
   Optional<ProviderSimulation> simulation() {
     return descriptor().flatMap(ProviderDescriptor::simulation);
   }

@@ -13,7 +13,7 @@ import java.util.Map;
 public final class FurtherReplicas {
   private FurtherReplicas() {}
 
-  /** The wanted ones that do not run. */
+  /** The configured replicas that are not running. */
   public static List<Replica> missing(Collection<Component> components, Options options) {
     return components.stream()
         .flatMap(component -> Replica.further(component, options.replicas()).stream())

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
  * process with its own log file, and they start and stop in order.
  */
 public final class LocalStack implements AutoCloseable {
-  // One for each core of the smallest supported machine. Nine processes that write at the same time
-  // also need their memory at the same time, and took up to 300 s.
+  // The smallest supported machine has two cores. Nine processes that write together also need
+  // their memory together, and have taken up to 300 s.
   private static final int WRITING_AT_ONCE = 2;
 
   private final Options options;
@@ -117,7 +117,7 @@ public final class LocalStack implements AutoCloseable {
     }
   }
 
-  /** Services whose settings differ from those with the known components only. */
+  /** The known services whose settings change when the new components are added. */
   private Set<Component> changed(Set<Component> known) {
     Options before = options.withComponents(known);
     Set<Component> changed = new TreeSet<>();

@@ -16,7 +16,7 @@ public interface StackListener {
   /** A component has failed to start. */
   default void failed(Component component) {}
 
-  /** A component is told to stop. */
+  /** Called when a component is asked to stop. */
   default void stopping(Component component) {}
 
   /** A component has stopped as requested. */

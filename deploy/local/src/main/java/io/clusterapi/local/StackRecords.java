@@ -106,7 +106,7 @@ public record StackRecords(StateFolder state) {
     return anything;
   }
 
-  /** Stops those of the components that run, and removes the records of those that have ended. */
+  /** Stops the given components that run, and removes the records of ended processes. */
   public void stop(Set<Component> components, StackListener listener) {
     Map<Component, ProcessRecord> left = running();
     stopInOrder(

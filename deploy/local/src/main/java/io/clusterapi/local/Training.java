@@ -95,7 +95,10 @@ public final class Training {
     }
   }
 
-  /** Writes the shared archive, unless it is of the current builds. One start lists its classes. */
+  /**
+   * Writes the shared archive unless it matches the current builds. A trial start lists the
+   * classes.
+   */
   private static void share(Options options, Consumer<String> said) {
     List<Program> programs =
         options.components().stream()

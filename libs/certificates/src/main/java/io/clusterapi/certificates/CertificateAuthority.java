@@ -42,7 +42,7 @@ public final class CertificateAuthority {
     this.key = key;
   }
 
-  /** What a certificate is for. */
+  /** The extended key usage of a certificate. */
   public enum Use {
     SERVER(KeyPurposeId.id_kp_serverAuth),
     CLIENT(KeyPurposeId.id_kp_clientAuth),
@@ -81,9 +81,9 @@ public final class CertificateAuthority {
   }
 
   /**
-   * The same authority with a new certificate when less than half of its life is left. The key
-   * stays: what it signed before is valid, and who trusts the old certificate trusts what is signed
-   * from now on.
+   * Returns this authority with a new certificate if less than half of its life is left. The key
+   * stays, so old signatures remain valid, and clients that trust the old certificate accept new
+   * signatures.
    */
   public CertificateAuthority renewedInTime(Instant now) {
     if (now.plus(OWN_LIFE.dividedBy(2)).isBefore(certificate.getNotAfter().toInstant())) {

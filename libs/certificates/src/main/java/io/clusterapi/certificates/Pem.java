@@ -95,7 +95,7 @@ public final class Pem {
     return encode(PRIVATE_KEY, key.getEncoded());
   }
 
-  /** One block, with Unix line ends on every platform. */
+  /** Encodes a PEM block, with Unix line ends on every platform. */
   public static String encode(String label, byte[] content) {
     String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
     return BEGIN + label + "-----\n" + lines + "\n-----END " + label + "-----\n";

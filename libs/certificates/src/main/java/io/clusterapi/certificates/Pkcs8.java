@@ -89,7 +89,7 @@ final class Pkcs8 {
     return children;
   }
 
-  /** Where the content of a DER element lies. No key is longer than two bytes can count. */
+  /** The range of a DER element's content. Two length bytes are enough for every key. */
   private record Content(int start, int end) {
     static Content of(byte[] der, int tagAt) {
       require(tagAt + 1 < der.length);

@@ -14,7 +14,7 @@ public final class FixedPoint {
   /** One actor of the simulation: a planner with its surroundings. */
   public record Actor(String name, BooleanSupplier step) {}
 
-  /** How a run ended. */
+  /** The result of a run. */
   public record Run(long seed, int steps, List<String> story) {}
 
   private final List<Actor> actors;

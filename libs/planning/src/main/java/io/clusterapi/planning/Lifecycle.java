@@ -10,7 +10,7 @@ import java.util.Optional;
  * states are declared like this, so that they can be read, drawn and checked.
  *
  * @param <S> states
- * @param <E> what leads from one to the next
+ * @param <E> the events that lead from one state to the next
  */
 public final class Lifecycle<S extends Enum<S>, E extends Enum<E>> {
 

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that moves only when told to. For tests and simulations. */
+/** A clock that only its caller advances. For tests and simulations. */
 public final class ManualClock extends Clock {
   private Instant now;
 

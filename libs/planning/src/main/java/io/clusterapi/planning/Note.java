@@ -3,8 +3,8 @@ package io.clusterapi.planning;
 import java.util.Objects;
 
 /**
- * Why something is done. It becomes the reason on the event stream, in the log, and in the Events
- * that {@code describe} shows.
+ * The reason for an act. It appears on the event stream, in the log, and in the Events that {@code
+ * describe} shows.
  *
  * @param reason from the enum of the object's kind
  * @param message one sentence for people; never a secret

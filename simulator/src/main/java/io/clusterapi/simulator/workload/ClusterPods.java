@@ -100,7 +100,7 @@ final class ClusterPods {
     ports.close(node + "/");
   }
 
-  /** Has the kubelet look which machines run. */
+  /** Tells the kubelet to check soon which machines are running. */
   void lookLater() {
     kubelet.ifPresent(Kubelet::lookLater);
   }

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 public final class EmbeddedServers implements BeforeAllCallback, ParameterResolver {
 
   /**
-   * Where the servers are.
+   * The addresses and credentials of the servers.
    *
-   * @param kafka what clients take as {@code bootstrap.servers}
+   * @param kafka the value of {@code bootstrap.servers}
    * @param postgresHost the database server's host
-   * @param postgresPort and port
+   * @param postgresPort its port
    * @param database the database
    * @param username its user
    * @param password that user's password

@@ -36,9 +36,9 @@ public final class EmbeddedStack implements QuarkusTestResourceLifecycleManager 
   }
 
   /**
-   * 32 bytes in base64, always the same: the database may outlive the application of a test class,
-   * even the JVM, and the next could not open what was sealed with another key. A Secret of the
-   * journal that was not published yet then kept its relay from publishing anything.
+   * Writes a fixed key of 32 bytes in base64. The database may outlive a test's application, and
+   * the next application must decrypt its Secrets. Otherwise an unpublished Secret in the journal
+   * would block the relay.
    */
   private static String secretFile(String name) {
     byte[] bytes = sha256(name);

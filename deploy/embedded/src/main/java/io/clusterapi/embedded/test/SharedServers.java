@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <p>The addresses are kept as system properties, not in a field: a Quarkus test runs in class
  * loaders of its own, each with its own copy of every field. Set from outside ({@code
  * -Dcapi.test.kafka=127.0.0.1:9092 -Dcapi.test.postgres=127.0.0.1:5432}, user, password and
- * database {@code capi}) they point at servers that somebody else looks after.
+ * database {@code capi}) they point at external servers.
  */
 public final class SharedServers {
   /** System property: {@code host:port} of the broker. */
@@ -78,7 +78,7 @@ public final class SharedServers {
   }
 
   private static void start() {
-    // The lock, too, is one that every class loader shares.
+    // The system properties serve as the lock, because all class loaders share them.
     synchronized (System.getProperties()) {
       boolean kafka = System.getProperty(KAFKA) == null;
       boolean postgres = System.getProperty(POSTGRES) == null;
@@ -114,8 +114,8 @@ public final class SharedServers {
       server.kill();
     }
     if (broker != null) {
-      // What it holds goes with the folder; only a broker that still owes the class-data archive is
-      // worth an orderly stop.
+      // The data is deleted anyway. Only a broker that must write its archive needs an orderly
+      // stop.
       if (broker.isTraining()) {
         broker.close();
       } else {

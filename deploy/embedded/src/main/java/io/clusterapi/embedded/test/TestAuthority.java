@@ -39,7 +39,7 @@ public final class TestAuthority {
     return created;
   }
 
-  /** What those who trust it are given. */
+  /** The authority's certificate file, for clients that trust it. */
   public Path certificate() {
     return folder.resolve(name + ".crt");
   }

@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Takes a bootstrap through its steps, from the one that an earlier call has reached. */
+/** Runs the steps of a bootstrap, and resumes at the step that an earlier call has reached. */
 public final class Bootstrap {
   private static final String CORE = "cluster.x-k8s.io/v1beta2";
 

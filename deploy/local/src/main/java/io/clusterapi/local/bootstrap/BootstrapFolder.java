@@ -26,7 +26,7 @@ public record BootstrapFolder(Path root) {
     return new BootstrapFolder(state.root().resolve(PARENT).resolve(namespace + "." + name));
   }
 
-  /** Those of all bootstraps, finished or not. */
+  /** The folders of all bootstraps, finished or not. */
   public static List<BootstrapFolder> all(StateFolder state) {
     File[] folders = state.root().resolve(PARENT).toFile().listFiles(File::isDirectory);
     return folders == null
@@ -49,7 +49,10 @@ public record BootstrapFolder(Path root) {
     return root.resolve("images");
   }
 
-  /** Has the build write {@link #images()}, unless it exists. It appears whole or not at all. */
+  /**
+   * Runs the build to write {@link #images()}, unless that folder exists. The folder appears
+   * atomically.
+   */
   void writeImages(Consumer<Path> build) {
     if (Files.exists(images())) {
       return;

@@ -20,7 +20,7 @@ final class CloudAccess {
   private final Map<String, String> environment;
 
   /**
-   * @param settings those of {@code capi.properties} for the services
+   * @param settings the keys of {@code capi.properties} for the services
    */
   CloudAccess(boolean simulated, Map<String, String> settings, Map<String, String> environment) {
     this.simulated = simulated;

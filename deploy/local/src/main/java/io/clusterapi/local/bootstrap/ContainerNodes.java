@@ -41,7 +41,7 @@ final class ContainerNodes {
   private final String socket;
 
   /**
-   * @param fileSettings those of {@code capi.properties} for the services
+   * @param fileSettings the keys of {@code capi.properties} for the services
    * @param images the folder for the images of the installation
    */
   ContainerNodes(Map<String, String> fileSettings, Map<String, String> environment, Path images) {

@@ -60,7 +60,7 @@ public record ManagementManifest(
     return bundle.objects().stream().filter(object -> object.path("kind").asText().equals(kind));
   }
 
-  /** Names become those of files before any API has seen them. */
+  /** Validates a name, because it becomes a file name before any API has checked it. */
   private static String checked(ObjectNode cluster, String field, String absent) {
     String value = cluster.path("metadata").path(field).asText(absent);
     if (!value.matches(NAME)) {

@@ -3,7 +3,7 @@ package io.clusterapi.local.bootstrap;
 import java.util.Set;
 
 /**
- * How far a bootstrap is. Each step is stored before it begins, and can be repeated.
+ * The progress of a bootstrap. Each step is stored before it begins, and can be repeated.
  *
  * @param uid of the Cluster; empty before it is ready
  * @param scaling null before the check

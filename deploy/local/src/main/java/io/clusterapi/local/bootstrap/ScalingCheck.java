@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Has the new plane add a worker and remove it. That takes every service, the cloud's credentials
- * and the cluster's own keys.
+ * Makes the new plane add a worker and remove it. That exercises every service, the cloud's
+ * credentials and the cluster's own keys.
  */
 record ScalingCheck(ClusterFollower cluster, Consumer<String> progress) {
   /**

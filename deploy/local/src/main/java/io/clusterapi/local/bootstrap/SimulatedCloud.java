@@ -18,7 +18,9 @@ final class SimulatedCloud {
 
   private SimulatedCloud() {}
 
-  /** Has it run, with the project's Pods as processes. Returns the options with its port. */
+  /**
+   * Makes sure that the simulator runs, with Pods as processes. Returns the options with its port.
+   */
   static Options ensure(Options asked) {
     StackRecords records = new StackRecords(asked.state());
     if (!records.running().isEmpty()

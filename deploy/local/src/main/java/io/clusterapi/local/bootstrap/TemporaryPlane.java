@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The management plane that makes the cluster. It has free ports and data of its own. It outlives
- * an interrupted command, so that the user can ask it what went wrong.
+ * The management plane that creates the cluster, with its own ports and data. It outlives an
+ * interrupted command, so that the user can inspect the failure.
  */
 record TemporaryPlane(StateFolder state) {
   /**

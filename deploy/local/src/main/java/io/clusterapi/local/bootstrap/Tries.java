@@ -6,7 +6,7 @@ import io.clusterapi.embedded.StartException;
 import java.util.function.Consumer;
 
 /**
- * Repeats what fails by chance on a busy machine: another program takes a free port before its
+ * Retries steps that fail by chance on a busy machine: another program takes a free port before its
  * service listens, or an answer comes too late.
  */
 final class Tries {

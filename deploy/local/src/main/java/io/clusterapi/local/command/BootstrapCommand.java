@@ -20,7 +20,7 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(name = "bootstrap", mixinStandardHelpOptions = true)
 final class BootstrapCommand implements Runnable {
-  // On vSphere, the cluster of the quick start has the address before this one.
+  // On vSphere, the quick start's cluster has 127.77.0.10, so this cluster needs another address.
   private static final Map<String, String> OWN_ADDRESS =
       Map.of("CONTROL_PLANE_ENDPOINT_IP", "127.77.0.11");
 

@@ -23,7 +23,7 @@ final class PackageCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Writes the package of what is built. */
+  /** Packs the built programs into the package. */
   static Path pack(Capi capi) {
     Path target = capi.project().resolve("target");
     Path billOfMaterials = target.resolve("bom.json");

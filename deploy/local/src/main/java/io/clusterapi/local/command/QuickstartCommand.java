@@ -204,8 +204,8 @@ final class QuickstartCommand implements Callable<Integer> {
     capi.terminal().line("Storage class   " + pod.defaultStorageClass());
   }
 
-  // The environment of a user of real clouds may name regions and keys that the simulated ones
-  // lack.
+  // Only real clouds take values from the environment, which may name regions and keys that the
+  // simulator lacks.
   private List<Map<String, String>> chosen() {
     Map<String, String> file = Values.ofFile(values);
     return cloud == CloudChoice.real ? List.of(System.getenv(), file) : List.of(file);

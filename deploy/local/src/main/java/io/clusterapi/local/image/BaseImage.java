@@ -25,7 +25,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * What the programs are put on: an image with a Java runtime.
+ * The base of the programs' images: an image with a Java runtime.
  *
  * @param file as {@code docker save} writes it
  * @param architecture such as {@code amd64}

@@ -45,7 +45,7 @@ record ClassData(Path java, Path programs) {
     }
   }
 
-  /** Has the package write its archives as {@code capi build} does; its output goes to the log. */
+  /** Runs {@code capi build} in the package to write its archives. The output goes to the log. */
   boolean write(Path log) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(List.of(programs.resolve("capi").toString(), "build", "--separate"));

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  *
  * @param project a built checkout, or an unpacked package; for class-data archives, a checkout
  *     needs its package in {@code target}
- * @param folder for the images and what they are made of
+ * @param folder receives the images and their inputs
  * @param version of the programs
- * @param said gets a line for each thing done
+ * @param said receives a line for each action
  */
 public record ImageBuild(Path project, Path folder, String version, Consumer<String> said) {
   /** The base that is made of this machine's Java and libraries. */

@@ -26,21 +26,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * One image for each program: an ordinary user, nothing that has to be written but {@code /tmp}.
+ * Builds an image for each program. It runs as an ordinary user and writes only to {@code /tmp}.
  *
  * @param programs a built checkout, or an unpacked package
  * @param version the images' tag
- * @param base what they are put on
+ * @param base the base image
  * @param registry runs Jib
  */
 record Images(Path programs, String version, BaseImage base, Registry registry) {
-  /** What the jars in images are dated: the same content makes the same layer. */
+  /** The fixed date of the jars in images, so that equal content gives an equal layer. */
   static final Instant DATE = FileEntriesLayer.DEFAULT_MODIFICATION_TIME;
 
   private static final String USER = "10001";
   private static final String FOLDER = "/app";
 
-  /** Where images go. */
+  /** The destination of the images. */
   interface Target {
     Containerizer of(String name) throws InvalidImageReferenceException;
   }

@@ -81,7 +81,7 @@ final class MachineFiles {
     return this;
   }
 
-  /** Adds those of the named files that lie beside a library which is added already. */
+  /** Adds the named files that exist in the folder of a library that has been added. */
   MachineFiles addBeside(String library, String... names) {
     for (Path file : List.copyOf(files.values())) {
       if (file.endsWith(library)) {

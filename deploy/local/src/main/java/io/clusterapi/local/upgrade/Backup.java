@@ -26,7 +26,7 @@ record Backup(StateFolder state) {
   private static final List<Component> SERVERS = List.of(Component.KAFKA, Component.POSTGRES);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The build that the upgrade went to, and what the data held before. */
+  /** The target build of the upgrade, and a summary of the data before it. */
   record Contents(String version, DataFormat format, StoredData data) {}
 
   /** Empty unless there is a complete backup. */
@@ -62,7 +62,8 @@ record Backup(StateFolder state) {
   }
 
   /**
-   * Renames the backup into place, and keeps what it replaces. A second call finishes the first.
+   * Renames the backup into place and keeps the replaced data. A second call finishes an
+   * interrupted call.
    */
   void restore() throws IOException {
     Path replaced = Files.createDirectories(state.root().resolve(REPLACED));

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Brings the data of a local stack to this build, with a way back.
  *
  * @param version of this build
- * @param format what this build writes
+ * @param format the data format of this build
  * @param out gets each line of the output
  */
 public record LocalUpgrade(
@@ -32,7 +32,7 @@ public record LocalUpgrade(
       "The data is as before the upgrade. Start the earlier version: ./capi up";
   private static final String ROW = "%-17s %-7s %s";
 
-  /** Says what {@link #apply} would do. */
+  /** Prints the changes that {@link #apply} would make. */
   public void plan() {
     describe();
     out.accept("Steps:");

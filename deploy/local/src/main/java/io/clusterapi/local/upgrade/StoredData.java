@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the database of a stack holds, whichever version wrote it.
+ * A summary of a stack's database, whichever version wrote it.
  *
- * @param migrations the applied ones, by service
+ * @param migrations the applied migrations, by service
  * @param managed the Clusters and Machines, each as {@code Kind namespace/name}, by UID
  */
 record StoredData(Map<String, List<String>> migrations, Map<String, String> managed) {

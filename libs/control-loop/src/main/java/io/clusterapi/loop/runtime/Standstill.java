@@ -203,7 +203,7 @@ public class Standstill {
     return fence.stopsActs(key.namespace());
   }
 
-  /** No planner sees an object move away, so none takes its watch requests back. */
+  /** Stops observing an object that moved to another plane. No planner sees that move. */
   private void stopObserving(JournalEntry entry) {
     if (entry.isResource()
         && entry.change() == JournalEntry.Change.DELETED

@@ -64,7 +64,7 @@ public record HostRequest(
             observed.map(o -> !o.getNodeName().isEmpty()).orElse(false)));
   }
 
-  /** Gives a host that was requested, and has lost its owner since, back to its Machine. */
+  /** Restores the owner reference from an infrastructure machine to the Machine that names it. */
   static Optional<Note> restoreOwner(HasMetadata object, ClusterSnapshot snapshot) {
     if (Marks.owner(object, "Machine").isPresent()
         || Marks.annotation(object, Marks.DATA_SECRET).isEmpty()

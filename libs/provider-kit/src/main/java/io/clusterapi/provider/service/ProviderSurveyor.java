@@ -30,7 +30,7 @@ public final class ProviderSurveyor implements Surveyor {
     }
   }
 
-  /** A step that outlasted its caller has stored its result, so its repetition is quick. */
+  /** Reuses stored parts, so a retry after a timeout is quick. */
   private Survey survey(Heir heir, ClusterSnapshot snapshot) {
     return snapshot
         .memory(heir.object(), Parts.class)

@@ -69,7 +69,7 @@ public final class NamespaceQuota {
                               .invoke(stored -> check(kind, object, stored))
                               .chain(write::get)
                               .subscribeAsCompletionStage());
-              // The turn ends with the write, even if the client has gone away meanwhile.
+              // The namespace's next write waits for this write, even if its client disconnects.
               return Uni.createFrom()
                   .completionStage(
                       result

@@ -65,7 +65,9 @@ public final class BridgePlanner {
     }
   }
 
-  /** One claim for each foreign object. Of two claims, that of the object's controller counts. */
+  /**
+   * Returns a claim for each foreign object. If two owners claim an object, its controller wins.
+   */
   private List<Claim> listClaims(Role role, ClusterDesired cluster) {
     Map<ObjectName, Claim> claims = new LinkedHashMap<>();
     for (Claim claim : role.claims(cluster, snapshot)) {

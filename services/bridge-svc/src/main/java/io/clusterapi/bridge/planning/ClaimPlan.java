@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record ClaimPlan(
     Report report, HostObject object, Optional<HostWrite> write, Optional<Note> obstacle) {
-  /** How the object appears on the topics. While it has a record, its owner cannot go. */
+  /** The object's record on the topics. While the record exists, the owner's deletion waits. */
   enum Report {
     CURRENT,
     /** The host does not show the object at present, so an earlier record stays. */

@@ -80,7 +80,8 @@ final class Writes {
   }
 
   private Effect begin(String key, HostWrite write) {
-    // The time keeps the late outcome of a dropped operation from counting for this one.
+    // The ID includes the time, so a dropped operation's late outcome does not count for this
+    // write.
     String id = ChildNames.token(holder, key, format(write), snapshot.now().toString());
     BridgeReason reason =
         switch (write.action()) {

@@ -1,2 +1,2 @@
-/** Decides what upstream's contracts require of the objects of foreign providers. */
+/** Plans the writes that upstream's contracts require on the objects of foreign providers. */
 package io.clusterapi.bridge.planning;

@@ -72,7 +72,8 @@ final class Documents {
     List<Kind> kinds = passedOn(served(owners), groups, left);
     Discovery discovery = new Discovery(kinds);
     Set<String> served = Set.copyOf(discovery.groupVersions());
-    // The name of a displaced kind would compete with the foreign kind in the host's discovery.
+    // Leaves out our infrastructure kinds that a foreign provider replaces. The host's discovery
+    // would otherwise list two kinds of the same name.
     Stream<Kind> own =
         Kinds.all().stream()
             .filter(kind -> !(left.displaces(kind) && kind.group().equals(Groups.INFRASTRUCTURE)));

@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 
-/** The part that a host cluster takes in a request. The defaults hold without a host. */
+/** The checks and data that a host cluster adds to a request. The defaults apply without a host. */
 public interface Host {
   Host NONE = new Host() {};
 

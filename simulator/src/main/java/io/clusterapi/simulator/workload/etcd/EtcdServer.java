@@ -14,8 +14,8 @@ public final class EtcdServer {
   private EtcdServer() {}
 
   /**
-   * @param identity the member's server certificate, and the etcd CA that clients must have one of
-   * @param connections told of each connection
+   * @param identity the member's server certificate, and the CA of its clients' certificates
+   * @param connections called for each new connection
    * @return the listening server; its port is {@link HttpServer#actualPort()}
    */
   public static Future<HttpServer> listen(

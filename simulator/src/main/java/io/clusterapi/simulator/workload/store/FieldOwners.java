@@ -161,7 +161,7 @@ public final class FieldOwners {
     return path.get(path.size() - 1).equals(ITSELF);
   }
 
-  /** An element of a list stays while anything in it is somebody's, and its key with it. */
+  /** Keeps owned fields, a list element that has an owned field, and the key of an element. */
   private static boolean isKept(List<String> path, Set<List<String>> owned) {
     if (owned.contains(path)) {
       return true;

@@ -137,7 +137,8 @@ public final class HostSources {
       return Future.succeededFuture();
     }
     Set<Source> wanted = NamedSources.ofCluster(namespace, cluster);
-    // The reservation keeps the copies until the Cluster exists and names them itself.
+    // A copy of a host Secret is deleted when no object refers to it. This temporary reference
+    // keeps the copies until the new Cluster refers to them.
     String reservation = "reservation " + UUID.randomUUID();
     references.replace(reservation, wanted);
     vertx.setTimer(RESERVATION_MILLIS, over -> replaceReferences(reservation, Set.of()));
