@@ -69,8 +69,7 @@ public final class Bench implements Runnable {
         new HopsBenchmark());
   }
 
-  // Failures that were foreseen are sentences; of others the developer who measures needs the
-  // trace.
+  // Prints an expected failure as a sentence, and any other failure with its stack trace.
   private static int failed(
       Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
     if (failure instanceof Failure known) {
@@ -83,7 +82,7 @@ public final class Bench implements Runnable {
     return 1;
   }
 
-  /** The list. */
+  /** Lists the benchmarks. */
   @Override
   public void run() {
     say(
@@ -113,12 +112,12 @@ public final class Bench implements Runnable {
     return project;
   }
 
-  /** Tells the user how it goes. */
+  /** Prints a line of progress. */
   void say(String line) {
     out.println(line);
   }
 
-  /** Looks at the machine, before anything runs on it. */
+  /** Records the machine's state before the benchmark starts. */
   void begin() {
     began = Environment.now(project);
   }
@@ -139,7 +138,7 @@ public final class Bench implements Runnable {
     }
   }
 
-  /** Writes the page from the results there are. */
+  /** Writes the page from the stored results. */
   @Command(
       name = "page",
       description = "Writes docs/benchmarks.md from benchmarks/results.",

@@ -25,7 +25,7 @@ abstract class Benchmark implements java.util.concurrent.Callable<Integer> {
           "How often it is measured; of several runs the median, least and most are told.")
   private int runs;
 
-  /** The name it is called by. */
+  /** The benchmark's name on the command line. */
   abstract String name();
 
   /** One sentence that describes the benchmark. */
@@ -34,7 +34,7 @@ abstract class Benchmark implements java.util.concurrent.Callable<Integer> {
   /** The options of this run, by name. */
   abstract Map<String, String> parameters();
 
-  /** Measures. */
+  /** Runs the benchmark and returns its results. */
   abstract List<Result> measure(Bench bench, StackChoice choice) throws Exception;
 
   /** The number of runs: the user's choice, or else the given default. */

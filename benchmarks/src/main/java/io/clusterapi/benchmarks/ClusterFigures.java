@@ -116,7 +116,7 @@ record ClusterFigures(Samples figures, int count) {
     figures.add("Kafka records of a deletion", "records", deleted.allRecords() / count);
   }
 
-  /** Their creation in pictures. */
+  /** Charts of the clusters' creation. */
   List<Plot> plots(Creation creation, Reading made) {
     return List.of(
         Plots.course("clusters becoming ready, over the time it took", "", creation.ready()),
@@ -126,7 +126,7 @@ record ClusterFigures(Samples figures, int count) {
         Plots.bars("calls to the cloud of a cluster", "", Plots.each(made.calls(), count)));
   }
 
-  /** Of which classes the live objects of each service are. */
+  /** Charts of each service's live objects by class. */
   List<Plot> classes(Memory empty, Memory full) {
     return SERVICES.stream()
         .filter(full.classes()::containsKey)

@@ -24,7 +24,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Clusters made and deleted through the public API. */
+/** Measures the creation and deletion of clusters through the public API. */
 @Command(name = "clusters", sortOptions = false)
 final class ClustersBenchmark extends Benchmark {
   /** The key algorithm of a cluster's certificates. */
@@ -213,7 +213,7 @@ final class ClustersBenchmark extends Benchmark {
             "With a cold pool a cluster's five RSA keys are made by the service when it needs them; one lies ready."));
   }
 
-  // Shown and kept at once: it took a quarter of an hour to have the clusters.
+  // Prints and stores each result at once, because the clusters took long to create.
   private void measureAlso(
       Bench bench, StackChoice choice, BenchStack stack, StackProbe probe, String prefix, int count)
       throws InterruptedException {
@@ -323,7 +323,7 @@ final class ClustersBenchmark extends Benchmark {
     }
   }
 
-  // 30 s for 100 and 300 s for 1000 on two cores of its own.
+  // Whether the target applies: 30 s for 100 clusters and 300 s for 1,000, on two idle cores.
   private boolean promised(int count) {
     return count >= 100 && controlPlane == 1 && workers == 1 && pool == Pool.cold;
   }

@@ -137,7 +137,7 @@ final class GrowthBenchmark extends Benchmark {
     return List.of();
   }
 
-  // A restart that fails ends no series of runs that take half an hour each.
+  // Measures restarts. A failed restart does not end the series, whose runs take half an hour each.
   private void restart(
       Bench bench,
       StackChoice choice,

@@ -33,7 +33,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The steps on the way of a change, each by itself. */
+/** Measures each step of a change in isolation. */
 @Command(name = "hops", sortOptions = false)
 final class HopsBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(5);

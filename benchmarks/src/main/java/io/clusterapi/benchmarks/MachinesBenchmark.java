@@ -20,7 +20,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Many machines of one provider that only have to be watched. */
+/** Measures the cost of observing many settled machines of one provider. */
 @Command(name = "machines", sortOptions = false)
 final class MachinesBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(30);

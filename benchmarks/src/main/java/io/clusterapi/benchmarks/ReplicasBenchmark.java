@@ -94,7 +94,7 @@ final class ReplicasBenchmark extends Benchmark {
                 choice.aboutLimits())));
   }
 
-  /** Answers clusters a minute. */
+  /** Returns the number of clusters created per minute. */
   private double measure(Bench bench, StackChoice choice, int replicas, Samples figures)
       throws Exception {
     String label = replicas == 1 ? "one replica: " : "two replicas: ";
@@ -128,7 +128,7 @@ final class ReplicasBenchmark extends Benchmark {
     }
   }
 
-  /** Thousands of clusters spread evenly over the partitions. A few do so only with some names. */
+  /** Finds a name prefix that spreads the few clusters evenly over the partitions. */
   private String findEvenPrefix() {
     return IntStream.range(0, 2_000)
         .mapToObj(number -> "made" + number)

@@ -69,7 +69,7 @@ final class RestartBenchmark extends Benchmark {
       try (StackProbe probe = new StackProbe(stack);
           ClusterBatch batch = new ClusterBatch(stack.api(), Shape.of(PREFIX, count))) {
         batch.create(PATIENCE);
-        // They go with the stack.
+        // The clusters need no deletion, since the stack is discarded.
         return List.of(
             measure(
                 bench,
@@ -131,7 +131,7 @@ final class RestartBenchmark extends Benchmark {
     return Component.services().stream().filter(each -> stack.components().contains(each)).toList();
   }
 
-  /** Seconds until it has caught up. */
+  /** Restarts a service once, and returns the seconds until it has caught up. */
   private static double once(
       BenchStack stack, StackProbe probe, Component service, String cluster, Samples figures)
       throws InterruptedException {

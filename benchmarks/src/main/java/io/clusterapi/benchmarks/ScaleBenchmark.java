@@ -27,7 +27,7 @@ import java.util.concurrent.FutureTask;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Workers, or the control plane, of one cluster scaled up and down, at rest or beside others. */
+/** Scales one cluster's workers or control plane up and down, alone or under load. */
 @Command(name = "scale", sortOptions = false)
 final class ScaleBenchmark extends Benchmark {
   private static final String NAMESPACE = "benchmark";
@@ -36,7 +36,7 @@ final class ScaleBenchmark extends Benchmark {
       List.of("cluster-svc", "machine-svc", "controlplane-svc", "provider-aws");
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  // 500 of them, and a scaling that goes before them all, took 10 minutes on a slow machine.
+  // Creating 500 clusters beside the scaling has taken 10 minutes on a slow machine.
   private static final Duration PATIENCE_FOR_OTHERS = Duration.ofMinutes(30);
 
   @Option(

@@ -119,8 +119,8 @@ final class StackChoice {
   }
 
   /**
-   * With a fixed heap a stack of many clusters would measure its collectors: with 256 MB the
-   * simulator stood still at 400 clusters, which it keeps whole in memory, clouds and Kubernetes.
+   * A heap that grows with the number of clusters. A fixed heap would measure garbage collection:
+   * the simulator keeps each cluster in memory, and stalled at 400 clusters with 256 MB.
    */
   static int heapFor(int clusters) {
     return 256 + Math.max(0, clusters - 100) / 2;

@@ -25,8 +25,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Clusters that are made and deleted through the public API by writers of a pipeline. When each is
- * ready or gone is seen by one watch of Clusters.
+ * Creates and deletes clusters through the public API, with parallel writers. One watch of Clusters
+ * reports when each cluster is ready or gone.
  */
 public final class ClusterBatch implements AutoCloseable {
   private static final String CORE = "cluster.x-k8s.io/v1beta2";
@@ -86,7 +86,7 @@ public final class ClusterBatch implements AutoCloseable {
    * @param ready when each cluster was seen ready
    */
   public record Creation(List<Double> applied, List<Double> ready) {
-    /** Until the last was ready. */
+    /** The seconds until the last cluster was ready. */
     public double seconds() {
       return ready.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
     }
@@ -102,7 +102,7 @@ public final class ClusterBatch implements AutoCloseable {
       return Stream.concat(first.stream(), second.stream().map(each -> seconds + each)).toList();
     }
 
-    /** From apply to ready of each, in the order of their apply. */
+    /** Each cluster's seconds from apply to ready, in the order of the applies. */
     public List<Double> latencies() {
       List<Integer> order = new ArrayList<>();
       for (int i = 0; i < applied.size(); i++) {

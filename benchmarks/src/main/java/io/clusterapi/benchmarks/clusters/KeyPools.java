@@ -12,15 +12,15 @@ public final class KeyPools {
 
   private KeyPools() {}
 
-  /** The size of the pool: for all keys of all clusters, or the least there can be. */
+  /** The pool's size: all keys of all clusters if it is warm, and otherwise 1. */
   public static int size(boolean warm, int clusters) {
     return warm ? KEYS_OF_A_CLUSTER * clusters : 1;
   }
 
   /**
-   * Returns when the pool is full.
+   * Waits until the pool is full.
    *
-   * @throws Failure when it is not within the patience
+   * @throws Failure if the time runs out
    */
   public static void await(StackProbe probe, boolean warm, int clusters, Duration patience)
       throws InterruptedException {

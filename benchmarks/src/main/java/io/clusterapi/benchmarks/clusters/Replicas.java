@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The machines one object of a cluster asks for.
+ * The replica count of a MachineDeployment or control plane.
  *
  * @param apiVersion of the object
  * @param kind MachineDeployment or KubeadmControlPlane
@@ -45,10 +45,10 @@ public record Replicas(String apiVersion, String kind, String namespace, String 
   }
 
   /**
-   * Asks for a number of machines and returns when they are there and ready, and no others.
+   * Sets the replicas, and waits until exactly that many machines exist and are ready.
    *
    * @return seconds from sending the change
-   * @throws Failure when that does not come within the patience
+   * @throws Failure if the time runs out
    */
   public double scale(ApiClient api, int replicas, Duration patience) throws InterruptedException {
     try (Arrival arrival = new Arrival(api, replicas)) {
@@ -58,12 +58,12 @@ public record Replicas(String apiVersion, String kind, String namespace, String 
     }
   }
 
-  /** Begins to look out for a number of ready machines. */
+  /** Starts to watch for a number of ready machines. */
   public Arrival expect(ApiClient api, int replicas) {
     return new Arrival(api, replicas);
   }
 
-  /** Looks out for a number of ready machines, and no others. */
+  /** Watches for an exact number of ready machines. */
   public final class Arrival implements AutoCloseable {
     private final int replicas;
     private final CountDownLatch there = new CountDownLatch(1);
@@ -87,7 +87,7 @@ public record Replicas(String apiVersion, String kind, String namespace, String 
       }
     }
 
-    /** The instant of {@link System#nanoTime} at which they were seen. */
+    /** Waits for the machines, and returns the {@link System#nanoTime} at which they were seen. */
     public long await(Duration patience) throws InterruptedException {
       if (!there.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new Failure(

@@ -42,7 +42,7 @@ public class PlanningHop {
 
     TestCluster cluster;
 
-    /** Before each turn, for a turn leaves nothing to do. */
+    /** Runs before each invocation, because a reconciliation leaves no work for the next. */
     @Setup(Level.Invocation)
     public void ask() {
       cluster = asking(machines);
@@ -85,7 +85,7 @@ public class PlanningHop {
     return asking.cluster.reconcile();
   }
 
-  /** Everything planned again, and nothing to do. */
+  /** Plans a settled cluster again, which changes nothing. */
   @Benchmark
   public Reconciliation planWithoutNews(Settled settled) {
     return settled.cluster.reconcile();

@@ -58,7 +58,7 @@ public class RecordedClusterHop {
       if (rows.objects().isEmpty() || states.isEmpty()) {
         throw new IllegalStateException("nothing was recorded of " + service);
       }
-      // Facts that observers had noticed are not stored: the first turn plans without them.
+      // Observations are not stored, so the first reconciliation plans without them.
       for (int turn = 0; !cluster.reconcile().isIdle(); turn++) {
         if (turn == MOST_TURNS) {
           throw new IllegalStateException("planning of " + service + " does not come to rest");
@@ -97,7 +97,7 @@ public class RecordedClusterHop {
     return atRest.cluster.reconcile(List.of(), List.of(atRest.nextState()), Set.of(), false);
   }
 
-  /** Rows to the cluster in memory. */
+  /** Builds the cluster's snapshot from its stored rows. */
   @Benchmark
   public TestCluster readSlice(AtRest atRest) {
     return atRest.recorded.cluster(atRest.definition);

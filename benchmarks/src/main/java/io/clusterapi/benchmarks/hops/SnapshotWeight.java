@@ -18,7 +18,7 @@ public final class SnapshotWeight {
   /** Kilobytes of one cluster in one service. */
   public static double kilobytes(Path recorded, String service) throws IOException {
     RecordedCluster cluster = RecordedCluster.read(recorded);
-    // The first loads classes and fills caches that all share.
+    // The first copy loads classes and fills shared caches, so it is not measured.
     cluster.cluster(RecordedClusterHop.definition(service)).reconcile();
     List<TestCluster> held = new ArrayList<>(COPIES);
     long before = used();

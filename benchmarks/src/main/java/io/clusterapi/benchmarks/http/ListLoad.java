@@ -9,7 +9,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Paused Clusters, which nothing happens to, created one after another and listed. */
+/** Creates paused Clusters one after another, and lists them. */
 public final class ListLoad implements AutoCloseable {
   private static final String CLUSTERS =
       "/apis/cluster.x-k8s.io/v1beta2/namespaces/benchmark-list/clusters";
@@ -37,7 +37,7 @@ public final class ListLoad implements AutoCloseable {
       this.accept = accept;
     }
 
-    /** As a reader understands it. */
+    /** The label in the report. */
     public String words() {
       return words;
     }
@@ -76,7 +76,7 @@ public final class ListLoad implements AutoCloseable {
     return took;
   }
 
-  /** Deletes them. */
+  /** Deletes the Clusters. */
   @Override
   public void close() throws IOException, InterruptedException {
     api.send("DELETE", CLUSTERS, "");

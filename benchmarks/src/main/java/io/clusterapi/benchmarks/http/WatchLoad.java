@@ -61,7 +61,9 @@ public final class WatchLoad {
    */
   public record Seen(List<Double> fromCommit, List<Double> fromSending, int ended, int refused) {}
 
-  /** Lets them watch, makes the changes one after another, and waits for each to be everywhere. */
+  /**
+   * Starts the watchers, makes the changes one by one, and waits until each reaches all watchers.
+   */
   public Seen run() throws Exception {
     api.send("POST", MAPS, map(-1));
     String version =
@@ -100,7 +102,7 @@ public final class WatchLoad {
     return seen;
   }
 
-  /** Begins a watch, again if it cannot connect, as every client that watches does. */
+  /** Starts a watch, and retries a failed connection as real clients do. */
   private void begin(HttpRequest request, CountDownLatch standing) {
     CompletableFuture<HttpResponse<Stream<String>>> answer =
         api.client().sendAsync(request, BodyHandlers.ofLines());

@@ -28,7 +28,7 @@ public record Memory(Map<String, Double> used, Map<String, Map<String, Double>> 
     return sum(live());
   }
 
-  /** Bytes by class that a component's live objects are more than they were; negative for fewer. */
+  /** The growth of a component's live objects, in bytes by class; negative if they shrank. */
   public Map<String, Double> grownSince(Memory before, String component) {
     Map<String, Double> grown = new HashMap<>(classes.getOrDefault(component, Map.of()));
     before

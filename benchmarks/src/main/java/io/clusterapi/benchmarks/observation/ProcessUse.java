@@ -26,7 +26,7 @@ final class ProcessUse {
     return family(pid).mapToDouble(each -> ticks(each, each == pid)).sum() / TICKS_PER_SECOND;
   }
 
-  /** Bytes of memory, pages shared with others counted in part; of the whole family. */
+  /** The proportional set size of a process and its descendants, in bytes. */
   static OptionalLong memoryBytes(long pid) {
     return OptionalLong.of(family(pid).mapToLong(ProcessUse::proportionalBytes).sum());
   }
@@ -45,7 +45,7 @@ final class ProcessUse {
    * ours.
    */
   static Map<String, Double> liveBytesAfterCollection(long pid) {
-    // To attach is to send SIGQUIT first: a JVM answers, PostgreSQL stops at once.
+    // Attaching sends SIGQUIT. A JVM answers it, but PostgreSQL would stop at once.
     if (!isJvm(pid)) {
       return Map.of();
     }

@@ -26,7 +26,7 @@ public record Reading(
     Map<String, Double> counters,
     Map<String, Double> calls) {
 
-  /** The name under which the measuring process' own CPU stands. */
+  /** The component name of the measuring process. */
   public static final String SELF = "this benchmark";
 
   /** The usage since an earlier reading. */

@@ -49,7 +49,7 @@ public final class StackProbe implements AutoCloseable {
                 "127.0.0.1:" + stack.port(Component.KAFKA)));
   }
 
-  /** Everything at this instant. */
+  /** Reads all counters. */
   public Reading read() {
     try {
       return new Reading(
@@ -253,7 +253,7 @@ public final class StackProbe implements AutoCloseable {
     return new Memory(usedMemory(), classes);
   }
 
-  /** Bytes by component as they are, with shared pages counted in part. */
+  /** The proportional set size of each component in bytes, without a garbage collection. */
   public Map<String, Double> usedMemory() {
     Map<String, Double> used = new TreeMap<>();
     for (Component component : stack.components()) {

@@ -31,7 +31,7 @@ public final class Trail implements AutoCloseable {
     this.services = services;
   }
 
-  /** Takes up one change, when all that follows from it is committed. */
+  /** Records the steps of one change. Call it after all effects of the change are committed. */
   public void follow(String namespace, String cluster, long sentMillis) throws SQLException {
     changes++;
     for (String service : services) {

@@ -31,7 +31,7 @@ public record Environment(
     Map<String, String> versions,
     String serviceFlags) {
 
-  /** As it is now; {@link #loadAfter} is that of now, too. */
+  /** The current environment. {@link #loadAfter} holds the current load until the run ends. */
   public static Environment now(Path project) {
     Map<String, String> versions = new TreeMap<>();
     versions.put("java", System.getProperty("java.version"));
@@ -47,7 +47,7 @@ public record Environment(
         "");
   }
 
-  /** The same at the end of the run. */
+  /** A copy with the load and versions at the end of the run. */
   public Environment ended(Map<String, String> moreVersions, String flags) {
     Map<String, String> all = new TreeMap<>(versions);
     all.putAll(moreVersions);

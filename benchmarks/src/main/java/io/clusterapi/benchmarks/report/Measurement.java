@@ -27,7 +27,7 @@ public record Measurement(String name, String unit, Double wanted, List<Double> 
     return new Measurement(name, unit, null, List.of(value));
   }
 
-  /** The same with the most it should be. */
+  /** A copy with an upper target. */
   public Measurement atMost(double most) {
     return new Measurement(name, unit, most, values);
   }

@@ -13,7 +13,7 @@ import java.util.List;
 public record Plot(String title, String unit, Shape shape, List<Point> points) {
   /** The type of chart. */
   public enum Shape {
-    /** A line with a bar for each. */
+    /** A line with a bar for each value. */
     BARS,
     /** All in one line, as a course over time. */
     COURSE

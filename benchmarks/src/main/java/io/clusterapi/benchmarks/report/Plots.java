@@ -14,7 +14,7 @@ public final class Plots {
 
   private Plots() {}
 
-  /** Values divided by how many share them. */
+  /** Divides each value by the count. */
   public static Map<String, Double> each(Map<String, Double> values, double count) {
     Map<String, Double> each = new TreeMap<>();
     values.forEach((key, value) -> each.put(key, value / count));

@@ -41,7 +41,7 @@ public record Result(
               com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
               false);
 
-  /** The same under another name. */
+  /** A copy with another name. */
   public Result named(String other) {
     return new Result(
         other, benchmark, measures, parameters, environment, measurements, plots, notes);
@@ -52,7 +52,7 @@ public record Result(
     return project.resolve("benchmarks").resolve("results");
   }
 
-  /** Writes it into the folder, in the place of an earlier one of the same name. */
+  /** Writes the result into the folder, replacing an earlier result of the same name. */
   public Path write(Path folder) {
     Path file = folder.resolve(name + ".json");
     try {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The figures of a benchmark as they come in run by run, in the order they first came. */
+/** Collects a benchmark's figures over its runs, in the order of their first values. */
 public final class Samples {
   private final Map<String, List<Double>> values = new LinkedHashMap<>();
   private final Map<String, String> units = new LinkedHashMap<>();

@@ -41,7 +41,7 @@ public final class Yardstick {
       thread.start();
     }
 
-    /** Begins; returns when the first look is about to be taken. */
+    /** Starts the sampling, and returns after the warm-up. */
     public static Beside start() throws InterruptedException {
       Beside beside = new Beside();
       beside.warm.await();
@@ -67,7 +67,7 @@ public final class Yardstick {
       }
     }
 
-    /** Microseconds of CPU for one object since the last call: the median of one look or more. */
+    /** The median microseconds of CPU for one object, over the samples since the last call. */
     public double micros() throws InterruptedException {
       synchronized (looks) {
         while (looks.isEmpty()) {

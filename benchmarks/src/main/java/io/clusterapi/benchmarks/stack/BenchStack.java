@@ -40,7 +40,7 @@ public final class BenchStack implements AutoCloseable {
     this.own = own;
     this.api = ApiClient.of(state.adminKubeconfig());
     if (own.isPresent()) {
-      // Ctrl-C ends no try block: 2 GB of processes and the folder would stay.
+      // Ctrl-C runs no finally block, so the processes and the folder would stay without this hook.
       Runtime.getRuntime().addShutdownHook(atExit);
     }
   }
@@ -91,7 +91,7 @@ public final class BenchStack implements AutoCloseable {
     }
   }
 
-  /** Starts one with its data below {@code benchmarks/target}. */
+  /** Starts a stack with its data below {@code benchmarks/target}. */
   public static BenchStack start(Path project, Wish wish, int replicas) {
     return start(
         project,
@@ -101,9 +101,9 @@ public final class BenchStack implements AutoCloseable {
   }
 
   /**
-   * Starts one, on free ports; it ends with this object, or with this JVM.
+   * Starts a stack on free ports. It ends when this object is closed, or with this JVM.
    *
-   * @param folder for its data, which goes with it; emptied before
+   * @param folder the data folder; emptied first, and deleted at the end
    */
   public static BenchStack start(Path project, Path folder, Wish wish) {
     return start(project, folder, wish, 1);
@@ -142,7 +142,8 @@ public final class BenchStack implements AutoCloseable {
     return new BenchStack(project, options.state(), Optional.of(LocalStack.start(options)));
   }
 
-  // The developer's own stack has 127.64.0.0/10; another benchmark most likely another block.
+  // Picks a random block outside the user's stack's 127.64.0.0/10, so that benchmarks seldom
+  // collide.
   private static String addresses() {
     Random random = new Random();
     return "127.%d.%d.0/20".formatted(128 + random.nextInt(127), random.nextInt(16) * 16);
@@ -175,7 +176,7 @@ public final class BenchStack implements AutoCloseable {
     return new StackRecords(state).running().keySet();
   }
 
-  /** The number of a component's process. */
+  /** The process ID of a component. */
   public long pid(Component component) {
     return record(component).identity().pid();
   }
@@ -222,9 +223,9 @@ public final class BenchStack implements AutoCloseable {
   }
 
   /**
-   * The stack as one whose processes can be killed and started.
+   * The stack, for killing and starting its processes.
    *
-   * @throws Failure when it is not the benchmark's own
+   * @throws Failure if the benchmark has not started it
    */
   public LocalStack own() {
     return own.orElseThrow(

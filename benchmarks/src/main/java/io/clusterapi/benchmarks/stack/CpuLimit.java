@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class CpuLimit implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(20);
 
-  /** An idle process saves up for this long at most. */
+  /** An idle process saves unused CPU time for at most this period. */
   private static final Duration PERIOD = Duration.ofMillis(200);
 
   /** The shell sends the signals. When this JVM ends, it lets all processes go on. */

@@ -135,7 +135,7 @@ public final class ChildProcess implements Running {
     }
   }
 
-  // With its children: PostgreSQL recovers its data in one.
+  // Includes the child processes, because PostgreSQL recovers its data in a child.
   private Duration cpu() {
     return Stream.concat(Stream.of(process.toHandle()), process.toHandle().descendants())
         .map(handle -> handle.info().totalCpuDuration().orElse(Duration.ZERO))
@@ -228,8 +228,8 @@ public final class ChildProcess implements Running {
     }
   }
 
-  // A process whose parent went before it and that nobody reaps (a container without an init) stays
-  // in the process table; for ProcessHandle it is alive for ever, for ProcessIdentity it has ended.
+  // Checks by ProcessIdentity. In a container without an init, an ended orphan stays in the process
+  // table, and ProcessHandle reports it as alive.
   private static boolean awaitEnd(ProcessHandle handle, Duration within) {
     long deadline = System.nanoTime() + within.toNanos();
     while (ProcessIdentity.of(handle).isPresent()) {
@@ -239,7 +239,7 @@ public final class ChildProcess implements Running {
       try {
         handle.onExit().get(20, TimeUnit.MILLISECONDS);
       } catch (TimeoutException notYet) {
-        // Asked again by the loop.
+        // The loop checks again.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return false;

@@ -127,7 +127,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
         List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            // Room for its classes from the start, in place of two collections of the whole heap.
+            // Reserves room for the broker's classes, which saves two full collections.
             "-XX:MetaspaceSize=96m",
             "-XX:-UsePerfData",
             "-Xshare:auto"));
@@ -137,7 +137,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
             "-Dorg.slf4j.simpleLogger.showDateTime=true",
             "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSS",
-            // Says that a listener is not encrypted and such; here on purpose.
+            // Hides the expected warnings, such as that a listener is not encrypted.
             "-Dorg.slf4j.simpleLogger.log.org.apache.kafka.common.config=error",
             "-Djava.awt.headless=true",
             "-cp",
@@ -156,7 +156,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
     Iterator<Integer> own = ports.stream().skip(1).iterator();
     int controller = own.next();
     String clients = "CLIENTS://127.0.0.1:" + port;
-    // The broker is no client of its own where clients have to identify themselves.
+    // If clients must authenticate, the broker gets a separate internal listener.
     boolean shared = settings.clients().equals(ClientListener.PLAINTEXT);
     String advertised = shared ? clients : clients + ",INTERNAL://127.0.0.1:" + own.next();
     Map<String, String> keys =

@@ -69,8 +69,8 @@ public final class EmbeddedPostgres extends EmbeddedServer {
       try {
         return run(program, data, settings, way, port);
       } catch (StartException e) {
-        // The children of a server that was killed outlive it by some milliseconds and hold its
-        // memory; each try takes longer than that.
+        // The children of a killed server hold its shared memory for some milliseconds. A retry
+        // takes longer than that.
         if (!e.getMessage().contains("pre-existing shared memory block")
             || System.nanoTime() > patience) {
           throw e;
@@ -126,7 +126,9 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     return command;
   }
 
-  /** Copies the files to where the server's user can read them, and its key nobody else. */
+  /**
+   * Copies the TLS files to a place where the server's user, and no other user, can read the key.
+   */
   private static void tls(
       List<String> command, Path data, PostgresSettings settings, Unprivileged way) {
     DatabaseTls tls = settings.tls();
@@ -161,8 +163,8 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     command.add(key + "=" + value);
   }
 
-  // The folder gets its name when everything is in it: a start that is killed half-way leaves
-  // nothing that looks like a database.
+  // Creates the database in a draft folder and then renames it, so a killed start leaves no partial
+  // database.
   private static void create(Path program, Path data, PostgresSettings settings, Unprivileged way) {
     Path draft = data.resolveSibling("data.new");
     Path password = data.resolveSibling("password.new");

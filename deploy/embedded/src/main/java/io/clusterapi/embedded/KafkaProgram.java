@@ -132,7 +132,7 @@ final class KafkaProgram {
   }
 
   private static URL mainUrl() throws IOException {
-    // By name: loading the class would want Kafka's classes here.
+    // Finds the class by name, because loading it would need Kafka's classes in this JVM.
     URL url = KafkaProgram.class.getClassLoader().getResource(MAIN_FILE);
     if (url == null) {
       throw new IOException(MAIN_FILE + " is not on the class path");

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts a child in a session of its own.
+ * Starts a child in its own session.
  *
- * <p>Ctrl-C reaches every process of the terminal's foreground group at once: the database would
- * end while services still write to it. In a session of its own a child ends when we say so, and it
- * outlives the terminal when it shall.
+ * <p>Ctrl-C signals the terminal's whole foreground group, so the database would end while services
+ * still write to it. A child in its own session ends only when the launcher stops it, and can
+ * outlive the terminal.
  */
 final class OwnSession {
   private static final List<String> PREFIX =
@@ -19,7 +19,7 @@ final class OwnSession {
 
   private OwnSession() {}
 
-  /** Words to put before a command; none where the system has no {@code setsid} (macOS). */
+  /** The command prefix; empty on systems without {@code setsid}, such as macOS. */
   static List<String> prefix() {
     return PREFIX;
   }

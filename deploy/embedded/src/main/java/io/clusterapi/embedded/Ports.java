@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /** TCP ports of 127.0.0.1: which are free, and who holds the others. */
 public final class Ports {
-  // Below the range that Linux (from 32768) and macOS (from 49152) hand to outgoing connections: a
-  // server that is stopped and started again on its port does not find a client sitting there.
+  // This range lies below the ephemeral ports of Linux (from 32768) and macOS (from 49152), so an
+  // outgoing connection cannot take the port of a restarting server.
   private static final int LOWEST = 20_000;
   private static final int HIGHEST = 32_000;
 
@@ -49,7 +49,7 @@ public final class Ports {
    * Refuses a port that is taken.
    *
    * @param port the port wanted
-   * @param server who wants it, for the message: {@code Kafka}
+   * @param server the server's name in messages: {@code Kafka}
    * @param setting the key with which a user chooses another port; empty when there is none
    * @throws PortTakenException with port, holder and next command
    */

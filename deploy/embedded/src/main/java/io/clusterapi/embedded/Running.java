@@ -9,10 +9,10 @@ public interface Running extends AutoCloseable {
   /** The port of 127.0.0.1 it serves. */
   int port();
 
-  /** The number of its process. */
+  /** The ID of its process. */
   long pid();
 
-  /** Number and start of its process. */
+  /** The ID and start time of its process. */
   ProcessIdentity identity();
 
   /** Whether the process runs. */
@@ -21,7 +21,7 @@ public interface Running extends AutoCloseable {
   /** The file that receives its output. */
   Path logFile();
 
-  /** Done with its exit code when the process has ended, whoever ended it. */
+  /** Completes with the exit code when the process ends, for any reason. */
   CompletableFuture<Integer> onExit();
 
   /** Ends it at once, as a crash would (SIGKILL); returns when the process is gone. */

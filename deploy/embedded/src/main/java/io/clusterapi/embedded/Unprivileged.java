@@ -62,13 +62,13 @@ enum Unprivileged {
 
   private static final String NOBODY_ID = "65534";
 
-  /** Words to put before the command. */
+  /** The prefix of the command. */
   abstract List<String> prefix();
 
   /** Gives the data folder and its contents to the server's user. */
   abstract void own(Path folder);
 
-  /** The way that works on this machine. */
+  /** Chooses the method that works on this machine. */
   static Unprivileged choose() {
     boolean root = isRoot();
     if (!root && hasName()) {
