@@ -161,8 +161,8 @@ public final class NodeSync {
     Map<String, String> managed = new TreeMap<>();
     all.forEach(
         (key, value) -> {
-          int slash = key.indexOf('/');
-          if (slash > 0 && wanted.test(key.substring(0, slash))) {
+          // A key without a slash is its own domain.
+          if (wanted.test(key.split("/", 2)[0])) {
             managed.put(key, value);
           }
         });

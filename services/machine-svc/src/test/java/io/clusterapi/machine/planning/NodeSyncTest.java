@@ -34,6 +34,25 @@ class NodeSyncTest {
     assertThat(world.cluster.faults()).isEmpty();
   }
 
+  @Test
+  void aKeyWithoutASlashIsItsOwnDomain() {
+    Machine machine = World.standalone("m");
+    for (String key : List.of("owner.node.cluster.x-k8s.io", "anode.cluster.x-k8s.io", "plain")) {
+      Objects.setLabel(machine, key, "label");
+      machine.getMetadata().getAnnotations().put(key, "annotation");
+    }
+    Objects.setLabel(machine, "node-role.kubernetes.io", "role");
+    world.cluster.put(machine);
+    world.settle();
+    register("uid-again", "aws:///m");
+    assertThat(synced(world.reconcile()))
+        .contains(
+            "\"owner.node.cluster.x-k8s.io\":\"label\"",
+            "\"owner.node.cluster.x-k8s.io\":\"annotation\"",
+            "\"node-role.kubernetes.io\":\"role\"")
+        .doesNotContain("anode", "plain");
+  }
+
   /** It has the taint again that keeps Pods away, and none of its Machine's labels. */
   @Test
   void aNodeThatRegistersAgainIsWrittenToAgain() {
