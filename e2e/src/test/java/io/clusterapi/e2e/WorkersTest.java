@@ -154,12 +154,12 @@ class WorkersTest {
                     .build());
 
     stack.api().delete(TestCluster.CORE, "Machine", cluster.namespace(), leaving);
-    awaitDeleting(leaving, "DrainingNode", "Pods still terminating: default/first");
+    awaitDeleting(leaving, "DrainingNode", "Pod default/first: deletionTimestamp set");
     assertThat(deleted("second")).as("it waits for the first").isFalse();
     release("first");
     cluster.await("the second evicted", () -> deleted("second"));
     release("second");
-    awaitDeleting(leaving, "DrainingNode", "Pods waiting to complete: default/completes");
+    awaitDeleting(leaving, "DrainingNode", "Pod default/completes: waiting for completion");
     release("completes");
     workload.pods().inNamespace("default").withName("completes").delete();
     awaitDeleting(leaving, "WaitingForVolumeDetach", "pv-disk");

@@ -56,8 +56,8 @@ class DetachVolumes implements OperationHandler {
     if (!volumes.isEmpty()) {
       throw OperationFailure.throttled(
           MachineReason.WaitingForVolumeDetach.name(),
-          "Waiting for Node volumes to be detached:\n"
-              + DrainNode.line("Volumes still attached", volumes),
+          "Waiting for Node volumes to be detached:\n* Volumes still attached: "
+              + DrainNode.names(volumes),
           DrainNode.retryDelay(attempt));
     }
     return OperationResult.done();

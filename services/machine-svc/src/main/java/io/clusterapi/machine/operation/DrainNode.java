@@ -30,6 +30,9 @@ class DrainNode implements OperationHandler {
   private static final Duration LATER = Duration.ofSeconds(20);
   private static final int QUICK_TRIES = 5;
 
+  /** A message lists at most this many refusals, and this many names in a line. */
+  private static final int LISTED = 5;
+
   private final WorkloadAccess workload;
   private final Clock clock;
 
@@ -77,30 +80,48 @@ class DrainNode implements OperationHandler {
     return attempt.attempt() <= QUICK_TRIES ? SOON : LATER;
   }
 
+  /** The form is an interface: upstream's tools match the lines with patterns. */
   static String message(DrainResult result) {
-    List<String> lines = new ArrayList<>();
-    addLine(lines, "Pods still terminating", result.terminating());
-    result
-        .failed()
-        .forEach((why, pods) -> addLine(lines, "Pods that cannot be evicted (" + why + ")", pods));
-    addLine(lines, "Pods waiting to complete", result.waitCompleted());
-    addLine(lines, "Pods to evict after those", result.later());
-    addLine(lines, "Pods to wait for after those", result.waitCompletedLater());
-    return "Drain not completed yet:\n" + String.join("\n", lines);
+    List<String> lines = new ArrayList<>(List.of("Drain not completed yet:"));
+    addPods(
+        lines, result.terminating(), "deletionTimestamp set, but still not removed from the Node");
+    result.failed().entrySet().stream()
+        .limit(LISTED)
+        .forEach(refusal -> addPods(lines, refusal.getValue(), asClause(refusal.getKey())));
+    int others = result.failed().values().stream().skip(LISTED).mapToInt(List::size).sum();
+    if (others > 0) {
+      lines.add("* Pods that cannot be evicted for other reasons: " + others);
+    }
+    addPods(lines, result.waitCompleted(), "waiting for completion");
+    addLaterPods(lines, result.later(), "will be evicted");
+    addLaterPods(lines, result.waitCompletedLater(), "must complete");
+    return String.join("\n", lines);
   }
 
-  private static void addLine(List<String> lines, String heading, List<String> pods) {
+  private static void addPods(List<String> lines, List<String> pods, String why) {
     if (!pods.isEmpty()) {
-      lines.add(line(heading, pods));
+      lines.add((pods.size() == 1 ? "* Pod " : "* Pods ") + names(pods) + ": " + why);
     }
   }
 
-  /** At most five names, and how many more there are. */
-  static String line(String heading, List<String> all) {
-    return "* "
-        + heading
-        + ": "
-        + String.join(", ", all.subList(0, Math.min(5, all.size())))
-        + (all.size() > 5 ? ", ... (" + (all.size() - 5) + " more)" : "");
+  private static void addLaterPods(List<String> lines, List<String> pods, String fate) {
+    if (!pods.isEmpty()) {
+      lines.add(
+          "After above Pods have been removed from the Node, the following Pods %s: %s"
+              .formatted(fate, names(pods)));
+    }
+  }
+
+  /** Starts a sentence with a small letter, unless its first word is an abbreviation. */
+  private static String asClause(String sentence) {
+    return sentence.length() > 1 && Character.isLowerCase(sentence.charAt(1))
+        ? Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1)
+        : sentence;
+  }
+
+  /** The first names, and how many more there are. */
+  static String names(List<String> all) {
+    return String.join(", ", all.subList(0, Math.min(LISTED, all.size())))
+        + (all.size() > LISTED ? ", ... (" + (all.size() - LISTED) + " more)" : "");
   }
 }
