@@ -1598,6 +1598,13 @@ components:
                       default: ""
               doc: Static pods of the control plane on this node; empty for workers.
               default: []
+            - name: managedAnnotations
+              type:
+                - "null"
+                - type: map
+                  values: string
+              doc: Annotations of the domain cluster.x-k8s.io and its subdomains; null from releases before 0.4.
+              default: null
     MachineDesired:
       name: io.clusterapi.events.MachineDesired
       title: MachineDesired

@@ -10,6 +10,7 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.workload.node.NodeObservation;
@@ -180,6 +181,7 @@ public final class WorkloadPublisher implements ClusterPlanner {
                 .map(taint -> taint.key() + "=" + taint.value() + ":" + taint.effect())
                 .sorted()
                 .toList())
+        .setManagedAnnotations(managedAnnotations(node))
         .setUnschedulable(node.unschedulable())
         .setComponents(
             node.components().entrySet().stream()
@@ -194,6 +196,13 @@ public final class WorkloadPublisher implements ClusterPlanner {
                             .build())
                 .toList())
         .build();
+  }
+
+  /** Other annotations belong to the workload cluster, and may be large or secret. */
+  private static Map<String, String> managedAnnotations(NodeObservation node) {
+    Map<String, String> managed = new TreeMap<>(node.annotations());
+    managed.keySet().removeIf(key -> !("." + key.split("/", 2)[0]).endsWith("." + Groups.CLUSTER));
+    return managed;
   }
 
   private static Meta meta(
