@@ -19,6 +19,7 @@ import java.time.Instant;
  * @param nodeDeleted the Node is deleted, or its deletion was given up
  * @param nodeDeletionBegunAt when the deletion of the Node began
  * @param nodeSynced a hash of the last write to the Node; null before the first
+ * @param nodeWrites when and how often that state was written
  * @param asked the times of the latest request: for the configuration, the host, or the discarding
  * @param handedDown the keys that the Machine has from the template of its control plane
  */
@@ -35,6 +36,7 @@ public record MachineMemory(
     boolean nodeDeleted,
     long nodeDeletionBegunAt,
     String nodeSynced,
+    NodeWrites nodeWrites,
     Unanswered asked,
     TemplateKeys handedDown)
     implements MachineMemoryBuilder.With {
@@ -47,13 +49,17 @@ public record MachineMemory(
     if (handedDown == null) {
       handedDown = TemplateKeys.NONE;
     }
+    if (nodeWrites == null) {
+      nodeWrites = NodeWrites.NONE;
+    }
     if (asked == null) {
       asked = Unanswered.NOTHING;
     }
   }
 
   static final MachineMemory NOTHING =
-      new MachineMemory(false, false, false, false, 0, 0, false, 0, false, 0, null, null, null);
+      new MachineMemory(
+          false, false, false, false, 0, 0, false, 0, false, 0, null, null, null, null);
 
   MachineMemory requestingBootstrap(Instant now) {
     return with(next -> next.bootstrapRequested(true).asked(asked(bootstrapRequested, now)));
@@ -68,6 +74,11 @@ public record MachineMemory(
         next ->
             next.bootstrapDiscardedAt(now.toEpochMilli())
                 .asked(asked(bootstrapDiscardedAt != 0, now)));
+  }
+
+  MachineMemory havingWrittenNode(String hash, Instant now) {
+    NodeWrites writes = hash.equals(nodeSynced) ? nodeWrites.again(now) : NodeWrites.first(now);
+    return with(next -> next.nodeSynced(hash).nodeWrites(writes));
   }
 
   private Unanswered asked(boolean before, Instant now) {

@@ -3,6 +3,7 @@ package io.clusterapi.machine.planning;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.InfraMachineObserved;
 import io.clusterapi.events.NodeObserved;
+import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.Operation.Progress;
@@ -14,6 +15,7 @@ import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,7 +24,7 @@ import java.util.function.Predicate;
 /**
  * Keeps a Node in step with its Machine, as upstream does: the labels and annotations of some
  * domains, the annotations that name the Machine, and taints. The Node is written once for each
- * change, and again after it was deleted and has registered anew.
+ * change, after it has registered anew, and when somebody has undone a write.
  */
 public final class NodeSync {
   public static final String OPERATION = "sync-node";
@@ -35,6 +37,9 @@ public final class NodeSync {
 
   /** The same for taints that are always kept, as {@code key:effect}. */
   public static final String TAINTS_FROM_MACHINE = "cluster.x-k8s.io/taints-from-machine";
+
+  static final String OWNER_KIND = "cluster.x-k8s.io/owner-kind";
+  static final String OWNER_NAME = "cluster.x-k8s.io/owner-name";
 
   private static final String NODE_DOMAIN = "node.cluster.x-k8s.io";
   private static final String INTERRUPTIBLE = "cluster.x-k8s.io/interruptible";
@@ -52,7 +57,7 @@ public final class NodeSync {
     for (Operation sync : scope.operations(OPERATION)) {
       if (sync.progress() == Progress.SUCCEEDED) {
         String written = sync.state().orElseThrow().intent().request();
-        scope.remember(scope.memory().withNodeSynced(hash(written)));
+        scope.remember(scope.memory().havingWrittenNode(hash(written), scope.now()));
       }
       if (sync.hasEnded()) {
         sync.forget();
@@ -67,7 +72,8 @@ public final class NodeSync {
     if (machine.getStatus().nodeRef == null || node.isEmpty()) {
       return;
     }
-    String request = request(scope, node.get().getMeta().getUid());
+    ObjectNode wanted = request(scope, node.get().getMeta().getUid());
+    String request = wanted.toString();
     String hash = hash(request);
     Operation sync = scope.operation(OPERATION, hash);
     if (sync.progress() == Progress.FAILED) {
@@ -80,10 +86,31 @@ public final class NodeSync {
               MachineReason.NodeSynced,
               "labels, annotations and taints of Node %s follow the Machine",
               machine.getStatus().nodeRef.name));
+    } else if (isConnected(scope) && NodeChange.isNeeded(wanted, node.get())) {
+      restore(scope, sync, request);
     }
   }
 
-  private static String request(MachineScope scope, String nodeUid) {
+  /** Without a link the observed Node is stale, and a write would fail. */
+  private static boolean isConnected(MachineScope scope) {
+    return scope.summary().workload().map(WorkloadObserved::getConnected).orElse(false);
+  }
+
+  private static void restore(MachineScope scope, Operation sync, String request) {
+    Instant due = scope.memory().nodeWrites().due(scope.now());
+    if (scope.now().isBefore(due)) {
+      scope.wakeAt(due);
+      return;
+    }
+    sync.begin(
+        request,
+        Note.of(
+            MachineReason.NodeSynced,
+            "Node %s differs from the Machine: restoring its labels, annotations and taints",
+            scope.object().getStatus().nodeRef.name));
+  }
+
+  private static ObjectNode request(MachineScope scope, String nodeUid) {
     Machine machine = scope.object();
     ObjectNode request = Mapper.json().createObjectNode();
     request.put("namespace", machine.getMetadata().getNamespace());
@@ -102,8 +129,8 @@ public final class NodeSync {
     Optional<OwnerReference> owner = Objects.controller(machine);
     owner.ifPresent(
         reference -> {
-          annotations.put("cluster.x-k8s.io/owner-kind", reference.getKind());
-          annotations.put("cluster.x-k8s.io/owner-name", reference.getName());
+          annotations.put(OWNER_KIND, reference.getKind());
+          annotations.put(OWNER_NAME, reference.getName());
         });
     annotations.put(LABELS_FROM_MACHINE, String.join(",", labels.keySet()));
     Map<String, String> managed = managedAnnotations(Objects.annotations(machine));
@@ -115,7 +142,7 @@ public final class NodeSync {
     if (isBeingReplaced(scope)) {
       request.put("outdated", true);
     }
-    return request.toString();
+    return request;
   }
 
   /**
