@@ -14,9 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * Bodies in Kubernetes' protobuf encoding. kubectl sends it with the commands that have types
- * compiled in ({@code drain}, {@code auth can-i}, {@code create namespace}); objects of the kinds
- * they need are understood, others are refused with the advice to send JSON.
+ * Bodies in Kubernetes' protobuf encoding. Go clients send it for the types that they have compiled
+ * in. The fields in {@code protobuf-fields.yaml} are understood; others are refused with the advice
+ * to send JSON.
  */
 final class ProtobufBodies {
   static final String TYPE = "application/vnd.kubernetes.protobuf";
@@ -92,6 +92,10 @@ final class ProtobufBodies {
         skipEmpty(path, tag, in);
         continue;
       }
+      if (field.equals("ignored")) {
+        in.skipField(tag);
+        continue;
+      }
       String[] words = field.split(" ");
       value(object, words[0], words[1], path + "." + words[0], in);
     }
@@ -136,6 +140,10 @@ final class ProtobufBodies {
       case "string" -> holder.add(in.readString());
       case "int" -> holder.add(in.readInt64());
       case "bool" -> holder.add(in.readBool());
+      case "IntOrString" -> {
+        ObjectNode either = message(type, path, in.readBytes().newCodedInput());
+        holder.add(either.path("type").asInt() == 0 ? either.get("intVal") : either.get("strVal"));
+      }
       default -> holder.add(message(type, path, in.readBytes().newCodedInput()));
     }
     return holder.get(0);
