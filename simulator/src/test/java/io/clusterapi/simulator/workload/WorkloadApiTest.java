@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.workload.pki.TlsIdentity;
 import io.clusterapi.simulator.workload.store.Json;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
@@ -23,6 +25,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -366,6 +370,67 @@ class WorkloadApiTest {
                     .hasSize(2)
                     .allMatch(p -> two.hostname().equals(p.getSpec().getNodeName())));
     assertThat(kubectl.output("get", "nodes")).contains("Ready,SchedulingDisabled");
+  }
+
+  @Test
+  void anEvictedPodWithAFinalizerEndsAndSaysWhy() {
+    String node = worker(4).hostname();
+    var pod =
+        client
+            .pods()
+            .inNamespace("default")
+            .resource(
+                new PodBuilder()
+                    .withNewMetadata()
+                    .withName("held")
+                    .withFinalizers("example.com/hold")
+                    .endMetadata()
+                    .withNewSpec()
+                    .withNodeName(node)
+                    .addNewContainer()
+                    .withName("c")
+                    .withImage("web:1")
+                    .endContainer()
+                    .endSpec()
+                    .build());
+    pod.create();
+    await().until(() -> ready(pod.get()));
+    assertThat(pod.evict()).isTrue();
+    assertThat(pod.get().getStatus().getConditions())
+        .extracting(c -> c.getType() + " " + c.getStatus() + " " + c.getReason())
+        .contains("DisruptionTarget True EvictionByEvictionAPI");
+    await().until(() -> pod.get().getStatus().getPhase().equals("Succeeded"));
+    assertThat(ready(pod.get())).isFalse();
+    pod.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":[]}}");
+    await().until(() -> pod.get() == null);
+  }
+
+  @Test
+  void aNewEtcdMemberRunsTheImageThatKubeadmIsConfiguredWith() {
+    await().until(() -> etcdImages().size() == 1);
+    client
+        .configMaps()
+        .inNamespace("kube-system")
+        .withName("kubeadm-config")
+        .edit(
+            map -> {
+              ObjectNode config = Json.template(map.getData().get("ClusterConfiguration"));
+              Json.child(Json.child(config, "etcd"), "local")
+                  .put("imageRepository", "example.org/images")
+                  .put("imageTag", "3.6.6-0");
+              map.getData().put("ClusterConfiguration", Json.yaml(config));
+              return map;
+            });
+    cloud.joinControlPlane(2);
+    await().until(() -> etcdImages().size() == 2);
+    assertThat(etcdImages())
+        .containsExactly("registry.k8s.io/etcd:3.5.21-0", "example.org/images/etcd:3.6.6-0");
+  }
+
+  private List<String> etcdImages() {
+    return client.pods().inAnyNamespace().withLabel("component", "etcd").list().getItems().stream()
+        .map(pod -> pod.getSpec().getContainers().get(0).getImage())
+        .toList();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.workload.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.workload.store.Json;
 import io.clusterapi.simulator.workload.store.ObjectKey;
@@ -13,6 +14,7 @@ import java.util.Set;
 
 /** Taking objects away: finalizers, pods on nodes that do not answer, namespaces, definitions. */
 final class Deletion {
+  private static final String DISRUPTED = "DisruptionTarget";
   private static final Set<String> PROTECTED_NAMESPACES =
       Set.of("default", "kube-system", "kube-public");
 
@@ -57,6 +59,23 @@ final class Deletion {
     details.put("kind", type.plural());
     details.set("uid", object.path("metadata").path("uid"));
     return status;
+  }
+
+  /** Deletes a pod, after a condition has told why. */
+  JsonNode evict(ResourceType type, StoredObject stored, DeleteOptions options) {
+    ObjectNode pod = stored.node();
+    ArrayNode conditions = Json.items(Json.child(pod, "status"), "conditions");
+    if (Json.stream(conditions).anyMatch(one -> one.path("type").asText().equals(DISRUPTED))) {
+      return delete(type, stored, options);
+    }
+    conditions
+        .addObject()
+        .put("type", DISRUPTED)
+        .put("status", "True")
+        .put("lastTransitionTime", admission.now())
+        .put("reason", "EvictionByEvictionAPI")
+        .put("message", "Eviction API: evicting");
+    return delete(type, store.put(stored.key(), pod), options);
   }
 
   // The kubelet confirms that a pod has ended. A kubelet that does not answer leaves it

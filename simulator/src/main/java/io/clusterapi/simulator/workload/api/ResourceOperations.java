@@ -405,6 +405,6 @@ final class ResourceOperations {
 
   /** Deletes on behalf of the eviction subresource. */
   JsonNode evict(Call call, StoredObject pod, DeleteOptions options) {
-    return deletion.delete(call.type(), pod, options);
+    return deletion.evict(call.type(), pod, options);
   }
 }

@@ -1,9 +1,16 @@
 package io.clusterapi.simulator.workload.controllers;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.workload.store.Json;
+import io.clusterapi.simulator.workload.store.PodLife;
 import io.clusterapi.simulator.workload.store.Selectors;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Which nodes a pod may run on. Resources and preferences are not weighed. */
 final class Placement {
@@ -70,6 +77,40 @@ final class Placement {
     }
     return key.equals(taint.path("key").asText())
         && (exists || toleration.path("value").asText().equals(taint.path("value").asText()));
+  }
+
+  /**
+   * The nodes that required anti-affinity forbids: by the pod's own terms, or by those of a placed
+   * pod. A pod that is being deleted counts until it has ended.
+   */
+  static Predicate<JsonNode> repelledFrom(
+      JsonNode pod, List<ObjectNode> pods, Map<String, ObjectNode> nodes) {
+    Set<Map.Entry<String, JsonNode>> domains = new HashSet<>();
+    for (JsonNode other : pods) {
+      JsonNode node = nodes.get(other.at("/spec/nodeName").asText());
+      if (node != null && !PodLife.ended(other)) {
+        JsonNode labels = node.at("/metadata/labels");
+        Stream.concat(topologyKeys(pod, other), topologyKeys(other, pod))
+            .filter(labels::has)
+            .forEach(key -> domains.add(Map.entry(key, labels.get(key))));
+      }
+    }
+    return node -> node.at("/metadata/labels").properties().stream().anyMatch(domains::contains);
+  }
+
+  /** The topology keys of the pod's anti-affinity terms that select the other pod. */
+  private static Stream<String> topologyKeys(JsonNode pod, JsonNode other) {
+    JsonNode namespace = other.at("/metadata/namespace");
+    return Json.stream(
+            pod.at("/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution"))
+        .filter(
+            term ->
+                term.path("namespaces").isEmpty()
+                    ? namespace.equals(pod.at("/metadata/namespace"))
+                    : Json.stream(term.path("namespaces")).anyMatch(namespace::equals))
+        .filter(term -> term.hasNonNull("labelSelector"))
+        .filter(term -> Selectors.matches(term.path("labelSelector"), other.at("/metadata/labels")))
+        .map(term -> term.path("topologyKey").asText());
   }
 
   static boolean ready(JsonNode node) {

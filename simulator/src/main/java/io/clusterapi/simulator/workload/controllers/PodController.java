@@ -45,13 +45,14 @@ final class PodController {
     List<ObjectNode> pods = writer.list("", "pods");
     pods.forEach(pod -> load.merge(pod.at("/spec/nodeName").asText(), 1, Integer::sum));
     for (ObjectNode pod : pods) {
-      reconcile(pod, nodes, controllers, load);
+      reconcile(pod, pods, nodes, controllers, load);
     }
     budgets();
   }
 
   private void reconcile(
       ObjectNode pod,
+      List<ObjectNode> pods,
       Map<String, ObjectNode> nodes,
       Set<String> controllers,
       Map<String, Integer> load) {
@@ -87,13 +88,29 @@ final class PodController {
       }
       return;
     }
+    if (node != null && leaving && Placement.ready(node)) {
+      writer.update(key, stored -> PodFactory.terminate(writer, stored));
+      return;
+    }
     if (node != null) {
       writer.update(key, stored -> PodFactory.runOn(writer, stored, node));
       return;
     }
+    if (!leaving) {
+      schedule(key, pod, pods, nodes, load);
+    }
+  }
+
+  private void schedule(
+      ObjectKey key,
+      ObjectNode pod,
+      List<ObjectNode> pods,
+      Map<String, ObjectNode> nodes,
+      Map<String, Integer> load) {
     Optional<ObjectNode> target =
         nodes.values().stream()
             .filter(one -> Placement.schedulable(pod.path("spec"), one))
+            .filter(Placement.repelledFrom(pod, pods, nodes).negate())
             .min(
                 Comparator.comparingInt(
                         (ObjectNode one) -> load.getOrDefault(one.at("/metadata/name").asText(), 0))
@@ -104,11 +121,12 @@ final class PodController {
     }
     String chosen = target.get().at("/metadata/name").asText();
     load.merge(chosen, 1, Integer::sum);
+    Json.child(pod, "spec").put("nodeName", chosen); // for the later pods of this pass
     writer.update(
         key,
         stored -> {
           Json.child(stored, "spec").put("nodeName", chosen);
-          if (!processes) {
+          if (!images.run(pod)) {
             PodFactory.runOn(writer, stored, target.get());
           }
         });
@@ -121,7 +139,9 @@ final class PodController {
         "PodScheduled",
         "False",
         "Unschedulable",
-        "0/" + nodes + " nodes are available: selectors, taints or cordons keep the pod away.");
+        "0/"
+            + nodes
+            + " nodes are available: selectors, affinity, taints or cordons keep the pod away.");
   }
 
   private static boolean mirrored(JsonNode pod) {

@@ -118,6 +118,22 @@ final class PodFactory {
     }
   }
 
+  /** Ends the containers of a deleted pod that a finalizer keeps. */
+  static void terminate(Writer writer, ObjectNode pod) {
+    ObjectNode status = Json.child(pod, "status").put("phase", "Succeeded");
+    writer.condition(status, "Ready", "False", "PodCompleted", "");
+    writer.condition(status, "ContainersReady", "False", "PodCompleted", "");
+    for (JsonNode one : status.path("containerStatuses")) {
+      ObjectNode container = (ObjectNode) one;
+      container.put("ready", false).put("started", false);
+      container
+          .putObject("state")
+          .putObject("terminated")
+          .put("exitCode", 0)
+          .put("reason", "Completed");
+    }
+  }
+
   private static String internalIp(JsonNode node) {
     return Json.stream(node.at("/status/addresses"))
         .filter(address -> address.path("type").asText().equals("InternalIP"))

@@ -1,14 +1,17 @@
 package io.clusterapi.simulator.workload.controllers;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.workload.store.Json;
 import io.clusterapi.simulator.workload.store.ObjectKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
 /** The mirror pods of the components that kubeadm runs on each control plane machine. */
 final class StaticPods {
-  private static final String REGISTRY = "registry.k8s.io/";
+  private static final String REGISTRY = "registry.k8s.io";
   private static final List<String> COMPONENTS =
       List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
@@ -50,7 +53,7 @@ final class StaticPods {
         });
   }
 
-  private static ObjectNode pod(String component, String name, NodeHost host, ObjectNode node) {
+  private ObjectNode pod(String component, String name, NodeHost host, ObjectNode node) {
     ObjectNode pod = Json.object();
     ObjectNode metadata = pod.putObject("metadata").put("name", name);
     metadata.putObject("labels").put("component", component).put("tier", "control-plane");
@@ -80,9 +83,31 @@ final class StaticPods {
     spec.put("priority", 2000001000).put("restartPolicy", "Always");
     spec.putArray("tolerations").addObject().put("effect", "NoExecute").put("operator", "Exists");
     ObjectNode container = spec.putArray("containers").addObject().put("name", component);
-    String tag = component.equals("etcd") ? "3.5.21-0" : host.version();
-    container.put("image", REGISTRY + component + ":" + tag);
+    container.put(
+        "image",
+        component.equals("etcd") ? etcdImage() : REGISTRY + "/" + component + ":" + host.version());
     container.putArray("command").add(component);
     return pod;
+  }
+
+  /** kubeadm takes the image from the configuration that the cluster has when the member joins. */
+  private String etcdImage() {
+    JsonNode config =
+        writer
+            .get(ObjectKey.core("configmaps", "kube-system", "kubeadm-config"))
+            .map(map -> yaml(map.at("/data/ClusterConfiguration").asText()))
+            .orElseGet(Json::object);
+    JsonNode etcd = config.at("/etcd/local");
+    return etcd.path("imageRepository").asText(config.path("imageRepository").asText(REGISTRY))
+        + "/etcd:"
+        + etcd.path("imageTag").asText("3.5.21-0");
+  }
+
+  private static JsonNode yaml(String text) {
+    try {
+      return Json.read(text.getBytes(StandardCharsets.UTF_8), true);
+    } catch (IOException e) {
+      return Json.object(); // a spoilt ConfigMap must not stop the other controllers
+    }
   }
 }
