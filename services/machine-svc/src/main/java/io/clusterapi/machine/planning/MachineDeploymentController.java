@@ -150,7 +150,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
             ? RolloutPlanner.planPaused(deployment, sets)
             : RolloutPlanner.plan(
                 deployment, current.get(), sets, scope.snapshot().all(Machine.class));
-    scaling.notes().forEach(scope::because);
+    scaling.notes().values().forEach(scope::because);
     for (MachineSet set : sets) {
       boolean isCurrent = current.filter(candidate -> candidate == set).isPresent();
       scope.effect(
@@ -213,11 +213,11 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     return next;
   }
 
-  private static Note updateReason(MachineSet set, RolloutPlanner.Scaling scaling) {
-    return scaling.notes().stream()
-        .filter(note -> note.message().contains(set.getMetadata().getName()))
-        .findFirst()
-        .orElse(
+  static Note updateReason(MachineSet set, RolloutPlanner.Scaling scaling) {
+    return scaling
+        .notes()
+        .getOrDefault(
+            set.getMetadata().getName(),
             new Note(
                 MachineReason.TemplateChanged,
                 "updated in place from its MachineDeployment, without a rollout"));

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +27,8 @@ import java.util.Optional;
  */
 final class RolloutPlanner {
 
-  /** The new replicas of each MachineSet that changes, by name, with the reasons. */
-  record Scaling(Map<String, Integer> replicas, List<Note> notes) {}
+  /** The new replicas of each MachineSet that changes, and the reason, both by the set's name. */
+  record Scaling(Map<String, Integer> replicas, Map<String, Note> notes) {}
 
   private RolloutPlanner() {}
 
@@ -111,7 +110,7 @@ final class RolloutPlanner {
                 Comparator.comparing((MachineSet set) -> set.getMetadata().getCreationTimestamp()))
             .toList();
     Map<String, Integer> wanted = new LinkedHashMap<>();
-    List<Note> notes = new ArrayList<>();
+    Map<String, Note> notes = new LinkedHashMap<>();
     // A deleted set wants no Machines, but its hosts count until they are shut down.
     int leaving =
         sets.stream().filter(Objects::isDeleting).mapToInt(RolloutPlanner::statusReplicas).sum();
@@ -163,7 +162,7 @@ final class RolloutPlanner {
     int total = largest.stream().mapToInt(RolloutPlanner::specReplicas).sum();
     int change = total > limit ? limit - total : Math.max(0, desired - total);
     Map<String, Integer> wanted = new LinkedHashMap<>();
-    List<Note> notes = new ArrayList<>();
+    Map<String, Note> notes = new LinkedHashMap<>();
     for (MachineSet set : largest) {
       int next = Math.max(0, specReplicas(set) + change);
       change -= next - specReplicas(set);
@@ -181,7 +180,7 @@ final class RolloutPlanner {
       MachineSet current,
       int desired,
       Map<String, Integer> wanted,
-      List<Note> notes) {
+      Map<String, Note> notes) {
     int excess =
         specReplicas(current)
             + old.stream().mapToInt(set -> Math.min(specReplicas(set), statusReplicas(set))).sum()
@@ -206,7 +205,7 @@ final class RolloutPlanner {
       int desired,
       int unavailable,
       Map<String, Integer> wanted,
-      List<Note> notes) {
+      Map<String, Note> notes) {
     int total = specReplicas(current) + old.stream().mapToInt(RolloutPlanner::specReplicas).sum();
     int newUnavailable = Math.max(0, specReplicas(current) - countAvailable(current, machines));
     int budget = total - (desired - unavailable) - newUnavailable;
@@ -236,10 +235,15 @@ final class RolloutPlanner {
   }
 
   private static void scale(
-      MachineSet set, int replicas, Map<String, Integer> wanted, List<Note> notes, String why) {
+      MachineSet set,
+      int replicas,
+      Map<String, Integer> wanted,
+      Map<String, Note> notes,
+      String why) {
     if (specReplicas(set) != replicas) {
       wanted.put(set.getMetadata().getName(), replicas);
-      notes.add(
+      notes.put(
+          set.getMetadata().getName(),
           Note.of(
               replicas > specReplicas(set) ? MachineReason.ScalingUp : MachineReason.ScalingDown,
               "MachineSet %s %d -> %d: %s",

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.WorkersObserved;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +24,22 @@ import org.junit.jupiter.api.Test;
 /** MachineDeployments, driven to the fixed point with neighbours that answer in any order. */
 class RolloutTest {
   private final World world = new World();
+
+  @Test
+  void aSetGetsItsOwnReasonAlthoughItsNameIsPartOfAnother() {
+    world.cluster.put(World.deployment(3, "null"));
+    world.reconcile();
+    MachineSet large = world.sets().get(0);
+    MachineSet small = Mapper.copy(large, MachineSet.class);
+    small.getMetadata().setName("md");
+    small.getSpec().replicas = 1;
+
+    RolloutPlanner.Scaling scaling =
+        RolloutPlanner.planPaused(World.deployment(0, "null"), List.of(large, small));
+
+    assertThat(MachineDeploymentController.updateReason(small, scaling).message())
+        .startsWith("MachineSet md 1 -> 0");
+  }
 
   @Test
   void theFirstSetGetsAllReplicasAtOnce() {
