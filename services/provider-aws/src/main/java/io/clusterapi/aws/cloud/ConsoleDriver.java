@@ -3,6 +3,7 @@ package io.clusterapi.aws.cloud;
 import io.clusterapi.provider.boot.BootFailure;
 import io.clusterapi.provider.boot.BootLog;
 import io.clusterapi.provider.boot.BootLogDriver;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.PartTry;
 import io.smallrye.mutiny.Uni;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +22,14 @@ final class ConsoleDriver extends BootLogDriver {
   @Override
   protected Uni<Optional<BootFailure>> read(PartTry attempt, String instance) {
     return output(attempt, instance, true)
-        .onFailure(failure -> String.valueOf(failure.getMessage()).contains("UnsupportedOperation"))
+        .onFailure(ConsoleDriver::lacksLatestOutput)
         .recoverWithUni(() -> output(attempt, instance, false))
         .map(BootLog::failure);
+  }
+
+  static boolean lacksLatestOutput(Throwable failure) {
+    return failure instanceof CloudException cloud
+        && cloud.failure().code().equals("UnsupportedOperation");
   }
 
   private Uni<String> output(PartTry attempt, String instance, boolean latest) {
