@@ -127,6 +127,8 @@ public class ServiceClient {
     OwnerAway,
     /** The owner answers with an error that may pass. */
     OwnerFailed,
+    /** The owner forbids the request for now, for example while a quota is full. */
+    Forbidden,
     /** The owner refuses the request, and will refuse it again. */
     Refused
   }
@@ -332,8 +334,9 @@ public class ServiceClient {
     boolean refused = REFUSALS.contains(reply.code());
     String kind = target.kind().kind();
     boolean namesTarget = refused && message.regionMatches(true, 0, kind, 0, kind.length());
+    Problem refusal = reply.code() == 403 ? Problem.Forbidden : Problem.Refused;
     return new Failure(
-        refused ? Problem.Refused : Problem.OwnerFailed,
+        refused ? refusal : Problem.OwnerFailed,
         namesTarget ? message : target + ": " + message,
         null);
   }

@@ -83,6 +83,7 @@ class ServiceClientTest {
 
   @Test
   void failuresThatMayPassAreToldApart() {
+    assertThat(fail(answering(403, "{}").create(SECRET)).problem()).isEqualTo(Problem.Forbidden);
     assertThat(fail(answering(503, "{}").list(CLUSTER, "a", "")).problem())
         .isEqualTo(Problem.OwnerFailed);
     assertThat(fail(answering(0, "").delete(CLUSTER, "a", "c")).problem())

@@ -25,7 +25,7 @@ import java.util.function.ToLongFunction;
  */
 public final class NamespaceQuota {
   /** Begins the message of a refusal, as in Kubernetes. */
-  public static final String EXCEEDED = "exceeded quota";
+  private static final String EXCEEDED = "exceeded quota";
 
   private final ResourceStore store;
   private final String setting;

@@ -8,7 +8,6 @@ import io.clusterapi.cluster.planning.TopologyRequest;
 import io.clusterapi.cluster.planning.TopologyState;
 import io.clusterapi.cluster.planning.TopologyStep;
 import io.clusterapi.http.ServiceClient;
-import io.clusterapi.http.serving.NamespaceQuota;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -197,13 +196,12 @@ class ApplyTopology implements OperationHandler {
   }
 
   /**
-   * A refused object is not sent again until the topology changes. A full quota is the exception:
-   * another Cluster may free it. Other failures may pass.
+   * A refused object is not sent again until the topology changes. Other failures may pass: another
+   * Cluster may free a full quota, for example.
    */
-  private static OperationFailure classify(ServiceClient.Failure failure) {
+  static OperationFailure classify(ServiceClient.Failure failure) {
     String reason = failure.problem().name();
     return failure.problem() == ServiceClient.Problem.Refused
-            && !failure.getMessage().contains(NamespaceQuota.EXCEEDED)
         ? OperationFailure.terminal(reason, failure.getMessage())
         : OperationFailure.transientProblem(reason, failure.getMessage(), failure.getCause());
   }
