@@ -56,12 +56,6 @@ public record NamedSources(Map<Owner, String> identityNamespaces) {
     return sources;
   }
 
-  /** Whether a source may be a cluster's certificate or kubeconfig, which is never replaced. */
-  public static boolean mayBeOfCluster(Source source) {
-    return source.kind().equals(Source.SECRET)
-        && CLUSTER_SECRETS.stream().anyMatch(suffix -> source.name().endsWith("-" + suffix));
-  }
-
   /** The sources that an object in the storage version names. */
   public Set<Source> of(Kind kind, JsonNode object) {
     String namespace = object.at("/metadata/namespace").asText();

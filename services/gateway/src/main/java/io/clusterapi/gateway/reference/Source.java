@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 public record Source(Kind kind, String namespace, String name) {
   public static final Kind SECRET = Kinds.of(Secret.class);
   public static final Kind CONFIG_MAP = Kinds.of(ConfigMap.class);
-  private static final String KUBECONFIG = "-kubeconfig";
 
   public static Source of(Kind kind, JsonNode object) {
     return new Source(
@@ -30,14 +29,6 @@ public record Source(Kind kind, String namespace, String name) {
 
   public static Source secret(String namespace, String name) {
     return new Source(SECRET, namespace, name);
-  }
-
-  public static Source kubeconfig(String namespace, String cluster) {
-    return secret(namespace, cluster + KUBECONFIG);
-  }
-
-  public String clusterOfKubeconfig() {
-    return name.substring(0, name.length() - KUBECONFIG.length());
   }
 
   /** The right to read this source; with an empty name, to read all of the namespace. */

@@ -32,6 +32,11 @@ class HostSourcesTest {
        "data": {"value": "YQ=="}}
       """;
 
+  private static final String USER_KUBECONFIG =
+      KUBECONFIG
+          .replace("demo-kubeconfig", "demo-user-kubeconfig")
+          .replace("KubeadmControlPlane", "AWSManagedControlPlane");
+
   @TempDir Path folder;
   private HostServer host;
   private GatewayServer gateway;
@@ -152,6 +157,60 @@ class HostSourcesTest {
     assertThat(host.send("GET", SECRETS + "/demo-ca", null).code())
         .as("keys of authorities stay")
         .isEqualTo(404);
+  }
+
+  @Test
+  void theUserKubeconfigOfEksIsWrittenToTheHostButNoBootstrapDataOfSuchAName() {
+    String bootstrapData =
+        KUBECONFIG
+            .replace("controlplane.cluster", "bootstrap.cluster")
+            .replace("KubeadmControlPlane", "KubeadmConfig")
+            .replace("demo", "other");
+    gateway.store("POST", SECRETS, bootstrapData);
+    gateway.store("POST", SECRETS, bootstrapData.replace("-kubeconfig", "-user-kubeconfig"));
+    gateway.store("POST", SECRETS, KUBECONFIG.replace("demo-kubeconfig", "mislabelled-kubeconfig"));
+
+    gateway.store("POST", SECRETS, USER_KUBECONFIG);
+
+    await().until(() -> host.send("GET", SECRETS + "/demo-user-kubeconfig", null).code() == 200);
+    assertThat(host.send("GET", SECRETS, null).body().path("items"))
+        .extracting(secret -> secret.at("/metadata/name").asText())
+        .containsExactly("demo-user-kubeconfig");
+  }
+
+  @Test
+  void aRefusedUserKubeconfigShowsOnTheClusterOfItsLabel() {
+    client.post(CLUSTERS, cluster("demo"));
+    client.post(CLUSTERS, cluster("demo-user"));
+    host.refusal = "exceeded quota: secrets";
+    gateway.store("POST", SECRETS, USER_KUBECONFIG);
+
+    await().until(() -> !conditions("demo").isEmpty());
+    assertThat(conditions("demo").findValuesAsText("type"))
+        .containsExactly("UserKubeconfigPublished");
+    assertThat(conditions("demo-user")).isEmpty();
+
+    gateway.store("DELETE", SECRETS + "/demo-user-kubeconfig", null);
+    await().until(() -> conditions("demo").isEmpty());
+  }
+
+  private JsonNode conditions(String cluster) {
+    return client.get(CLUSTERS + "/" + cluster).body().at("/status/conditions");
+  }
+
+  @Test
+  void theHostsSecretReplacesAStoredOneUnlessThatIsAClustersOwn() {
+    client.post(CLUSTERS, cluster("demo"));
+    for (String name : List.of("demo-ca", "registry-ca")) {
+      gateway.store("POST", SECRETS, secret(name, "one"));
+    }
+    client.post(SETS, set("registry-ca"));
+    for (String name : List.of("demo-ca", "registry-ca")) {
+      host.send("POST", SECRETS, secret(name, "two"));
+    }
+
+    await().until(() -> stored("registry-ca").at("/data/key").asText().equals("dHdv"));
+    assertThat(stored("demo-ca").at("/data/key").asText()).isEqualTo("b25l");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.clusterapi.gateway.host.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.model.Groups;
 import java.util.Optional;
@@ -27,14 +26,34 @@ final class CopyPlan {
     CLEAR_REFUSAL
   }
 
+  /** The owners of a Secret or ConfigMap. */
+  enum OwnedBy {
+    NOBODY,
+    /** A Cluster or a control plane, and nothing else. */
+    CLUSTER,
+    OTHER;
+
+    static OwnedBy of(JsonNode references) {
+      if (references.isEmpty()) {
+        return NOBODY;
+      }
+      return references.valueStream().allMatch(OwnedBy::isClusterOrControlPlane) ? CLUSTER : OTHER;
+    }
+
+    private static boolean isClusterOrControlPlane(JsonNode reference) {
+      String group = reference.path("apiVersion").asText().split("/", 2)[0];
+      return group.equals(Groups.CONTROL_PLANE)
+          || (group.equals(Groups.CLUSTER) && reference.path("kind").asText().equals("Cluster"));
+    }
+  }
+
   /**
    * The metadata of a Secret or ConfigMap on one side.
    *
    * @param copyOf the original on the other side; empty if this object is the original
    * @param cluster the cluster that the object belongs to; empty for none
-   * @param generated whether a service created the object
    */
-  record State(String uid, String version, String copyOf, String cluster, boolean generated) {
+  record State(String uid, String version, String copyOf, String cluster, OwnedBy ownedBy) {
     static State of(JsonNode object) {
       JsonNode metadata = object.path("metadata");
       return new State(
@@ -42,7 +61,12 @@ final class CopyPlan {
           metadata.path("resourceVersion").asText(),
           metadata.path("annotations").path(COPY_OF).asText(),
           metadata.path("labels").path(Groups.CLUSTER_NAME_LABEL).asText(),
-          !metadata.path("ownerReferences").isEmpty());
+          OwnedBy.of(metadata.path("ownerReferences")));
+    }
+
+    /** Whether a service created the object. */
+    boolean generated() {
+      return ownedBy != OwnedBy.NOBODY;
     }
 
     String id() {
@@ -70,25 +94,33 @@ final class CopyPlan {
    * @param host the object in the host cluster
    * @param stored the object in controlplane-svc
    * @param named whether an object names the source
+   * @param ofCluster whether the source may be a Cluster's certificate or kubeconfig, which is
+   *     never replaced
    * @param shared whether a foreign provider reads the source in the host
-   * @param refusalShown whether a Cluster's condition says that the host refuses this kubeconfig
+   * @param refusalShown the kubeconfig of this name whose Cluster says that the host refuses it
    */
   record Facts(
       Source source,
       Optional<State> host,
       Optional<State> stored,
       boolean named,
+      boolean ofCluster,
       boolean shared,
       NamespaceState namespace,
-      boolean refusalShown) {
+      Optional<Kubeconfig> refusalShown) {
     boolean terminating() {
       return namespace == NamespaceState.TERMINATING;
     }
 
-    boolean isKubeconfig() {
-      return stored
-          .filter(state -> source.equals(Source.kubeconfig(source.namespace(), state.cluster())))
-          .isPresent();
+    /**
+     * The kubeconfig that the stored Secret is, of the cluster in its label. The owner counts too:
+     * users choose the name and label of bootstrap data, which may hold the keys of authorities.
+     */
+    Optional<Kubeconfig> kubeconfig() {
+      return stored.filter(state -> state.ownedBy() == OwnedBy.CLUSTER).stream()
+          .flatMap(state -> Kubeconfig.ofCluster(source.namespace(), state.cluster()).stream())
+          .filter(kubeconfig -> kubeconfig.source().equals(source))
+          .findFirst();
     }
 
     boolean hostHasOriginal() {
@@ -103,7 +135,7 @@ final class CopyPlan {
         facts.stored().filter(State::isOriginal).isPresent()
             ? stepForStoredOriginal(facts)
             : stepForImport(facts);
-    return step == Step.NOTHING && facts.refusalShown() ? Step.CLEAR_REFUSAL : step;
+    return step == Step.NOTHING && facts.refusalShown().isPresent() ? Step.CLEAR_REFUSAL : step;
   }
 
   private static Step stepForImport(Facts facts) {
@@ -123,16 +155,14 @@ final class CopyPlan {
   /** A service generated the stored object, or a user stored it before there was a host. */
   private static Step stepForStoredOriginal(Facts facts) {
     State stored = facts.stored().orElseThrow();
-    Source source = facts.source();
     if (facts.terminating()) {
       return Step.NOTHING;
     }
     if (facts.hostHasOriginal()) {
-      boolean hostWins =
-          facts.named() && !stored.generated() && !NamedSources.mayBeOfCluster(source);
+      boolean hostWins = facts.named() && !stored.generated() && !facts.ofCluster();
       return hostWins ? Step.REPLACE : Step.NOTHING;
     }
-    boolean wanted = stored.generated() && (facts.shared() || facts.isKubeconfig());
+    boolean wanted = stored.generated() && (facts.shared() || facts.kubeconfig().isPresent());
     boolean published = facts.host().map(State::copyOf).orElse("").equals(stored.id());
     return wanted && !published ? Step.PUBLISH : Step.NOTHING;
   }

@@ -14,6 +14,7 @@ import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
@@ -66,8 +67,8 @@ final class Copying {
       case IMPORT -> importFromHost(source, false);
       case REPLACE -> importFromHost(source, true);
       case FORGET -> facts.named() ? forgetIfGone(source) : forget(source);
-      case PUBLISH -> publish(source, facts.isKubeconfig());
-      case CLEAR_REFUSAL -> condition.clear(source);
+      case PUBLISH -> publish(source, facts.kubeconfig());
+      case CLEAR_REFUSAL -> condition.clear(facts.refusalShown().orElseThrow());
     };
   }
 
@@ -79,16 +80,16 @@ final class Copying {
         .compose(original -> write(source, copyOf(source, original, false), service, replace));
   }
 
-  private Future<Void> publish(Source source, boolean kubeconfig) {
+  private Future<Void> publish(Source source, Optional<Kubeconfig> kubeconfig) {
     return read(source, service)
         .compose(
             original ->
                 write(source, copyOf(source, original, true), host, false)
                     .recover(
                         failure ->
-                            failure instanceof Refused && kubeconfig
+                            failure instanceof Refused && kubeconfig.isPresent()
                                 ? condition
-                                    .show(source, failure.getMessage())
+                                    .show(kubeconfig.get(), failure.getMessage())
                                     .transform(shown -> Future.failedFuture(failure))
                                 : Future.failedFuture(failure)));
   }

@@ -62,11 +62,12 @@ public final class HostSources {
   private final Side host = new Side();
   private final Side stored = new Side();
   private final SourceReferences references = new SourceReferences();
+  private final SourceReferences ofClusters = new SourceReferences();
   private final SourceReferences shared = new SourceReferences();
   private final Set<Kind> unlistedReferrers = new HashSet<>();
 
   /** Kubeconfigs whose Cluster has the {@link KubeconfigCondition}. */
-  private final Set<Source> refusalsShown = new HashSet<>();
+  private final Map<Source, Set<Kubeconfig>> refusalsShown = new HashMap<>();
 
   /** The progress of each source that is not stable. */
   private final Map<Source, CopyProgress> progress = new HashMap<>();
@@ -141,7 +142,13 @@ public final class HostSources {
     // keeps the copies until the new Cluster refers to them.
     String reservation = "reservation " + UUID.randomUUID();
     references.replace(reservation, wanted);
-    vertx.setTimer(RESERVATION_MILLIS, over -> replaceReferences(reservation, Set.of()));
+    ofClusters.replace(reservation, wanted);
+    vertx.setTimer(
+        RESERVATION_MILLIS,
+        over -> {
+          ofClusters.replace(reservation, Set.of());
+          replaceReferences(reservation, Set.of());
+        });
     return api.listMetadata(ApiPaths.format(ApiPaths.of(Source.SECRET, namespace, "")))
         .compose(
             list -> {
@@ -225,9 +232,10 @@ public final class HostSources {
         Optional.ofNullable(host.objects.get(source)),
         copy,
         named,
+        ofClusters.namedSources().contains(source) || !unlistedReferrers.isEmpty(),
         shared.namedSources().contains(source),
         namespaceState(source.namespace()),
-        refusalsShown.contains(source));
+        refusalsShown.getOrDefault(source, Set.of()).stream().findFirst());
   }
 
   private NamespaceState namespaceState(String namespace) {
@@ -296,34 +304,47 @@ public final class HostSources {
     @Override
     public void onChanged(ObjectNode object) {
       recordReferences(object, naming.of(kind, object), ForeignSecrets.of(kind, object));
-      recordRefusal(object, KubeconfigCondition.isShown(object));
+      recordRefusals(object, true);
     }
 
     @Override
     public void onDeleted(ObjectNode object) {
       recordReferences(object, Set.of(), ForeignSecrets.NONE);
-      recordRefusal(object, false);
+      recordRefusals(object, false);
     }
 
     private void recordReferences(ObjectNode object, Set<Source> named, ForeignSecrets foreign) {
       String referrer = referrerKey(kind, CollectionListener.key(object));
       Set<Source> imported = new HashSet<>(named);
       imported.addAll(foreign.fromHost());
+      if (kind.equals(KubeconfigCondition.CLUSTER)) {
+        ofClusters.replace(referrer, named);
+      }
       replaceReferences(referrer, imported);
       shared
           .replace(referrer, foreign.toHost())
           .forEach(source -> advance(source, Event.FACTS_CHANGED));
     }
 
-    private void recordRefusal(ObjectNode object, boolean shown) {
+    private void recordRefusals(ObjectNode object, boolean exists) {
       if (!kind.equals(KubeconfigCondition.CLUSTER)) {
         return;
       }
-      Source kubeconfig =
-          Source.kubeconfig(
-              object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText());
-      if (shown ? refusalsShown.add(kubeconfig) : refusalsShown.remove(kubeconfig)) {
-        advance(kubeconfig, Event.FACTS_CHANGED);
+      for (Kubeconfig kubeconfig :
+          Kubeconfig.ofCluster(
+              object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText())) {
+        Source source = kubeconfig.source();
+        Set<Kubeconfig> shown = refusalsShown.computeIfAbsent(source, any -> new HashSet<>());
+        boolean changed =
+            exists && KubeconfigCondition.isShown(object, kubeconfig)
+                ? shown.add(kubeconfig)
+                : shown.remove(kubeconfig);
+        if (shown.isEmpty()) {
+          refusalsShown.remove(source);
+        }
+        if (changed) {
+          advance(source, Event.FACTS_CHANGED);
+        }
       }
     }
 

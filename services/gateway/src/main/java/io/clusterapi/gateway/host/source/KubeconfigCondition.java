@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.http.ApiCall;
 import io.clusterapi.gateway.http.Forwarding;
-import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
@@ -17,10 +16,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Shows on a Cluster that the host refuses its kubeconfig. The condition exists only that long. */
+/**
+ * Shows on a Cluster that the host refuses a kubeconfig. Each kubeconfig has its own condition,
+ * which exists only that long.
+ */
 final class KubeconfigCondition {
   static final Kind CLUSTER = Kinds.find(Groups.CLUSTER, "Cluster").orElseThrow();
-  private static final String TYPE = "KubeconfigPublished";
   private static final int MAX_MESSAGE_LENGTH = 1_000;
 
   private final Forwarding forwarding;
@@ -29,41 +30,49 @@ final class KubeconfigCondition {
     this.forwarding = forwarding;
   }
 
-  static boolean isShown(JsonNode cluster) {
-    return cluster.at("/status/conditions").valueStream().anyMatch(KubeconfigCondition::hasType);
+  static boolean isShown(JsonNode cluster, Kubeconfig kubeconfig) {
+    return cluster
+        .at("/status/conditions")
+        .valueStream()
+        .anyMatch(condition -> hasType(condition, type(kubeconfig)));
   }
 
-  private static boolean hasType(JsonNode condition) {
-    return condition.path("type").asText().equals(TYPE);
+  private static String type(Kubeconfig kubeconfig) {
+    return kubeconfig.forUsers() ? "UserKubeconfigPublished" : "KubeconfigPublished";
   }
 
-  Future<Void> show(Source kubeconfig, String refusal) {
+  private static boolean hasType(JsonNode condition, String type) {
+    return condition.path("type").asText().equals(type);
+  }
+
+  Future<Void> show(Kubeconfig kubeconfig, String refusal) {
     String reason = refusal.substring(0, Math.min(refusal.length(), MAX_MESSAGE_LENGTH));
     return write(
         kubeconfig,
-        "The host cluster refuses %s: %s. The gateway keeps trying.".formatted(kubeconfig, reason));
+        "The host cluster refuses %s: %s. The gateway keeps trying."
+            .formatted(kubeconfig.source(), reason));
   }
 
-  Future<Void> clear(Source kubeconfig) {
+  Future<Void> clear(Kubeconfig kubeconfig) {
     return write(kubeconfig, "");
   }
 
   /** Sets the condition, or removes it if the message is empty. */
-  private Future<Void> write(Source kubeconfig, String message) {
+  private Future<Void> write(Kubeconfig kubeconfig, String message) {
     ApiPath status =
         new ApiPath(
             CLUSTER.group(),
             CLUSTER.storageVersion(),
             Optional.of(kubeconfig.namespace()),
             CLUSTER.plural(),
-            kubeconfig.clusterOfKubeconfig(),
+            kubeconfig.cluster(),
             "status");
     return forwarding
         .send(ApiCall.of("GET", CLUSTER, status, HostSources.SELF))
         .compose(
             read ->
                 read.ok()
-                    ? planPatch(read.body(), message)
+                    ? planPatch(read.body(), type(kubeconfig), message)
                         .map(
                             patch ->
                                 forwarding.send(
@@ -78,11 +87,11 @@ final class KubeconfigCondition {
                     : Future.failedFuture(answer.message()));
   }
 
-  private static Optional<ObjectNode> planPatch(JsonNode cluster, String message) {
+  private static Optional<ObjectNode> planPatch(JsonNode cluster, String type, String message) {
     ArrayNode conditions = Mapper.json().createArrayNode();
     JsonNode shown = MissingNode.getInstance();
     for (JsonNode condition : cluster.at("/status/conditions")) {
-      if (hasType(condition)) {
+      if (hasType(condition, type)) {
         shown = condition;
       } else {
         conditions.add(condition);
@@ -94,7 +103,7 @@ final class KubeconfigCondition {
     if (!message.isEmpty()) {
       conditions
           .addObject()
-          .put("type", TYPE)
+          .put("type", type)
           .put("status", "False")
           .put("reason", "RefusedByHost")
           .put("message", message)

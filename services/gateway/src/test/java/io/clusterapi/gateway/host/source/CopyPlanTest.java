@@ -2,9 +2,11 @@ package io.clusterapi.gateway.host.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.gateway.host.source.CopyPlan.OwnedBy;
 import io.clusterapi.gateway.host.source.CopyPlan.State;
 import io.clusterapi.gateway.host.source.CopyPlan.Step;
 import io.clusterapi.gateway.reference.Source;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +31,10 @@ class CopyPlanTest {
     "demo-ca, h/1, s/5!, true, false, NOTHING",
     "demo-ca, h/1, s/5, true, false, NOTHING",
     "demo-ca, , s/5!, true, false, NOTHING",
+    "registry-ca, h/1, s/5, true, false, REPLACE",
+    "demo-user-kubeconfig, , s/5!, false, false, PUBLISH",
+    "demo-user-kubeconfig, , s/5, false, false, NOTHING",
+    "other-kubeconfig, , s/5!, false, false, NOTHING",
     "demo-kubeconfig, , s/5!, true, false, PUBLISH",
     "demo-kubeconfig, , s/5!, true, true, NOTHING",
     "demo-kubeconfig, h/1<s/5, s/5!, true, false, NOTHING",
@@ -46,9 +52,10 @@ class CopyPlanTest {
                     state(host),
                     state(stored),
                     named,
+                    List.of("demo-ca", "demo-kubeconfig").contains(name),
                     false,
                     leaving ? CopyPlan.NamespaceState.TERMINATING : CopyPlan.NamespaceState.ACTIVE,
-                    false)))
+                    Optional.empty())))
         .isEqualTo(step);
   }
 
@@ -64,7 +71,14 @@ class CopyPlanTest {
     Source source = Source.secret("default", "demo-ca");
     CopyPlan.Facts facts =
         new CopyPlan.Facts(
-            source, state(host), state(stored), true, true, CopyPlan.NamespaceState.ACTIVE, false);
+            source,
+            state(host),
+            state(stored),
+            true,
+            true,
+            true,
+            CopyPlan.NamespaceState.ACTIVE,
+            Optional.empty());
     assertThat(CopyPlan.step(facts)).isEqualTo(step);
   }
 
@@ -75,6 +89,11 @@ class CopyPlanTest {
     String[] parts = text.replace("!", "").split("<");
     String[] id = parts[0].split("/");
     return Optional.of(
-        new State(id[0], id[1], parts.length > 1 ? parts[1] : "", "demo", text.endsWith("!")));
+        new State(
+            id[0],
+            id[1],
+            parts.length > 1 ? parts[1] : "",
+            "demo",
+            text.endsWith("!") ? OwnedBy.CLUSTER : OwnedBy.NOBODY));
   }
 }

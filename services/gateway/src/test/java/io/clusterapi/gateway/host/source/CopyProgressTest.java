@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.gateway.host.source.CopyPlan.Facts;
 import io.clusterapi.gateway.host.source.CopyPlan.NamespaceState;
+import io.clusterapi.gateway.host.source.CopyPlan.OwnedBy;
 import io.clusterapi.gateway.host.source.CopyPlan.State;
 import io.clusterapi.gateway.host.source.CopyProgress.Event;
 import io.clusterapi.gateway.host.source.CopyProgress.Phase;
@@ -16,19 +17,21 @@ import org.junit.jupiter.api.Test;
 class CopyProgressTest {
   private static final Facts UNPUBLISHED = facts(Optional.empty(), NamespaceState.MISSING);
   private static final Facts PUBLISHED =
-      facts(Optional.of(new State("h", "1", "s/5", "demo", true)), NamespaceState.ACTIVE);
+      facts(
+          Optional.of(new State("h", "1", "s/5", "demo", OwnedBy.CLUSTER)), NamespaceState.ACTIVE);
   private final CopyProgress copying =
       CopyProgress.STABLE.next(Event.FACTS_CHANGED, UNPUBLISHED).orElseThrow();
 
   private static Facts facts(Optional<State> host, NamespaceState namespace) {
     return new Facts(
-        Source.kubeconfig("team", "demo"),
+        Source.secret("team", "demo-kubeconfig"),
         host,
-        Optional.of(new State("s", "5", "", "demo", true)),
+        Optional.of(new State("s", "5", "", "demo", OwnedBy.CLUSTER)),
+        true,
         true,
         false,
         namespace,
-        false);
+        Optional.empty());
   }
 
   @Test
