@@ -55,6 +55,7 @@ public final class KnownConditions {
               WorkerMachinesReady: True=Ready,NoReplicas False=NotReady Unknown=ReadyUnknown,InternalError
               ControlPlaneMachinesUpToDate: True=UpToDate,NoReplicas False=NotUpToDate Unknown=UpToDateUnknown,InternalError
               WorkerMachinesUpToDate: True=UpToDate,NoReplicas False=NotUpToDate Unknown=UpToDateUnknown,InternalError
+              FaultFree: False=MachineHasFault,KindNotServed
               RemoteConnectionProbe: True=ProbeSucceeded False=ProbeFailed
               Deleting: False=NotDeleting True=WaitingForBeforeDeleteHook,WaitingForWorkersDeletion,WaitingForControlPlaneDeletion,WaitingForInfrastructureDeletion,DeletionCompleted
               TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred
@@ -68,6 +69,7 @@ public final class KnownConditions {
               Ready: True=Ready False=NotReady Unknown=ReadyUnknown
               UpToDate: True=UpToDate False=NotUpToDate,Updating
               Updating: False=NotUpdating
+              FaultFree: False=*
               BootstrapConfigReady: True=* False=* Unknown=*
               InfrastructureReady: True=* False=* Unknown=*
               NodeReady: True=NodeReady False=NodeNotReady,NodeDeleted Unknown=NodeReadyUnknown,NodeDoesNotExist,InspectionFailed,ConnectionDown

@@ -8,6 +8,7 @@ import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Priority;
 import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.conditions.Source;
@@ -69,12 +70,48 @@ final class ClusterConditions {
       set(cluster, now, activityCondition(cluster, summary, type));
     }
     set(cluster, now, probeCondition(summary, plan));
+    cluster.getStatus().conditions =
+        Fault.set(
+            cluster.getStatus().conditions,
+            fault(cluster, summary),
+            cluster.getMetadata().getGeneration(),
+            now);
     if (cluster.getMetadata().getDeletionTimestamp() == null) {
       set(cluster, now, Conditions.of("Deleting", false, ClusterReason.NotDeleting.name(), ""));
     }
     set(cluster, now, available(cluster));
     setPhase(cluster);
     cluster.getStatus().observedGeneration = cluster.getMetadata().getGeneration();
+  }
+
+  private static Optional<Condition> fault(Cluster cluster, ClusterSummary summary) {
+    ClusterSpec spec = cluster.getSpec();
+    if (isInfrastructureUnserved(cluster, summary)) {
+      return Optional.of(
+          Fault.of(Fault.KIND_NOT_SERVED, Referenced.unserved(spec.infrastructureRef.kind)));
+    }
+    if (isControlPlaneUnserved(cluster, summary)) {
+      return Optional.of(
+          Fault.of(Fault.KIND_NOT_SERVED, Referenced.unserved(spec.controlPlaneRef.kind)));
+    }
+    return summary
+        .workers()
+        .flatMap(workers -> find(workers.getConditions(), Fault.TYPE))
+        .map(fault -> mirrored(Fault.TYPE, fault, null));
+  }
+
+  private static boolean isInfrastructureUnserved(Cluster cluster, ClusterSummary summary) {
+    var reference = cluster.getSpec().infrastructureRef;
+    return reference != null
+        && !summary.infrastructureExists()
+        && !Boolean.TRUE.equals(ClusterController.initialization(cluster).infrastructureProvisioned)
+        && LeftVersions.ofProcess().isForeign(reference.apiGroup, reference.kind);
+  }
+
+  private static boolean isControlPlaneUnserved(Cluster cluster, ClusterSummary summary) {
+    return !summary.controlPlaneExists()
+        && !Boolean.TRUE.equals(ClusterController.initialization(cluster).controlPlaneInitialized)
+        && hasForeignControlPlane(cluster);
   }
 
   private static Condition infrastructureReady(Cluster cluster, ClusterSummary summary) {
@@ -85,9 +122,7 @@ final class ClusterConditions {
     String kind = cluster.getSpec().infrastructureRef.kind;
     boolean provisioned =
         Boolean.TRUE.equals(ClusterController.initialization(cluster).infrastructureProvisioned);
-    if (!summary.infrastructureExists()
-        && !provisioned
-        && LeftVersions.ofProcess().isForeign(cluster.getSpec().infrastructureRef.apiGroup, kind)) {
+    if (isInfrastructureUnserved(cluster, summary)) {
       return Conditions.of(type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(kind));
     }
     if (!summary.infrastructureExists()) {
@@ -149,7 +184,7 @@ final class ClusterConditions {
           initialized ? "" : NOT_INITIALIZED);
     }
     String kind = cluster.getSpec().controlPlaneRef.kind;
-    if (!summary.controlPlaneExists() && !initialized && hasForeignControlPlane(cluster)) {
+    if (isControlPlaneUnserved(cluster, summary)) {
       return Conditions.of(type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(kind));
     }
     if (!summary.controlPlaneExists()) {

@@ -16,10 +16,14 @@ import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
 import io.clusterapi.model.core.FailureDomain;
+import io.clusterapi.model.core.StatusVersion;
 import io.clusterapi.planning.Note;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.semver4j.Semver;
 
 /**
  * Plans one Cluster. It copies the reports of infrastructure and control plane, and requests the
@@ -27,6 +31,10 @@ import java.util.Optional;
  */
 public final class ClusterController implements Controller<Cluster> {
   public static final String FINALIZER = "cluster.cluster.x-k8s.io";
+
+  /** The limit of status.workers.versions. */
+  private static final int MAX_VERSIONS = 32;
+
   static final String PAUSED = "cluster.x-k8s.io/paused";
 
   /** Name of the watch request for the link to the workload cluster. */
@@ -288,8 +296,29 @@ public final class ClusterController implements Controller<Cluster> {
               counts.readyReplicas = workers.getWorkers().getReady();
               counts.availableReplicas = workers.getWorkers().getAvailable();
               counts.upToDateReplicas = workers.getWorkers().getUpToDate();
+              counts.versions = statusVersions(workers.getVersions());
               cluster.getStatus().workers = counts;
             });
+  }
+
+  /** The versions that kubelets report, oldest first; null for none. */
+  private static List<StatusVersion> statusVersions(Map<String, Integer> replicas) {
+    List<StatusVersion> versions =
+        replicas.keySet().stream()
+            .filter(Semver::isValid)
+            .sorted(
+                Comparator.<String, Semver>comparing(Semver::parse)
+                    .thenComparing(Comparator.naturalOrder()))
+            .limit(MAX_VERSIONS)
+            .map(
+                version -> {
+                  StatusVersion entry = new StatusVersion();
+                  entry.version = version;
+                  entry.replicas = replicas.get(version);
+                  return entry;
+                })
+            .toList();
+    return versions.isEmpty() ? null : versions;
   }
 
   static ClusterStatus.Initialization initialization(Cluster cluster) {

@@ -2,6 +2,8 @@ package io.clusterapi.cluster.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.Condition;
+import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
@@ -13,6 +15,7 @@ import io.clusterapi.model.core.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +51,51 @@ class ClusterControllerTest {
         .singleElement()
         .satisfies(domain -> assertThat(domain.name).isEqualTo("us-east-1a"));
     assertThat(world.reconcile().isIdle()).isTrue();
+  }
+
+  @Test
+  void theFaultOfAMachineShowsWhileMachineSvcReportsIt() {
+    available();
+    WorkersObserved healthy = world.cluster.view(WorkersObserved.class).orElseThrow();
+    Condition fault =
+        new Condition(
+            "FaultFree", ConditionStatus.FALSE, "MachineHasFault", "Machine a", Instant.EPOCH, 0L);
+
+    world.cluster.publish(
+        WorkersObserved.newBuilder(healthy).setConditions(List.of(fault)).build());
+    world.reconcile();
+    assertThat(world.reason("FaultFree")).isEqualTo("MachineHasFault");
+
+    world.cluster.publish(healthy);
+    world.reconcile();
+    assertThat(world.reason("FaultFree")).isEmpty();
+  }
+
+  @Test
+  void aKindThatNoProviderServesIsAFaultAndAMissingObjectIsNone() {
+    Cluster cluster = world.create();
+    world.reconcile();
+    assertThat(world.reason("FaultFree")).isEmpty();
+
+    cluster.getSpec().infrastructureRef.kind = "OddCluster";
+    world.cluster.put(cluster);
+    world.reconcile();
+    assertThat(world.reason("FaultFree")).isEqualTo("KindNotServed");
+    assertThat(world.reason("InfrastructureReady")).isEqualTo("ObjectDoesNotExist");
+  }
+
+  @Test
+  void theStatusListsTheVersionsOfTheWorkersOldestFirst() {
+    available();
+    world.cluster.publish(
+        WorkersObserved.newBuilder(world.cluster.view(WorkersObserved.class).orElseThrow())
+            .setVersions(Map.of("v1.10.0", 1, "v1.9.0", 2, "", 1))
+            .build());
+    world.reconcile();
+
+    assertThat(world.cluster().getStatus().workers.versions)
+        .extracting(found -> found.version + " " + found.replicas)
+        .containsExactly("v1.9.0 2", "v1.10.0 1");
   }
 
   @Test

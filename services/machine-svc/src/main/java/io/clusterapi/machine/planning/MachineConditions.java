@@ -4,6 +4,7 @@ import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Priority;
 import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.conditions.Summary;
@@ -60,6 +61,12 @@ final class MachineConditions {
     }
     setCondition(machine, now, readyCondition(machine, now, plan));
     setCondition(machine, now, availableCondition(machine, now, plan));
+    machine.getStatus().conditions =
+        Fault.set(
+            conditions(machine),
+            MachineFaults.find(machine, summary),
+            machine.getMetadata().getGeneration(),
+            now);
     setPhase(machine);
     machine.getStatus().observedGeneration = machine.getMetadata().getGeneration();
   }
@@ -77,7 +84,7 @@ final class MachineConditions {
               MachineReason.NotReady.name(),
               "spec.bootstrap.dataSecretName is not set");
     }
-    if (!summary.bootstrapExists() && !created && Providers.isForeign(config)) {
+    if (isBootstrapUnserved(machine, summary)) {
       return Conditions.of(
           type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(config.kind));
     }
@@ -106,13 +113,10 @@ final class MachineConditions {
       Machine machine, Optional<ClusterSummary> cluster, MachineSummary summary) {
     String type = "InfrastructureReady";
     String kind = machine.getSpec().infrastructureRef.kind;
-    if (PoolMachines.isOfPool(machine)) {
-      if (summary.host().isEmpty()) {
-        return Conditions.of(type, false, Referenced.DELETED, kind + " does not list the instance");
-      }
-    } else if (Providers.commands(machine.getSpec().infrastructureRef).isEmpty()
-        && !summary.hostExists()
-        && machine.getSpec().providerID == null) {
+    if (PoolMachines.isOfPool(machine) && summary.host().isEmpty()) {
+      return Conditions.of(type, false, Referenced.DELETED, kind + " does not list the instance");
+    }
+    if (isHostUnserved(machine, summary)) {
       return Conditions.of(
           type,
           false,
@@ -153,6 +157,21 @@ final class MachineConditions {
             MachineReason.WaitingForBootstrapData.name(),
             "Waiting for spec.bootstrap.dataSecretName to be set")
         : Referenced.missing(type, kind, false, null);
+  }
+
+  static boolean isBootstrapUnserved(Machine machine, MachineSummary summary) {
+    ContractVersionedObjectReference config = machine.getSpec().bootstrap.configRef;
+    return config != null
+        && !summary.bootstrapExists()
+        && machine.getSpec().bootstrap.dataSecretName == null
+        && Providers.isForeign(config);
+  }
+
+  static boolean isHostUnserved(Machine machine, MachineSummary summary) {
+    return !PoolMachines.isOfPool(machine)
+        && Providers.commands(machine.getSpec().infrastructureRef).isEmpty()
+        && !summary.hostExists()
+        && machine.getSpec().providerID == null;
   }
 
   static Optional<io.clusterapi.events.Condition> findReady(

@@ -3,6 +3,7 @@ package io.clusterapi.machine.planning;
 import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ReportedCondition;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
@@ -56,7 +57,15 @@ final class PoolConditions {
 
     set(scope, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
     set(scope, bootstrap(scope));
-    set(scope, infrastructure(scope));
+    Condition infrastructure = infrastructure(scope);
+    set(scope, infrastructure);
+    status.conditions =
+        Fault.set(
+            status.conditions,
+            Optional.of(Fault.of(Fault.KIND_NOT_SERVED, infrastructure.getMessage()))
+                .filter(any -> isUnserved(scope)),
+            status.observedGeneration,
+            scope.now());
     set(scope, available(scope, replicas));
     set(
         scope,
@@ -169,7 +178,7 @@ final class PoolConditions {
           type, MachineConditions.status(ready.getStatus()), ready.getReason(), ready.getMessage());
     }
     List<String> served = Providers.poolKinds();
-    return served.contains(reference.kind)
+    return !isUnserved(scope)
         ? missing(type, reference)
         : Conditions.of(
             type,
@@ -180,6 +189,11 @@ final class PoolConditions {
                 + "; use "
                 + String.join(" or ", served)
                 + ", or a MachineDeployment");
+  }
+
+  private static boolean isUnserved(PoolScope scope) {
+    return scope.report().isEmpty()
+        && !Providers.poolKinds().contains(scope.template().infrastructureRef.kind);
   }
 
   private static Condition missing(String type, ContractVersionedObjectReference reference) {

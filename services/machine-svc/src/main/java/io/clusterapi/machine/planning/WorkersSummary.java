@@ -11,6 +11,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -168,6 +169,12 @@ public final class WorkersSummary implements ClusterPlanner {
             null,
             now);
     next = Conditions.set(next, available(owners), null, now);
+    next =
+        Fault.set(
+            next,
+            MachineFaults.ofCluster(Stream.concat(controlPlane.stream(), workers.stream())),
+            null,
+            now);
     return Conditions.setAll(
         next,
         List.of(

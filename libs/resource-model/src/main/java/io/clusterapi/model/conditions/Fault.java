@@ -1,0 +1,34 @@
+package io.clusterapi.model.conditions;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The condition FaultFree. Upstream's reasons, such as NotReady, are the same for a broken object
+ * and a new one. This condition tells them apart. It is False, and exists only during a fault.
+ */
+public final class Fault {
+  public static final String TYPE = "FaultFree";
+
+  /** The reason on a Cluster. The Machine's own condition has the reason of its fault. */
+  public static final String MACHINE_HAS_FAULT = "MachineHasFault";
+
+  /** No provider serves the kind of a referenced object. */
+  public static final String KIND_NOT_SERVED = "KindNotServed";
+
+  private Fault() {}
+
+  public static Condition of(String reason, String message) {
+    return Conditions.of(TYPE, false, reason, message);
+  }
+
+  /** The list with this fault, or without the condition if there is no fault. */
+  public static List<Condition> set(
+      List<Condition> conditions, Optional<Condition> fault, Long generation, Instant now) {
+    return fault
+        .map(found -> Conditions.set(conditions, found, generation, now))
+        .orElseGet(() -> Conditions.remove(conditions, TYPE));
+  }
+}

@@ -1,0 +1,124 @@
+package io.clusterapi.machine.planning;
+
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
+import io.clusterapi.model.conditions.Referenced;
+import io.clusterapi.model.core.Machine;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells a broken Machine from a Machine that only waits, for the condition {@link Fault}. */
+final class MachineFaults {
+  private static final String INFRASTRUCTURE = "InfrastructureReady";
+  private static final String BOOTSTRAP = "BootstrapConfigReady";
+
+  /** The providers' reasons for problems that waiting alone may not end. */
+  private static final Set<String> OF_PROVIDERS =
+      Set.of(
+          "Unauthorized",
+          "QuotaExceeded",
+          "InsufficientCapacity",
+          "InvalidRequest",
+          "NotSupported",
+          "NotPermitted",
+          "InternalError",
+          "InstanceTerminated",
+          "InstanceStopped",
+          "ContainerStopped",
+          "MachineNotFound",
+          "NotFoundByBIOSUUID",
+          "Deleted",
+          "KindNotInstalled",
+          "KindNotUsable",
+          Referenced.DELETED);
+
+  /** The Node is gone, or its kubelet no longer reports. */
+  private static final Set<String> OF_NODES =
+      Set.of(MachineReason.NodeDeleted.name(), MachineReason.NodeReadyUnknown.name());
+
+  private MachineFaults() {}
+
+  /** The fault of a Machine whose other conditions are up to date. */
+  static Optional<Condition> find(Machine machine, MachineSummary summary) {
+    if (Objects.isDeleting(machine)) {
+      return Optional.empty();
+    }
+    Optional<Condition> host = unmet(machine, INFRASTRUCTURE);
+    Optional<Condition> bootstrap = unmet(machine, BOOTSTRAP);
+    return Stream.concat(host.stream().flatMap(sum -> withSteps(sum, summary)), bootstrap.stream())
+        .filter(MachineFaults::isFaultOfProvider)
+        .findFirst()
+        .or(() -> host.filter(any -> machine.getStatus().nodeRef != null))
+        .or(() -> unmet(machine, "NodeReady").filter(node -> OF_NODES.contains(node.getReason())))
+        .or(() -> unmet(machine, "HealthCheckSucceeded"))
+        .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
+        .or(
+            () ->
+                host.filter(any -> MachineConditions.isHostUnserved(machine, summary))
+                    .or(
+                        () ->
+                            bootstrap.filter(
+                                any -> MachineConditions.isBootstrapUnserved(machine, summary)))
+                    .map(cause -> Fault.of(Fault.KIND_NOT_SERVED, cause.getMessage())));
+  }
+
+  /**
+   * The fault of a Cluster, which names its first broken Machine. An unserved kind does not count:
+   * each new Machine of a foreign provider has that reason until bridge-svc reports.
+   */
+  static Optional<Condition> ofCluster(Stream<Machine> machines) {
+    List<Machine> broken =
+        machines
+            .filter(
+                machine ->
+                    unmet(machine, Fault.TYPE)
+                        .filter(fault -> !fault.getReason().equals(Fault.KIND_NOT_SERVED))
+                        .isPresent())
+            .sorted(Comparator.comparing(machine -> machine.getMetadata().getName()))
+            .toList();
+    if (broken.isEmpty()) {
+      return Optional.empty();
+    }
+    Machine first = broken.get(0);
+    String others = broken.size() == 1 ? "" : " (and " + (broken.size() - 1) + " more)";
+    String cause =
+        unmet(first, Fault.TYPE)
+            .orElseThrow()
+            .getMessage()
+            .lines()
+            .map(line -> line.strip().replaceFirst("^\\* ", ""))
+            .collect(Collectors.joining(" "));
+    return Optional.of(
+        Fault.of(
+            Fault.MACHINE_HAS_FAULT,
+            "Machine "
+                + first.getMetadata().getName()
+                + others
+                + (cause.isEmpty() ? "" : ": " + cause)));
+  }
+
+  /** A host's Ready may have only the reason NotReady. Its other conditions then tell the cause. */
+  private static Stream<Condition> withSteps(Condition sum, MachineSummary summary) {
+    return Stream.concat(
+        Stream.of(sum),
+        summary.host().stream()
+            .flatMap(host -> host.getConditions().stream())
+            .map(step -> MachineConditions.mirror(step.getType(), step))
+            .filter(step -> !step.getStatus().equals(Conditions.TRUE)));
+  }
+
+  /** Providers choose their own reasons. By upstream's convention, a failure's ends in "Failed". */
+  private static boolean isFaultOfProvider(Condition condition) {
+    return OF_PROVIDERS.contains(condition.getReason()) || condition.getReason().endsWith("Failed");
+  }
+
+  private static Optional<Condition> unmet(Machine machine, String type) {
+    return Conditions.get(MachineConditions.conditions(machine), type)
+        .filter(condition -> !condition.getStatus().equals(Conditions.TRUE));
+  }
+}
