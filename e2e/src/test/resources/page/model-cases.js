@@ -1,5 +1,5 @@
 // Cases for the page's pure modules. PageTest runs this text as the body of an async function in the browser.
-const names = ["changes", "filters", "objects", "parts", "route", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
+const names = ["changes", "faults", "filters", "objects", "parts", "route", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
 const model = Object.assign({}, ...(await Promise.all(names.map((name) => import(`/page/model/${name}.js`)))));
 
 const results = [];
@@ -28,6 +28,7 @@ const object = (kind, name, spec = {}, conditions = [], metadata = {}, status = 
   status: { conditions, ...status },
 });
 const RUNNING = [is("Available", "True", 4), is("ControlPlaneInitialized", "True", 4)];
+const MACHINE_FAULT = is("FaultFree", "False", 1, "MachineHasFault", "Machine a: m9.huge is not offered");
 const cluster = (conditions = RUNNING, spec = {}, metadata = {}, status = {}) =>
   object("Cluster", "shop", { infrastructureRef: { kind: "AWSCluster", name: "shop" }, ...spec }, conditions, metadata, status);
 const joined = (name, conditions = [is("Ready", "True")], spec = {}, metadata = {}) => object("Machine", name, spec, conditions, metadata, { nodeRef: { name } });
@@ -57,14 +58,15 @@ test("a refusal of the cloud is trouble at once", () => {
 
 test("a new machine is a change, and a broken machine is trouble", () => {
   same(health([...RUNNING, is("WorkerMachinesReady", "Unknown", 1, "ReadyUnknown", "* Machine a:\n  * NodeHealthy: Waiting for a Node")]), "ready");
-  same(health([...RUNNING, is("WorkerMachinesReady", "False", 1, "NotReady", "* Machine a:\n  * HealthCheckSucceeded: Node is gone")]), "degraded");
+  same(health([...RUNNING, is("WorkerMachinesReady", "False", 1, "NotReady"), MACHINE_FAULT]), "degraded");
   same(health([...RUNNING, is("WorkerMachinesReady", "False", 30, "NotReady", "* Machine a: unknown words")]), "degraded");
   same(health([...RUNNING, is("ControlPlaneAvailable", "False")]), "failing");
 });
 
 test("an upgrade shows apart from health, with its progress", () => {
-  const rolling = is("RollingOut", "True", 1, "RollingOut", "* MachineDeployment md:\n  * Version v1.9.0, v1.10.0 required");
-  const status = { controlPlane: { desiredReplicas: 1, replicas: 1, upToDateReplicas: 1 }, workers: { desiredReplicas: 3, replicas: 4, upToDateReplicas: 1 } };
+  const rolling = is("RollingOut", "True", 1, "RollingOut");
+  const versions = [{ version: "v1.9.0", replicas: 3 }, { version: "v1.10.0+build", replicas: 1 }];
+  const status = { controlPlane: { desiredReplicas: 1, replicas: 1, upToDateReplicas: 1 }, workers: { desiredReplicas: 3, replicas: 4, upToDateReplicas: 1, versions } };
   const found = model.summarize(cluster([...RUNNING, rolling], {}, {}, status), NOW);
   same([found.health, found.activity, found.oldestVersion, found.version], ["ready", "Upgrading workers, 1 of 3", "v1.9.0", "v1.10.0"]);
 });
@@ -72,8 +74,43 @@ test("an upgrade shows apart from health, with its progress", () => {
 test("a Cluster without a topology has the version of its control plane", () => same(model.summarize(cluster(), NOW, "v1.2.3").version, "v1.2.3"));
 
 test("a new cluster whose first host the cloud refuses is failing", () => {
-  const machines = (message) => [is("ControlPlaneMachinesReady", "False", 1, "NotReady", `* Machine a:\n  * InfrastructureReady: ${message}`)];
-  same(["image: m9.huge is not offered", "Waiting for spec.bootstrap.dataSecretName to be set"].map((message) => health(machines(message))), ["failing", "creating"]);
+  const found = model.summarize(cluster([is("ControlPlaneMachinesReady", "False", 1, "NotReady"), MACHINE_FAULT]), NOW);
+  same([found.health, found.problem], ["failing", MACHINE_FAULT.message]);
+});
+
+test("a cluster named capacity-test is not failing while it is created, nor degraded while it scales", () => {
+  const waiting = is("WorkerMachinesReady", "False", 1, "NotReady", "* Machine capacity-test-md-0-x7k2p:\n  * NodeHealthy: Waiting for a Node");
+  same([[waiting], [...RUNNING, waiting]].map((conditions) => health(conditions, {}, { name: "capacity-test" })), ["creating", "ready"]);
+});
+
+test("a rollout of Machines with the cluster's version is no upgrade", () => {
+  const status = { workers: { versions: [{ version: "v1.10.0-eks-1", replicas: 2 }] } };
+  const found = model.summarize(cluster([...RUNNING, is("RollingOut", "True")], {}, {}, status), NOW, "v1.10");
+  same([found.activity, found.oldestVersion], ["Rolling out", "v1.10"]);
+});
+
+test("a kind that no provider serves is trouble at once, and a missing report of machine-svc is none", () => {
+  const unserved = [is("InfrastructureReady", "False", 0, "ObjectDoesNotExist"), is("FaultFree", "False", 0, "KindNotServed")];
+  same([health(unserved), wait(cluster(unserved)).tone], ["failing", "bad"]);
+  same(wait(cluster(), object("Machine", "a", {}, unserved)).tone, "bad");
+  same(["WorkersAvailable", "Available"].map((type) => model.isFault(is(type, "Unknown", 0, "InternalError"))), [false, true]);
+});
+
+test("a silent kubelet and a lost connection are trouble, and their first moments are none", () => {
+  const tone = (status, reason) => wait(cluster(), joined("a", [is("NodeReady", status, 1, reason)])).tone;
+  same([tone("Unknown", "NodeReadyUnknown"), tone("False", "NodeNotReady")], ["bad", "busy"]);
+  const probed = (minutes) => wait(cluster([is("ControlPlaneInitialized", "True", 4), is("RemoteConnectionProbe", "False", minutes, "ProbeFailed")])).tone;
+  same([probed(1), probed(5)], ["bad", "busy"]);
+});
+
+test("the advice for a deletion follows its reason, whatever the Pods are named", () => {
+  const advice = (reason, message) => wait(cluster(), joined("a", [is("Deleting", "True", 1, reason, message)], {}, { deletionTimestamp: ago(1) })).advice;
+  same([advice("DrainingNode", "Pod webhook-0 is terminating"), advice("WaitingForPreDrainHook", "")].map((text) => /hook/.test(text)), [false, true]);
+});
+
+test("only the act of a request is left out of the history", () => {
+  const reasons = (level) => model.describeEntry({ type: "Changed", level, acts: [{ reason: "Scaled", message: "any words" }] }).reasons;
+  same([reasons("request"), reasons("act")], [[], ["Any words"]]);
 });
 
 test("trouble comes first, and a search takes every word and labels", () => {

@@ -10,6 +10,8 @@ export class ApiError extends Error {
   constructor(code, status) {
     super(status?.message ?? (code ? `the gateway answered ${code}` : "The gateway does not answer."));
     this.code = code;
+    /** The service that does not answer, if that is the cause. */
+    this.service = code === 503 && status?.details?.kind === "services" ? status.details.name : undefined;
     /** @type {{field?: string, message: string}[]} */
     this.causes = status?.details?.causes ?? [];
   }

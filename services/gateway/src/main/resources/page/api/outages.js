@@ -18,9 +18,7 @@ export function describeOutages() {
   const outages = [...broken.values()];
   if (outages.length === 0) return "";
   if (outages.some(({ error }) => error.code === 0)) return "The connection to the gateway is lost.";
-  const sentences = outages.map(({ subject, error }) => {
-    const owner = /owns this kind \((.+?)\)/.exec(error.message)?.[1];
-    return owner ? `The ${owner} service does not answer.` : `Cannot read ${subject}: ${error.message.replace(/\.$/, "")}.`;
-  });
+  const sentences = outages.map(({ subject, error }) =>
+    error.service ? `The ${error.service} service does not answer.` : `Cannot read ${subject}: ${error.message.replace(/\.$/, "")}.`);
   return [...new Set(sentences)].slice(0, 3).join(" ");
 }

@@ -1,5 +1,6 @@
 // Turns a user's wishes into writes, and puts the API's refusals at the fields of the form.
 import { CORE, follow, isManaged, label, machineGroups, versionOf } from "./objects.js";
+import { withoutField } from "./words.js";
 
 /** @typedef {import("./objects.js").Resource} Resource */
 /** @typedef {{action: "create" | "patch" | "delete", object?: any, apiVersion?: string, kind?: string, name?: string, uid?: string, patch?: any[]}} Change */
@@ -114,7 +115,7 @@ export function placeRefusals(refusals, inputs) {
       .filter(({ object }) => !object || !kind || (object.kind === kind && object.metadata.name === name))
       .flatMap(({ id, fields }) => fields.filter(fits).map((prefix) => ({ id, prefix })))
       .sort((a, b) => b.prefix.length - a.prefix.length);
-    const bare = field && message.startsWith(`${field}: `) ? message.slice(field.length + 2) : message;
+    const bare = withoutField(message, field);
     const text = best || !field ? bare : `${field}: ${bare}`;
     placed.set(best?.id ?? "", [...(placed.get(best?.id ?? "") ?? []), text]);
   }

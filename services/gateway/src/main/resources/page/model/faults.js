@@ -16,8 +16,12 @@ const ADVICE = new Map([
   ["NodeDeleted", "Delete the Machine, so that its owner replaces it."],
   ["ReconcileFailed", "Correct the variable or the patch that the message names."],
   ["ClusterClassMissing", "Create the ClusterClass, or name another."],
+  ["KindNotServed", "Run the provider of the kind that the message names, or use another kind."],
   ["InternalError", "Read the log of the service that owns this kind."],
 ]);
+
+/** A new Cluster has these conditions with the reason InternalError until machine-svc has reported. */
+const OF_MACHINES = new Set(["WorkersAvailable", "ControlPlaneMachinesReady", "WorkerMachinesReady", "ControlPlaneMachinesUpToDate", "WorkerMachinesUpToDate"]);
 
 /** A step that takes longer than this counts as stuck. */
 const PATIENCE_MILLIS = 15 * 60_000;
@@ -25,9 +29,8 @@ const PATIENCE_MILLIS = 15 * 60_000;
 /** @param {import("./objects.js").Condition | undefined} found */
 export function isFault(found) {
   if (!found || found.status === "True") return false;
-  // A new Cluster has this reason until the other services have reported.
-  if (found.reason === "InternalError") return !/not reported/.test(found.message ?? "");
-  if (found.message?.startsWith("no provider serves")) return true;
+  if (found.reason === "InternalError") return !OF_MACHINES.has(found.type);
+  // Providers choose their own reasons, so only upstream's way to name them tells the other faults.
   return ADVICE.has(found.reason) || found.severity === "Error" || /(?<!Inspection|Probe)Failed$|Unsupported|Invalid/.test(found.reason ?? "");
 }
 

@@ -8,6 +8,7 @@ import { spaced } from "./words.js";
  * @property {import("./summary.js").Tone} tone
  * @property {string} title a word or two
  * @property {string} message the object's own explanation
+ * @property {string} [reason]
  * @property {string} [since]
  * @property {string} [awaited] for a Machine: the thing that it waits for
  * @property {string} [advice]
@@ -15,7 +16,7 @@ import { spaced } from "./words.js";
 
 export const TONES = ["bad", "warn", "busy", "idle", "good"];
 
-const state = (tone, title, found, more) => ({ tone, title, message: found?.message ?? "", since: found?.lastTransitionTime, ...more });
+const state = (tone, title, found, more) => ({ tone, title, message: found?.message ?? "", reason: found?.reason, since: found?.lastTransitionTime, ...more });
 
 /** The unmet condition that says most: a fault before a wait, and a single step before the sum `Ready`. */
 export function tellingCondition(object) {
@@ -45,7 +46,7 @@ function machineState(machine, objects) {
   const host = unmet(machine, "InfrastructureReady");
   const hostStep = host && tellingCondition(follow(objects, machine.spec?.infrastructureRef));
   const bootstrap = unmet(machine, "BootstrapConfigReady");
-  const fault = [host, hostStep, bootstrap, unmet(machine, "NodeReady")].find(isFault);
+  const fault = [host, hostStep, bootstrap, unmet(machine, "NodeReady")].find(isFault) ?? (machine.status?.nodeRef ? undefined : unmet(machine, "FaultFree"));
   if (fault) return state("bad", "Failed", fault, { advice: adviceFor(fault) });
   if (isTrue(machine, "Ready")) {
     const outdated = condition(machine, "UpToDate");
@@ -58,10 +59,10 @@ function machineState(machine, objects) {
     return state("busy", "Booting", unmet(machine, "NodeHealthy"), { awaited: "its Node to join", since });
   }
   const problem = host ?? unmet(machine, "NodeReady") ?? unmet(machine, "NodeHealthy") ?? unmet(machine, "Ready");
-  if (host || /stopped posting/.test(problem?.message ?? "")) {
+  if (host || problem?.reason === "NodeReadyUnknown") {
     return state("bad", "Not ready", problem, { advice: "Check its host and its kubelet, or delete the Machine. A MachineHealthCheck replaces it after its timeout." });
   }
-  const advice = /cni|network plugin/i.test(problem?.message ?? "") ? "Install a network plug-in in the cluster." : undefined;
+  const advice = problem?.reason === "NodeNotReady" ? "If the cluster has no network plug-in, install one." : undefined;
   return state("busy", "Not ready", problem, { awaited: "its Node to be ready", advice });
 }
 

@@ -1,6 +1,6 @@
 // Sums up a cluster for the fleet. It reads the Cluster, so the fleet needs no list of Machines.
 import { isFault, isOverdue } from "./faults.js";
-import { condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
+import { compareText, condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
 import { cause } from "./words.js";
 
 /** @typedef {"bad" | "warn" | "busy" | "idle" | "good"} Tone */
@@ -27,14 +27,14 @@ export const HEALTH = {
 
 const PROVIDERS = new Map([["VSphere", "vSphere"], ["Maas", "MAAS"], ["Dev", "Docker"]]);
 
-/** The Cluster's conditions quote those of its Machines. These words mark a Machine that is broken, not just new. */
-const BROKEN_MACHINE = /HealthCheckSucceeded:|InfrastructureReady: (?!waiting)[\w./-]+: |stopped posting|has been deleted|failed|terminated|stopped|quota|capacity/i;
-
 /** The provider's name, from the kind of an infrastructure cluster or of its template. */
 export function providerOf(kind = "") {
   const name = kind.replace(/(Managed)?Cluster(Template)?$/, "");
   return PROVIDERS.get(name) ?? name;
 }
+
+/** A version without the build that a distribution appends. */
+const releaseOf = (version) => version.split(/[-+]/)[0];
 
 /** @returns {Counts} */
 function countMachines(...parts) {
@@ -57,7 +57,7 @@ function judge(cluster, now) {
   if (isPaused(cluster)) return verdict("paused");
   const basics = first("TopologyReconciled", "InfrastructureReady", "ControlPlaneInitialized", "ControlPlaneAvailable");
   const machines = first("ControlPlaneMachinesReady", "WorkerMachinesReady");
-  const fault = basics.find(isFault) ?? machines.find((found) => BROKEN_MACHINE.test(found.message ?? ""));
+  const fault = basics.find(isFault) ?? unmet(cluster, "FaultFree");
   if (isNew(cluster)) {
     const stuck = fault || isOverdue(cluster.metadata.creationTimestamp, now);
     return verdict(stuck ? "failing" : "creating", fault ?? [...basics, ...machines].find((found) => found.message));
@@ -93,8 +93,10 @@ function activityOf(cluster, upgrading) {
 export function summarize(cluster, now, controlPlaneVersion = "") {
   const { namespace, name, labels = {}, creationTimestamp } = cluster.metadata;
   const { controlPlane, workers } = cluster.status ?? {};
-  const [, leaving, arriving = ""] = /Version (v\S+), (v\S+) required/.exec(condition(cluster, "RollingOut")?.message ?? "") ?? [];
-  const version = cluster.spec?.topology?.version ?? (controlPlaneVersion || arriving);
+  // Workers are upgraded last, so they have the oldest version of the cluster.
+  const running = (workers?.versions ?? []).map((found) => releaseOf(found.version));
+  const version = cluster.spec?.topology?.version ?? (controlPlaneVersion || (running.at(-1) ?? ""));
+  const leaving = isTrue(cluster, "RollingOut") ? running.find((found) => compareText(found, releaseOf(version)) < 0) : undefined;
   const upgrading = Boolean(leaving) || unmet(cluster, "TopologyReconciled")?.reason === "ClusterUpgrading";
   const machines = countMachines(controlPlane, workers);
   const verdict = judge(cluster, now);

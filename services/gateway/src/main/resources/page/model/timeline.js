@@ -26,7 +26,7 @@ export const subjectOf = (entry) => `${entry.object.kind}/${entry.object.name}`;
 export function describeEntry({ type, level, acts = [] }) {
   const title = type === "Changed" && acts.length > 0 ? spaced(acts[0].reason) : type;
   // The act of a request only repeats who made it.
-  const reasons = acts.map((act) => act.message).filter((message) => message && !(level === "request" && message.startsWith("by ")));
+  const reasons = level === "request" ? [] : acts.map((act) => act.message).filter(Boolean);
   return { title, reasons: [...new Set(reasons)].map(capitalized) };
 }
 

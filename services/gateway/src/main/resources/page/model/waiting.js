@@ -2,7 +2,7 @@
 import { adviceFor, isFault, isOverdue } from "./faults.js";
 import { compareText, condition, follow, isControlPlane, isDeleting, isPaused, keyOf, machineGroups, ofKind, unmet } from "./objects.js";
 import { stateOf, tellingCondition } from "./state.js";
-import { cause, count } from "./words.js";
+import { cause, count, isList } from "./words.js";
 
 /**
  * @typedef {object} Wait
@@ -13,6 +13,17 @@ import { cause, count } from "./words.js";
  * @property {string} [advice] what to do
  * @property {string} [subject] the key of the object
  */
+
+const REMOVE_HOOK = "The owner of the hook must remove its annotation.";
+
+/** Advice by the reason of a Machine's condition Deleting. */
+const DELETION_ADVICE = new Map([
+  ["DrainingNode", "If Pods stay, make room for them elsewhere, or relax their disruption budget."],
+  ["WaitingForPreDrainHook", REMOVE_HOOK],
+  ["WaitingForPreTerminateHook", REMOVE_HOOK],
+]);
+
+const DEFERRED = new Set(["MachineDeploymentsUpgradeDeferred", "MachinePoolsUpgradeDeferred"]);
 
 const nameOf = (object) => `${object.kind} ${object.metadata.name}`;
 const others = (list) => (list.length > 1 ? ` (and ${count(list.length - 1, "other")})` : "");
@@ -39,9 +50,9 @@ function waitForMachine(list, words) {
 }
 
 function leaving({ machines }) {
-  const wait = waitForMachine(machines.filter(({ machine }) => isDeleting(machine)), (name) => `Waiting for ${name} to be deleted`);
-  if (/disruption budget/i.test(wait?.detail ?? "")) return { ...wait, advice: "Make room for the Pods elsewhere, or relax their disruption budget." };
-  return /hook/i.test(wait?.detail ?? "") ? { ...wait, advice: "The owner of the hook must remove its annotation." } : wait;
+  const list = machines.filter(({ machine }) => isDeleting(machine));
+  const wait = waitForMachine(list, (name) => `Waiting for ${name} to be deleted`);
+  return wait && { ...wait, advice: DELETION_ADVICE.get(list[0].state.reason) };
 }
 
 function paused({ cluster }) {
@@ -65,6 +76,11 @@ function topology({ cluster }) {
   return waitFor(`Waiting for ClusterClass ${cluster.spec.topology?.classRef?.name} to be applied`, cluster, found);
 }
 
+function unserved({ cluster }) {
+  const found = unmet(cluster, "FaultFree");
+  return found?.reason === "KindNotServed" ? waitFor("Waiting for a provider", cluster, found) : undefined;
+}
+
 function cloud({ cluster, infrastructure }) {
   const found = unmet(cluster, "InfrastructureReady");
   if (!found) return undefined;
@@ -74,7 +90,9 @@ function cloud({ cluster, infrastructure }) {
 
 function connection({ cluster }) {
   const found = unmet(cluster, "RemoteConnectionProbe");
-  if (!/last succeeded/.test(found?.message ?? "")) return undefined;
+  const initialized = condition(cluster, "ControlPlaneInitialized");
+  // The probe of a new cluster is False from the start. A later change means that the connection was lost.
+  if (initialized?.status !== "True" || !(Date.parse(found?.lastTransitionTime) > Date.parse(initialized.lastTransitionTime))) return undefined;
   const advice = "Check the control-plane machines, their load balancer and the network. No machine is checked or replaced meanwhile.";
   return { ...waitFor("Waiting for the cluster's API server to answer", cluster, found), tone: "bad", advice };
 }
@@ -102,7 +120,7 @@ function groups({ cluster, objects }) {
 
 function rest({ cluster }) {
   const held = unmet(cluster, "TopologyReconciled");
-  if (/Deferred/.test(held?.reason ?? "")) {
+  if (DEFERRED.has(held?.reason)) {
     const advice = "Remove the annotation defer-upgrade or hold-upgrade-sequence from the workers to go on.";
     return { ...waitFor("The upgrade of some workers is deferred", cluster, held), tone: "idle", advice };
   }
@@ -117,10 +135,10 @@ export function findWait(cluster, objects, now) {
     .map((machine) => ({ machine, state: stateOf(machine, objects) }))
     .sort((a, b) => compareText(a.state.since ?? "", b.state.since ?? ""));
   const facts = { cluster, objects, machines, infrastructure: follow(objects, cluster.spec?.infrastructureRef) };
-  for (const step of [paused, deletion, topology, cloud, connection, broken, starting, leaving, groups, rest]) {
+  for (const step of [paused, deletion, topology, unserved, cloud, connection, broken, starting, leaving, groups, rest]) {
     const wait = step(facts);
     if (!wait) continue;
-    const detail = wait.tone === "bad" && !wait.detail?.startsWith("*") ? wait.detail : cause(wait.detail);
+    const detail = wait.tone === "bad" && !isList(wait.detail) ? wait.detail : cause(wait.detail);
     if (wait.tone === "busy" && isOverdue(wait.since, now)) {
       return { ...wait, detail, tone: "warn", advice: wait.advice ?? "This takes unusually long. Open the object, and read its conditions and its history." };
     }

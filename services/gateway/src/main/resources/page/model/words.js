@@ -30,6 +30,11 @@ export const day = (time) => DAY.format(new Date(time));
 /** The time of day, with the date unless that is today. */
 export const moment = (time, now) => (day(time) === day(now) ? clock(time) : `${day(time)}, ${clock(time)}`);
 
+/** The message without the name of its field in front. */
+export const withoutField = (message, field) => (field && message.startsWith(`${field}: `) ? message.slice(field.length + 2) : message);
+
+export const isList = (message = "") => message.startsWith("*");
+
 /** Conditions sum up others as nested lists. This returns the first innermost item, which is the cause. */
 export function cause(message = "") {
   const lines = message.split("\n").map((line) => line.replace(/^\s*\*\s*/, "").trim());

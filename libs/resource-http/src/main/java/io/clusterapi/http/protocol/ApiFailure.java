@@ -234,6 +234,13 @@ public final class ApiFailure extends RuntimeException {
         "an internal error occurred; the service's log has the cause under " + reference);
   }
 
+  /** The same failure, with the object that it is about in its details. */
+  public ApiFailure about(String plural, String name) {
+    ObjectNode copy = details.deepCopy();
+    copy.setAll(details("", plural, name));
+    return new ApiFailure(code, reason, getMessage(), copy);
+  }
+
   public int code() {
     return code;
   }

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
  */
 final class Outages {
   private static final int RETRY_AFTER_SECONDS = 2;
+  private static final String SERVICES = "services";
   static final Duration BRIEF = Duration.ofSeconds(5);
 
   /** After this time without a request, a failure counts as the start of a new outage. */
@@ -53,17 +54,19 @@ final class Outages {
     return recordFailure(owner)
         ? unreachable(owner)
         : ApiFailure.of(
-            503,
-            "ServiceUnavailable",
-            "the service that owns this kind (%s) does not answer; check that it runs"
-                .formatted(name(owner)));
+                503,
+                "ServiceUnavailable",
+                "the service that owns this kind (%s) does not answer; check that it runs"
+                    .formatted(name(owner)))
+            .about(SERVICES, name(owner));
   }
 
   static ApiFailure unreachable(Owner owner) {
     return ApiFailure.unavailable(
-        RETRY_AFTER_SECONDS,
-        "the service that owns this kind (%s) does not answer; try again shortly"
-            .formatted(name(owner)));
+            RETRY_AFTER_SECONDS,
+            "the service that owns this kind (%s) does not answer; try again shortly"
+                .formatted(name(owner)))
+        .about(SERVICES, name(owner));
   }
 
   private static String name(Owner owner) {

@@ -116,6 +116,9 @@ class GatewayTest {
 
     Reply later = send("GET", CONFIG_MAPS, VIEWER, null);
     assertThat(later.code()).isEqualTo(503);
+    assertThat(List.of(away, later))
+        .extracting(reply -> reply.body().at("/details/name").asText())
+        .containsOnly("controlplane");
     assertThat(later.response().getHeader("Retry-After"))
         .as("client-go would try ten times")
         .isNull();
