@@ -76,7 +76,7 @@ public final class Timeline {
     for (JsonNode act : entry.path("acts")) {
       // The message of a request repeats the user.
       String message = act.path("message").asText();
-      boolean repeats = by.has("user") || message.startsWith("by system:capi:");
+      boolean repeats = by.has("user") || by.path("controller").asText().startsWith("system:capi:");
       lines.add(INDENT + act.path("reason").asText() + (repeats ? "" : ": " + message));
     }
     boolean all = withStatus || by.has("user");

@@ -161,14 +161,21 @@ final class ReviewedWrite {
               Future<Answer> deleted = reviewAndDelete(deletion, options, old.body());
               return deleted.compose(
                   answer ->
-                      attempts > 1 && isStale(answer)
+                      attempts > 1
+                              && answer.code() == 409
+                              && hasWantedUid(deletion, options, old.body())
                           ? delete(deletion, options, attempts - 1)
                           : deleted);
             });
   }
 
-  private static boolean isStale(Answer answer) {
-    return answer.code() == 409 && !answer.message().contains("Precondition failed");
+  /** A conflict with the UID that the caller names would only repeat. */
+  private static boolean hasWantedUid(ApiCall deletion, ObjectNode options, ObjectNode old) {
+    String wanted =
+        options
+            .at("/preconditions/uid")
+            .asText(deletion.query().getOrDefault("preconditions.uid", ""));
+    return wanted.isEmpty() || wanted.equals(old.at("/metadata/uid").asText());
   }
 
   private Future<Answer> reviewAndDelete(ApiCall deletion, ObjectNode options, ObjectNode old) {

@@ -152,6 +152,23 @@ class HostAdmissionTest {
   }
 
   @Test
+  void aDeletionOfAnotherUidIsReviewedOnce() {
+    AtomicInteger reviews = new AtomicInteger();
+    configure(
+        "validating",
+        calling(
+            request -> {
+              reviews.incrementAndGet();
+              return "{allowed: true}";
+            }));
+    client.post(deployments, deployment("a", 1));
+    reviews.set(0);
+
+    assertThat(delete("/a?preconditions.uid=other").code()).isEqualTo(409);
+    assertThat(reviews).hasValue(1);
+  }
+
+  @Test
   void aWebhookSeesTheResultingObjectOfEveryKindOfWrite() {
     configure("validating", calling(request -> "{allowed: true, warnings: [noted]}"));
 
