@@ -70,7 +70,7 @@ public final class EmbeddedPostgres extends EmbeddedServer {
         return run(program, data, settings, way, port);
       } catch (StartException e) {
         // The children of a killed server hold its shared memory for some milliseconds. A retry
-        // takes longer than that.
+        // takes longer than that. The server's log is the only sign of it.
         if (!e.getMessage().contains("pre-existing shared memory block")
             || System.nanoTime() > patience) {
           throw e;

@@ -32,7 +32,8 @@ abstract class EmbeddedServer implements Running {
       try {
         return start.apply(Ports.free());
       } catch (StartException e) {
-        // Between finding a port free and listening on it another program can take it.
+        // Between finding a port free and listening on it another program can take it. The
+        // server's log is the only sign of that.
         if (!e.getMessage().contains("Address already in use")) {
           throw e;
         }

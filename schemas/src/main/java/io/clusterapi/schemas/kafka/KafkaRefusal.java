@@ -65,6 +65,7 @@ final class KafkaRefusal {
     return null;
   }
 
+  /** Kafka's client has one exception for all TLS failures, so its words choose the advice. */
   private static String tls(String reason, String servers, Map<String, ?> client) {
     if (reason.contains("certification path") || reason.contains("PKIX")) {
       return "%s shows a certificate of an authority that is not trusted. Set capi.kafka.tls.ca to the PEM file with the authority's certificate."

@@ -23,7 +23,10 @@ final class DatabaseRefusal {
         failure);
   }
 
-  /** Null when no setting needs to be wrong. */
+  /**
+   * Null when no setting needs to be wrong. The driver gives all TLS failures the same states, so
+   * its words choose the advice.
+   */
   private static String wrongSetting(SQLException failure, DatabaseSettings settings) {
     String said = innermost(failure);
     String state = String.valueOf(failure.getSQLState());

@@ -30,7 +30,10 @@ public final class ChangeRecords {
   private static final Set<String> API_REASONS =
       Set.of("Created", "Updated", "StatusUpdated", "Applied", "Scaled", "DeletionRequested");
 
-  /** The user's name ends at the first "with", since the user chooses the manager's name. */
+  /**
+   * The journal stores a request's author only in this form, which all releases read. The user's
+   * name ends at the first "with", since the user chooses the manager's name.
+   */
   private static final Pattern REQUEST = Pattern.compile("by (.+?) with (.*)", Pattern.DOTALL);
 
   /** A record with its key. */

@@ -190,6 +190,7 @@ final class YamlReading {
     int line = mark == null ? 0 : mark.getLine() + 1;
     int column = mark == null ? 0 : mark.getColumn() + 1;
     String problem = e.getProblem() == null ? "it cannot be parsed" : e.getProblem();
+    // The parser has no codes for its problems, only words.
     if (problem.contains("depth") || problem.contains("limit")) {
       return limit(line, column, problem);
     }

@@ -202,7 +202,7 @@ public final class Apply {
           fields.toString());
     } catch (KubernetesClientException e) {
       // Server-side apply refuses a list with one key twice, in the manifest or in the stored
-      // object. Other writes accept it.
+      // object. Other writes accept it. That refusal has no reason or cause, only words.
       if (e.getMessage() == null || !e.getMessage().contains("failed to create typed")) {
         throw e;
       }

@@ -183,6 +183,7 @@ public final class Etcd {
       session.read(ANY_KEY);
       return true;
     } catch (WorkloadException failure) {
+      // etcd gives all its passing failures one gRPC code.
       return mayRetry
           && failure.getMessage().contains("leader changed")
           && readLinearizably(session, false);

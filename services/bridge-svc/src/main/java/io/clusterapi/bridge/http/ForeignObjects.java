@@ -137,6 +137,7 @@ class ForeignObjects implements ExtraResource {
     // An apply that does not fit the schema is answered with the value, which may be secret.
     String message =
         "the host cluster refuses it: " + reply.message().replaceFirst("(?s), got .*", "");
+    // Kubernetes gives RBAC and admission the same code and reason. Only its words differ.
     boolean lacksRight = reply.code() == 403 && message.contains("is forbidden: User");
     throw lacksRight || !Set.of(400, 403, 404, 422).contains(reply.code())
         ? unavailable(message)

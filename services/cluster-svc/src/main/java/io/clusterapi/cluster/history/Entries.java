@@ -25,7 +25,10 @@ public final class Entries {
   private static final Set<String> CONTROLLERS =
       Set.of("system:capi:topology", "system:capi:service");
 
-  /** The control loop writes such a note when a planner gives no reason. */
+  /**
+   * The control loop writes such a note when a planner gives no reason. It has the condition's
+   * reason, so only its form marks it in the history's topic.
+   */
   private static final Pattern CONDITION_TURNED =
       Pattern.compile("\\S+: (\\w+ -> )?(True|False|Unknown)");
 

@@ -79,6 +79,9 @@ final class ResourceSetConditions {
     return set.getStatus() != null && Conditions.isFalse(set.getStatus().conditions, TYPE);
   }
 
+  /**
+   * Upstream's status has no field for the cluster. No name has a colon, so the prefix is exact.
+   */
   private boolean namesThisCluster(ClusterResourceSet set) {
     return Conditions.message(set.getStatus().conditions, TYPE).startsWith(prefix);
   }

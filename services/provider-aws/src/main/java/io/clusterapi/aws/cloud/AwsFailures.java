@@ -169,6 +169,7 @@ final class AwsFailures {
     }
     if (failure instanceof SdkClientException client) {
       String text = String.valueOf(client.getMessage());
+      // The SDK has no type or code for missing credentials.
       if (text.contains("credentials")) {
         return exception(
             Category.UNAUTHORIZED,

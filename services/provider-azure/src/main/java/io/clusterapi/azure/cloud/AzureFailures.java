@@ -88,6 +88,7 @@ final class AzureFailures {
       // A subscription has no resources of a service for which it is not registered.
       return Category.NOT_FOUND;
     }
+    // Azure refuses a full quota of cores with the general code OperationNotAllowed.
     if (QUOTA.contains(code) || (message != null && message.contains("exceeding approved"))) {
       return Category.QUOTA;
     }

@@ -96,7 +96,8 @@ final class DnsNameDriver extends DescribedDriver {
     return attempt.request().verb() == PartRequest.Verb.DELETE;
   }
 
-  // If the domain of a name is missing, MAAS answers 404 instead of an empty list.
+  // If the domain of a name is missing, MAAS answers 404 instead of an empty list. Only its words
+  // tell this 404 from others.
   private static boolean hasNoDomain(Throwable failure) {
     return CloudException.is(failure, Category.NOT_FOUND)
         && failure.getMessage().contains("No Domain matches");

@@ -44,6 +44,7 @@ final class MaasFailures {
         null);
   }
 
+  /** MAAS has no error codes beyond HTTP's, so the words decide where a status is ambiguous. */
   static Category category(int status, String body) {
     return switch (status) {
       // Somebody may still upload the image.

@@ -83,6 +83,7 @@ final class AzureLayout implements UpstreamLayout {
     }
   }
 
+  /** Upstream marks the cloud provider's configuration only by the end of its name. */
   private static Stream<ObjectNode> findConfigs(ObjectNode cluster, MovingObjects objects) {
     return objects.ofKind("Secret").stream()
         .filter(
