@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.clusterapi.model.feature.Features;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -56,6 +57,9 @@ public final class FakeApi implements AutoCloseable {
   public volatile Answer next;
 
   public volatile String warning;
+
+  /** The feature level of the management plane. */
+  public volatile int level = Features.FIRST_LEVEL;
 
   /** The logs of Pods by their names. */
   public final Map<String, String> logs = new ConcurrentHashMap<>();
@@ -227,6 +231,9 @@ public final class FakeApi implements AutoCloseable {
         kinds(exchange, path.replaceFirst("/apis?/", ""));
       } else if (unavailable.test(exchange.getRequestMethod() + " " + path)) {
         answer(exchange, 503, status("ServiceUnavailable", "service unavailable"));
+      } else if (path.equals(Features.PATH)) {
+        level = JSON.readTree(exchange.getRequestBody()).path("level").asInt(level);
+        answer(exchange, 200, JSON.createObjectNode().put("level", level));
       } else if (path.matches(".*/pods/[^/]+/log")) {
         answer(exchange, 200, logs.getOrDefault(path.replaceAll(".*/pods/|/log$", ""), ""));
       } else if (next != null) {

@@ -30,9 +30,9 @@ public record PlaneLevel(ApiClient api) {
         "set the feature level");
   }
 
-  /** The features of this build above the stored level. A build with one level need not ask. */
+  /** The features of this build above the stored level. Only new kinds and fields need the call. */
   public Features findSwitchedOff() {
-    return Features.BUILT_IN.newestLevel() == Features.FIRST_LEVEL
+    return Features.BUILT_IN.kinds().isEmpty()
         ? Features.BUILT_IN
         : Features.BUILT_IN.above(read().level());
   }

@@ -66,6 +66,18 @@ class UpgradeStackTest extends HostClusterTest {
   }
 
   @Test
+  void theLevelRisesAfterAnUpgradeFromRelease03AndFallsWithItsRollback() {
+    ok("init --image-tag old");
+    editInventory(text -> text.replaceAll("\"featureLevel\":\\d+", "\"featureLevel\":1"));
+
+    ok("upgrade apply --image-tag next");
+    assertThat(server.level).isGreaterThan(1);
+
+    ok("upgrade rollback");
+    assertThat(server.level).isOne();
+  }
+
+  @Test
   void aWaitOutlastsAnOutageOfTheApi() {
     ok("init");
     AtomicInteger lists = new AtomicInteger();

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
@@ -37,7 +39,8 @@ public class FeatureLevel {
 
   private final Pool pool;
   private final SecretSeal seal;
-  private volatile int lastRead = Features.FIRST_LEVEL;
+  private final AtomicInteger lastRead = new AtomicInteger(Features.FIRST_LEVEL);
+  private final List<Runnable> fallListeners = new CopyOnWriteArrayList<>();
 
   public FeatureLevel(Pool pool, SecretSeal seal) {
     this.pool = pool;
@@ -63,7 +66,7 @@ public class FeatureLevel {
             .onFailure()
             .invoke(failure -> LOG.debugf("cannot read the level: %s", failure.getMessage()))
             .onFailure()
-            .recoverWithItem(() -> lastRead);
+            .recoverWithItem(lastRead::get);
     int stored = refresh.await().indefinitely();
     if (raise && stored < Features.BUILT_IN.newestLevel()) {
       readHighestPossible()
@@ -80,14 +83,25 @@ public class FeatureLevel {
 
   /** The level for planners. It may be some seconds old. */
   public int lastRead() {
-    return lastRead;
+    return lastRead.get();
+  }
+
+  /** Calls the listener whenever this process learns of a lower level. It must not block. */
+  public void onFall(Runnable listener) {
+    fallListeners.add(listener);
+  }
+
+  private void take(int level) {
+    if (lastRead.getAndSet(level) > level) {
+      fallListeners.forEach(Runnable::run);
+    }
   }
 
   public Uni<Integer> read() {
     return pool.query("select coalesce(feature_level, 1) from compatibility")
         .execute()
         .map(rows -> rows.iterator().next().getInteger(0))
-        .invoke(level -> lastRead = level);
+        .invoke(this::take);
   }
 
   /** The highest level that all running processes of this service know. */
@@ -102,7 +116,7 @@ public class FeatureLevel {
         .execute(Tuple.of(level))
         .invoke(
             () -> {
-              lastRead = level;
+              take(level);
               LOG.infof("the feature level is %d", level);
             })
         .replaceWithVoid();

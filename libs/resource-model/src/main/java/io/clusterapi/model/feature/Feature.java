@@ -19,7 +19,9 @@ public record Feature(int level, Type type, String name, String path, Optional<S
   public enum Type {
     KIND,
     FIELD,
-    COMMAND
+    COMMAND,
+    /** Metadata that planners write from the level on, and remove when the level falls. */
+    METADATA
   }
 
   public static Feature kind(int level, String kind) {
@@ -36,6 +38,10 @@ public record Feature(int level, Type type, String name, String path, Optional<S
 
   public static Feature command(int level, String record) {
     return new Feature(level, Type.COMMAND, record, "", Optional.empty());
+  }
+
+  public static Feature metadata(int level, String description) {
+    return new Feature(level, Type.METADATA, description, "", Optional.empty());
   }
 
   /** Whether an object of the feature's kind uses it in a way that its stored state does not. */
@@ -67,6 +73,7 @@ public record Feature(int level, Type type, String name, String path, Optional<S
     return switch (type) {
       case KIND -> "the kind " + name;
       case COMMAND -> "the command " + name;
+      case METADATA -> name;
       case FIELD -> "the field " + path + value.map(text -> " with the value " + text).orElse("");
     };
   }

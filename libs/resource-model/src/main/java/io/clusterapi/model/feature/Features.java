@@ -18,8 +18,15 @@ public record Features(List<Feature> all) {
   /** Where the management API tells and sets the stored level. */
   public static final String PATH = "/apis/clusterctl.cluster.x-k8s.io/v1alpha3/featurelevels";
 
+  /**
+   * The finalizers of a topology, and {@code disable-machine-create: "false"}. Release 0.3 never
+   * removes those finalizers, and takes any value of that annotation as a ban.
+   */
+  public static final Feature WORKER_METADATA =
+      Feature.metadata(2, "upstream's metadata of MachineDeployments and MachineSets");
+
   /** The features of this build. Those of a released level never change. */
-  public static final Features BUILT_IN = new Features(List.of());
+  public static final Features BUILT_IN = new Features(List.of(WORKER_METADATA));
 
   public Features {
     all = List.copyOf(all);
@@ -63,6 +70,8 @@ public record Features(List<Feature> all) {
   }
 
   private Stream<Feature> ofObjects() {
-    return all.stream().filter(feature -> feature.type() != Feature.Type.COMMAND);
+    return all.stream()
+        .filter(
+            feature -> feature.type() == Feature.Type.KIND || feature.type() == Feature.Type.FIELD);
   }
 }
