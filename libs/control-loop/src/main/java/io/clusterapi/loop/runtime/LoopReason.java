@@ -7,6 +7,7 @@ enum LoopReason implements Reason {
   OwnerGone,
   OwnerDeleting,
   Orphaned,
+  OwnerVersionRenewed,
   DependantsDone,
   ConditionTurned,
   FollowsWhatIsKnown,

@@ -110,6 +110,7 @@ final class PlanningRound {
         // First, because a planner that does not know that an object is orphaned deletes it with
         // its owner.
         changes.addAll(effects.settleDependants());
+        changes.addAll(effects.applyAll(OwnerVersions.renew(snapshot, whole, changes), ""));
         for (ClusterPlanner planner : definition.clusterPlanners()) {
           if (whole
               || changes.stream().anyMatch(change -> planner.isAffectedBy(change.subject()))) {
