@@ -38,12 +38,7 @@ class OwnersTest {
     cluster.apply(1, 1).awaitReady(1, 1);
     Map<String, String> owners = field("ownerReferences");
     Map<String, String> finalizers = field("finalizers");
-    // A provider marks a template when it next clones it.
-    owners.keySet().removeIf(object -> object.startsWith("AWSMachineTemplate/"));
-    // Certificates and a kubeconfig without an owner are their user's.
-    owners
-        .keySet()
-        .removeIf(object -> object.matches("Secret/owned-(ca|etcd|proxy|sa|kubeconfig)"));
+
     user.pause();
     user.everything()
         .forEach(

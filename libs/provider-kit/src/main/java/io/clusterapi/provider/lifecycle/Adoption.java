@@ -3,6 +3,7 @@ package io.clusterapi.provider.lifecycle;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Reference;
+import io.clusterapi.loop.plan.ClusterOwner;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
@@ -17,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Gives the infrastructure cluster or the managed control plane of a Cluster its label and owner,
- * and deletes the machine templates with their Cluster.
+ * gives the machine templates to their Cluster, and deletes them with it.
  */
 public final class Adoption<C extends HasMetadata, T extends HasMetadata>
     implements ClusterPlanner {
@@ -40,6 +41,9 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
     }
     List<Effect> effects = new ArrayList<>();
     adopt(snapshot, cluster.get(), effects);
+    effects.addAll(
+        ClusterOwner.adoptTemplates(
+            snapshot, templateType, machineType, LifecycleReason.TemplateOwned));
     dropTemplates(snapshot, cluster.get(), effects);
     return effects;
   }

@@ -12,7 +12,6 @@ import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
     if (command.getTemplate() == null) {
       return List.of();
     }
-    return create(command, snapshot, cluster, because);
+    return create(command, snapshot, because);
   }
 
   private List<Effect> update(M existing, ProvisionMachine command, Note because) {
@@ -85,11 +84,7 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
     return List.of(new Effect.Update(next, because));
   }
 
-  private List<Effect> create(
-      ProvisionMachine command,
-      ClusterSnapshot snapshot,
-      Optional<ClusterDesired> cluster,
-      Note because) {
+  private List<Effect> create(ProvisionMachine command, ClusterSnapshot snapshot, Note because) {
     M machine = cloning.empty();
     Map<String, String> annotations = new HashMap<>(command.getAnnotations());
     annotations.put(Marks.CLONED_FROM_NAME, command.getTemplate().getName());
@@ -105,25 +100,10 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
             .withOwnerReferences(owner(command.getOwner()))
             .build());
     mark(machine, command);
-    List<Effect> effects = new ArrayList<>();
-    Optional<T> template =
-        snapshot.sharedNamed(cloning.templateType(), command.getTemplate().getName());
-    template.ifPresent(found -> cloning.fill(machine, found));
-    effects.add(new Effect.Create(machine, because));
-    if (template.isPresent()
-        && cluster.isPresent()
-        && !Marks.ownedBy(template.get(), cluster.get().getMeta().getUid())) {
-      T owned = Mapper.copy(template.get(), cloning.templateType());
-      Marks.addOwner(owned, Marks.ownerOf(cluster.get(), false));
-      effects.add(
-          new Effect.Update(
-              owned,
-              Note.of(
-                  LifecycleReason.TemplateOwned,
-                  "Machines of Cluster %s are cloned from it",
-                  snapshot.cluster())));
-    }
-    return effects;
+    snapshot
+        .sharedNamed(cloning.templateType(), command.getTemplate().getName())
+        .ifPresent(template -> cloning.fill(machine, template));
+    return List.of(new Effect.Create(machine, because));
   }
 
   private static void mark(HasMetadata machine, ProvisionMachine command) {

@@ -5,6 +5,7 @@ import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.Reference;
+import io.clusterapi.loop.plan.ClusterOwner;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
@@ -16,7 +17,6 @@ import io.clusterapi.planning.Note;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * Adopts the objects that a Cluster and its Machines refer to: the control plane, the
@@ -34,7 +34,12 @@ public final class Adoption implements ClusterPlanner {
     List<Effect> effects = new ArrayList<>();
     adoptControlPlane(cluster.get(), snapshot).ifPresent(effects::add);
     effects.addAll(adoptConfigs(snapshot));
-    effects.addAll(adoptTemplates(cluster.get(), snapshot));
+    effects.addAll(
+        ClusterOwner.adoptTemplates(
+            snapshot,
+            KubeadmConfigTemplate.class,
+            KubeadmConfig.class,
+            ControlPlaneReason.Adopted));
     return effects;
   }
 
@@ -60,13 +65,18 @@ public final class Adoption implements ClusterPlanner {
         .filter(
             found ->
                 !clusterName.equals(Metadata.labels(found).get(Labels.CLUSTER))
-                    || Metadata.owners(found).stream()
-                        .noneMatch(owner -> owner.getUid().equals(cluster.getMeta().getUid())))
+                    || !found.hasOwnerReferenceFor(cluster.getMeta().getUid())
+                    || lacksController(found, cluster))
         .map(
             found -> {
               KubeadmControlPlane next = Mapper.copy(found, KubeadmControlPlane.class);
               Metadata.setLabel(next, Labels.CLUSTER, clusterName);
-              Metadata.addClusterOwner(next, clusterName, cluster.getMeta().getUid());
+              ClusterOwner.add(next, cluster.getMeta());
+              if (lacksController(next, cluster)) {
+                next.getOwnerReferenceFor(cluster.getMeta().getUid())
+                    .orElseThrow()
+                    .setController(true);
+              }
               return new Effect.Update(
                   next,
                   Note.of(
@@ -74,6 +84,11 @@ public final class Adoption implements ClusterPlanner {
                       "Cluster %s refers to it as its control plane",
                       clusterName));
             });
+  }
+
+  /** A Cluster controls the control plane that its topology makes. */
+  private static boolean lacksController(KubeadmControlPlane controlPlane, ClusterDesired cluster) {
+    return ClusterOwner.hasTopology(cluster) && Metadata.controller(controlPlane).isEmpty();
   }
 
   /** A Machine or a MachinePool may refer to a KubeadmConfig that its user wrote. */
@@ -109,38 +124,5 @@ public final class Adoption implements ClusterPlanner {
                       user.getKind(),
                       user.getName()));
             });
-  }
-
-  private static List<Effect> adoptTemplates(ClusterDesired cluster, ClusterSnapshot snapshot) {
-    TreeSet<String> names = new TreeSet<>();
-    for (KubeadmConfig config : snapshot.all(KubeadmConfig.class)) {
-      String name = Metadata.annotations(config).get(Labels.CLONED_FROM_NAME);
-      if (name != null) {
-        names.add(name);
-      }
-    }
-    List<Effect> effects = new ArrayList<>();
-    for (String name : names) {
-      snapshot
-          .sharedNamed(KubeadmConfigTemplate.class, name)
-          .filter(
-              template ->
-                  Metadata.owners(template).stream()
-                      .noneMatch(owner -> owner.getUid().equals(cluster.getMeta().getUid())))
-          .ifPresent(
-              template -> {
-                KubeadmConfigTemplate next = Mapper.copy(template, KubeadmConfigTemplate.class);
-                Metadata.addClusterOwner(
-                    next, cluster.getMeta().getName(), cluster.getMeta().getUid());
-                effects.add(
-                    new Effect.Update(
-                        next,
-                        Note.of(
-                            ControlPlaneReason.Adopted,
-                            "Machines of Cluster %s are configured from it",
-                            cluster.getMeta().getName())));
-              });
-    }
-    return effects;
   }
 }

@@ -30,6 +30,8 @@ import java.util.TreeSet;
  *     had all its Pods ready; else null
  * @param asked when the last unanswered command went to machine-svc; null until a plan has noticed
  *     it
+ * @param ownedSecrets a hash of the UID and contents of each Secret that the control plane owned in
+ *     its last plan
  */
 @RecordBuilder
 public record ControlPlaneMemory(
@@ -45,10 +47,11 @@ public record ControlPlaneMemory(
     String coreDnsSynced,
     Map<String, String> certificatesConfirmed,
     Long unservedSince,
-    Unanswered asked)
+    Unanswered asked,
+    List<String> ownedSecrets)
     implements ControlPlaneMemoryBuilder.With {
 
-  /** Memories of older releases lack the maps. */
+  /** Memories of older releases lack the maps and the Secrets. */
   public ControlPlaneMemory {
     if (strays == null) {
       strays = Map.of();
@@ -56,11 +59,15 @@ public record ControlPlaneMemory(
     if (certificatesConfirmed == null) {
       certificatesConfirmed = Map.of();
     }
+    if (ownedSecrets == null) {
+      ownedSecrets = List.of();
+    }
   }
 
   static final ControlPlaneMemory NOTHING =
       new ControlPlaneMemory(
-          0, null, 0, List.of(), List.of(), null, Map.of(), null, null, null, Map.of(), null, null);
+          0, null, 0, List.of(), List.of(), null, Map.of(), null, null, null, Map.of(), null, null,
+          List.of());
 
   ControlPlaneMemory withMachine(boolean init, String name) {
     return with(

@@ -114,22 +114,4 @@ final class Metadata {
     owners.add(owner);
     object.getMetadata().setOwnerReferences(owners);
   }
-
-  /** Adds the Cluster as a plain owner, replacing an earlier Cluster of that name. */
-  static void addClusterOwner(HasMetadata object, String clusterName, String clusterUid) {
-    List<OwnerReference> owners = new ArrayList<>(owners(object));
-    if (owners.stream().anyMatch(owner -> owner.getUid().equals(clusterUid))) {
-      return;
-    }
-    owners.removeIf(
-        owner -> owner.getKind().equals("Cluster") && owner.getName().equals(clusterName));
-    owners.add(
-        new OwnerReferenceBuilder()
-            .withApiVersion("cluster.x-k8s.io/v1beta2")
-            .withKind("Cluster")
-            .withName(clusterName)
-            .withUid(clusterUid)
-            .build());
-    object.getMetadata().setOwnerReferences(owners);
-  }
 }

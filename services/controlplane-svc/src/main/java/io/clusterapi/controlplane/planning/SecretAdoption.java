@@ -5,11 +5,17 @@ import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Gives generated Secrets their owner, after an adoption or a restore from a backup. A Secret of
@@ -27,20 +33,29 @@ final class SecretAdoption {
       return;
     }
     String cluster = scope.cluster().name();
-    for (CertificatePurpose purpose : CertificatePurpose.values()) {
-      if (scope.stackedEtcd() || !Certificates.isOfEtcd(purpose)) {
-        findAdoptable(purpose.secretName(cluster), scope)
-            .filter(secret -> shouldAdopt(secret, scope))
-            .ifPresent(secret -> adopt(secret, scope));
+    String kubeconfig = ClusterSecrets.kubeconfigName(cluster);
+    Stream<String> certificates =
+        Stream.of(CertificatePurpose.values())
+            .filter(purpose -> scope.stackedEtcd() || !Certificates.isOfEtcd(purpose))
+            .map(purpose -> purpose.secretName(cluster));
+    List<Secret> secrets =
+        Stream.concat(certificates, Stream.of(kubeconfig))
+            .flatMap(name -> scope.snapshot().named(Secret.class, name).stream())
+            .toList();
+    List<String> owned = new ArrayList<>();
+    for (Secret secret : secrets) {
+      boolean adopts = shouldAdopt(secret, scope);
+      if (adopts) {
+        adopt(secret, scope);
+        if (Metadata.name(secret).equals(kubeconfig)) {
+          scope.remember(scope.memory().withKubeconfigRenewAt(0));
+        }
+      }
+      if (adopts || Metadata.isControlledBy(secret, scope.object())) {
+        owned.add(hash(secret));
       }
     }
-    findAdoptable(ClusterSecrets.kubeconfigName(cluster), scope)
-        .filter(secret -> shouldAdopt(secret, scope))
-        .ifPresent(
-            secret -> {
-              adopt(secret, scope);
-              scope.remember(scope.memory().withKubeconfigRenewAt(0));
-            });
+    scope.remember(scope.memory().withOwnedSecrets(owned));
   }
 
   /** Bootstrap data belongs to its configuration. */
@@ -51,13 +66,25 @@ final class SecretAdoption {
   }
 
   /**
-   * Whether a control plane adopts this Secret. Users keep a Secret by leaving it without an owner.
-   * So only a new control plane adopts an ownerless Secret, together with the Machines of a running
-   * cluster.
+   * Whether a control plane adopts this Secret. A Secret without an owner may be the user's. So a
+   * control plane takes back only the unchanged Secrets that it owned, and a new control plane
+   * adopts others only together with the Machines of a running cluster.
    */
   static boolean shouldAdopt(Secret secret, ControlPlaneScope scope) {
     boolean inherits = scope.memory().nextOrdinal() == 0 && !scope.adoption().claimed().isEmpty();
-    return isAdoptable(secret) && (inherits || Metadata.controller(secret).isPresent());
+    return isAdoptable(secret)
+        && (inherits || Metadata.controller(secret).isPresent() || hasLostOwner(secret, scope));
+  }
+
+  private static boolean hasLostOwner(Secret secret, ControlPlaneScope scope) {
+    return !Metadata.annotations(secret).containsKey(Labels.PAUSED)
+        && scope.memory().ownedSecrets().contains(hash(secret));
+  }
+
+  /** The contents hold a private key, so nobody can guess them from the hash. */
+  private static String hash(Secret secret) {
+    Map<String, String> data = secret.getData() == null ? Map.of() : secret.getData();
+    return ChildNames.token(Metadata.uid(secret), new TreeMap<>(data).toString());
   }
 
   private static boolean isAdoptable(Secret secret) {

@@ -3,6 +3,7 @@ package io.clusterapi.controlplane.planning;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.pki.AdminKubeconfig;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.events.ClusterDesired;
@@ -17,8 +18,10 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
+import io.clusterapi.model.core.TemplateMetadata;
 import io.clusterapi.planning.FixedPoint;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -336,11 +339,79 @@ class ControlPlaneStepsTest {
     Instant due = AdminKubeconfig.renewAt(ClusterSecrets.readValue(ours)).orElseThrow();
     Secret users = Mapper.copy(ours, Secret.class);
     users.getMetadata().setOwnerReferences(List.of());
+    users.getMetadata().setLabels(Map.of());
     cluster.table.update(users);
     cluster.table.settle();
     cluster.table.now = due;
     cluster.table.settle();
     assertThat(types(cluster)).doesNotContain(KubeconfigUpkeep.ISSUE);
+  }
+
+  @Test
+  void certificatesAndKubeconfigGetTheirOwnerBack() {
+    FakeCluster cluster = grown(1);
+    List<String> names = List.of("c1-ca", "c1-etcd", "c1-proxy", "c1-sa", "c1-kubeconfig");
+    names.forEach(name -> cluster.table.update(withoutOwner(cluster, name)));
+
+    cluster.table.settle();
+
+    for (String name : names) {
+      HasMetadata secret = cluster.table.objects.get("Secret/" + name);
+      assertThat(Metadata.isControlledBy(secret, cluster.controlPlane())).as(name).isTrue();
+    }
+  }
+
+  @Test
+  void aSecretThatItsUserReplacedOrPausedGetsNoOwner() {
+    FakeCluster cluster = grown(1);
+    Secret replaced = withoutOwner(cluster, "c1-kubeconfig");
+    replaced.setData(Map.of("value", "bWluZQ=="));
+    cluster.table.update(replaced);
+    Secret paused = withoutOwner(cluster, "c1-ca");
+    Metadata.setAnnotation(paused, Labels.PAUSED, "");
+    cluster.table.update(paused);
+    Secret supplied = withoutOwner(cluster, "c1-sa");
+    cluster.table.delete("Secret/c1-sa");
+    cluster.table.create(supplied);
+
+    cluster.table.settle();
+
+    for (String name : List.of("c1-kubeconfig", "c1-ca", "c1-sa")) {
+      assertThat(Metadata.owners(cluster.table.objects.get("Secret/" + name))).as(name).isEmpty();
+    }
+  }
+
+  @Test
+  void aSecretThatItsUserTookFromRelease03GetsNoOwner() {
+    FakeCluster cluster = grown(1);
+    ((ObjectNode) cluster.table.memories.get(Metadata.uid(cluster.controlPlane())))
+        .remove("ownedSecrets");
+    cluster.table.update(withoutOwner(cluster, "c1-ca"));
+
+    cluster.table.settle();
+
+    assertThat(Metadata.owners(cluster.table.objects.get("Secret/c1-ca"))).isEmpty();
+  }
+
+  /** The topology takes back the metadata that release 0.3 gave to the Machines. */
+  @Test
+  void aChangeOfTheMachinesMetadataReplacesNoMachine() {
+    FakeCluster cluster = grown(3);
+    TemplateMetadata leaked = new TemplateMetadata();
+    leaked.labels = Map.of("plane", "x");
+    leaked.annotations = Map.of("plane", "x");
+    for (TemplateMetadata metadata : List.of(leaked, new TemplateMetadata())) {
+      cluster.change(spec -> spec.machineTemplate.metadata = metadata);
+      cluster.table.settle();
+      assertThat(condition(cluster, "RollingOut").getStatus()).isEqualTo("False");
+      assertThat(asked(cluster)).isEqualTo(3);
+    }
+  }
+
+  private static Secret withoutOwner(FakeCluster cluster, String name) {
+    Secret secret = Mapper.copy((Secret) cluster.table.objects.get("Secret/" + name), Secret.class);
+    secret.getMetadata().setOwnerReferences(List.of());
+    return secret;
   }
 
   /** Admission takes "0" as well as 0; a fourth host may not exist. */

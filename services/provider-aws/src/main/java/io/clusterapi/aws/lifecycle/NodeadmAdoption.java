@@ -10,9 +10,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
-import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
 import io.clusterapi.planning.Note;
-import io.clusterapi.provider.lifecycle.LifecycleReason;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -22,15 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Gives a NodeadmConfig to the Machine or MachinePool that refers to it, and its template to the
- * Cluster.
- */
+/** Gives a NodeadmConfig to the Machine or MachinePool that refers to it. */
 public final class NodeadmAdoption implements ClusterPlanner {
   @Override
   public boolean isAffectedBy(Object change) {
     return change instanceof NodeadmConfig
-        || change instanceof NodeadmConfigTemplate
         || change instanceof ClusterDesired
         || (change instanceof MachineDesired machine && isNodeadm(machine.getBootstrapRef()))
         || (change instanceof PoolInstancesDesired pool && isNodeadm(pool.getBootstrapRef()));
@@ -62,12 +56,6 @@ public final class NodeadmAdoption implements ClusterPlanner {
                 .sharedNamed(NodeadmConfig.class, name)
                 .filter(config -> isAdoptable(config, user))
                 .ifPresent(config -> effects.add(adopt(config, user, snapshot))));
-    snapshot.all(NodeadmConfig.class).stream()
-        .flatMap(config -> Marks.annotation(config, Marks.CLONED_FROM_NAME).stream())
-        .distinct()
-        .flatMap(name -> snapshot.sharedNamed(NodeadmConfigTemplate.class, name).stream())
-        .filter(template -> !Marks.ownedBy(template, cluster.get().getMeta().getUid()))
-        .forEach(template -> effects.add(own(template, cluster.get())));
     return effects;
   }
 
@@ -100,17 +88,6 @@ public final class NodeadmAdoption implements ClusterPlanner {
             "%s %s refers to it",
             user.getKind(),
             user.getName()));
-  }
-
-  private static Effect own(NodeadmConfigTemplate template, ClusterDesired cluster) {
-    NodeadmConfigTemplate next = Mapper.copy(template, NodeadmConfigTemplate.class);
-    Marks.addOwner(next, Marks.ownerOf(cluster, false));
-    return new Effect.Update(
-        next,
-        Note.of(
-            LifecycleReason.TemplateOwned,
-            "Machines of Cluster %s are configured from it",
-            cluster.getMeta().getName()));
   }
 
   static OwnerReference controller(String apiVersion, String kind, String name, String uid) {
