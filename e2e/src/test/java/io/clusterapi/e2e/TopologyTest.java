@@ -122,6 +122,28 @@ class TopologyTest {
   @Test
   @Order(2)
   void ownersAndFinalizersComeBack() {
+    assertThat(only("KubeadmControlPlane").at("/metadata/ownerReferences/0/controller").asBoolean())
+        .isTrue();
+    assertThat(only("MachineSet").at("/metadata/finalizers"))
+        .extracting(JsonNode::asText)
+        .contains("machineset.topology.cluster.x-k8s.io");
+    for (ObjectNode declared : bundle.objects()) {
+      String kind = declared.path("kind").asText();
+      if (kind.endsWith("Template")) {
+        String name = declared.at("/metadata/name").asText();
+        soon(
+            () ->
+                assertThat(
+                        stack
+                            .api()
+                            .get(declared.path("apiVersion").asText(), kind, "default", name)
+                            .orElseThrow()
+                            .at("/metadata/ownerReferences")
+                            .findValuesAsText("kind"))
+                    .as("%s %s", kind, name)
+                    .containsExactly("ClusterClass"));
+      }
+    }
     for (String kind : List.of("AWSCluster", "KubeadmControlPlane", "MachineDeployment")) {
       JsonNode before = only(kind).path("metadata");
       patch(kind, "metadata: {ownerReferences: null, finalizers: null}");

@@ -213,6 +213,24 @@ public class ServiceClient {
     return call(target, HttpMethod.PATCH, query, object, 200, 201).map(Reply::body);
   }
 
+  /**
+   * Replaces a list in the metadata of an object that was read. Fails if the object has changed
+   * since. An object that is gone needs no change.
+   */
+  public Uni<Void> patchMetadata(Kind kind, JsonNode read, String field, List<JsonNode> values) {
+    JsonNode metadata = read.path("metadata");
+    ObjectNode patch = Mapper.json().createObjectNode();
+    patch
+        .putObject("metadata")
+        .put("resourceVersion", metadata.path("resourceVersion").asText())
+        .putArray(field)
+        .addAll(values);
+    Target target =
+        new Target(kind, metadata.path("namespace").asText(), metadata.path("name").asText());
+    return call(target, HttpMethod.PATCH, "", "application/merge-patch+json", patch, 200, 404)
+        .replaceWithVoid();
+  }
+
   /** Requests the deletion of an object. An object that does not exist counts as deleted. */
   public Uni<Void> delete(Kind kind, String namespace, String name) {
     return call(new Target(kind, namespace, name), HttpMethod.DELETE, "", null, 200, 202, 404)
@@ -303,6 +321,16 @@ public class ServiceClient {
   private Uni<Reply> call(
       Target target, HttpMethod method, String query, ObjectNode body, int... expected) {
     String type = method.equals(HttpMethod.PATCH) ? "application/apply-patch+yaml" : JSON;
+    return call(target, method, query, type, body, expected);
+  }
+
+  private Uni<Reply> call(
+      Target target,
+      HttpMethod method,
+      String query,
+      String type,
+      ObjectNode body,
+      int... expected) {
     return Uni.createFrom()
         .completionStage(
             () ->

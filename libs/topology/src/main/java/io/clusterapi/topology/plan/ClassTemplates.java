@@ -32,8 +32,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The templates of a class, and one Cluster's copies of them. A copy never changes. New content
- * makes a copy with a new name, and the owners of Machines roll it out.
+ * The templates of a class, and one Cluster's copies of them. The spec of a copy never changes. New
+ * content makes a copy with a new name, and the owners of Machines roll it out.
  */
 final class ClassTemplates {
   private static final ObjectWriter SORTED =
@@ -208,6 +208,12 @@ final class ClassTemplates {
     if (!deployment.isEmpty()) {
       labels.put(TopologyLabels.DEPLOYMENT, deployment);
     }
+    ObjectNode annotations = metadata.putObject("annotations");
+    patched
+        .at("/metadata/annotations")
+        .propertyStream()
+        .filter(annotation -> TopologyLabels.reachesCopies(annotation.getKey()))
+        .forEach(annotation -> annotations.set(annotation.getKey(), annotation.getValue()));
     Metadata.markClonedFrom(copy, reference);
     metadata
         .putArray("ownerReferences")

@@ -84,12 +84,17 @@ record ControlPlanePart(
     if (topology.replicas != null) {
       builtin.put("replicas", topology.replicas);
     }
-    ObjectNode labelled = ClusterObjects.create(cluster, "", "", name());
-    Metadata.add(labelled, topology.metadata, definition.metadata);
-    builtin.set("metadata", Metadata.labelsAndAnnotations(labelled));
+    builtin.set("metadata", Metadata.labelsAndAnnotations(declaredMetadata()));
     machineTemplate.ifPresent(
         copy -> builtin.withObject("/machineTemplate/infrastructureRef").put("name", copy));
     return templates.patch(reference, TemplateUse.CONTROL_PLANE, visible);
+  }
+
+  /** An object with the metadata of class and topology, without that of the template. */
+  private ObjectNode declaredMetadata() {
+    ObjectNode labelled = ClusterObjects.create(cluster, "", "", name());
+    Metadata.add(labelled, topology.metadata, definition.metadata);
+    return labelled;
   }
 
   private ObjectNode computeObject(PatchedTemplate template) {
@@ -110,7 +115,7 @@ record ControlPlanePart(
 
   private void setMachineTemplate(ObjectNode object, ObjectNode hosts) {
     ObjectNode machineTemplate = object.withObject("/spec/machineTemplate");
-    Metadata.propagate(object, machineTemplate);
+    Metadata.propagate(declaredMetadata(), machineTemplate);
     ObjectNode machine = object.objectNode();
     machine.set("infrastructureRef", ClusterObjects.referenceTo(hosts));
     Fields.put(machine, "readinessGates", topology.readinessGates, definition.readinessGates);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSpec;
+import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.topology.plan.TopologyPlan.Unwanted;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -43,11 +44,16 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
         healthChecks.stream().map(Metadata::name).collect(Collectors.toSet());
     Set<String> wantedTemplates =
         plans.stream().flatMap(plan -> plan.templatesInUse().stream()).collect(Collectors.toSet());
-    // An old MachineSet or a removed MachineDeployment keeps its templates until it is gone.
+    // An old MachineSet or a removed MachineDeployment keeps its templates until its Machines are
+    // gone.
     Set<String> heldTemplates =
         Stream.concat(
-                removed.stream().map(deployment -> deployment.getSpec().template.spec),
-                current.sets().stream().map(set -> set.getSpec().template.spec))
+                removed.stream()
+                    .filter(deployment -> !TopologyFinalizer.isDue(deployment))
+                    .map(deployment -> deployment.getSpec().template.spec),
+                current.sets().stream()
+                    .filter(set -> !TopologyFinalizer.isDue(set))
+                    .map(set -> set.getSpec().template.spec))
             .flatMap(machine -> CurrentTopology.templateNames(machine).stream())
             .collect(Collectors.toSet());
 

@@ -1,5 +1,7 @@
 package io.clusterapi.topology.plan;
 
+import io.clusterapi.model.ForeignKinds;
+import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.WorkerKind;
 
 /** Labels and annotations of clusters made from a ClusterClass. */
@@ -41,4 +43,15 @@ public final class TopologyLabels {
   static final String CLONED_FROM_KIND = "cluster.x-k8s.io/cloned-from-groupkind";
 
   private TopologyLabels() {}
+
+  /**
+   * Whether the copies of a template get this annotation. Those that kubectl and the services keep
+   * describe the original alone.
+   */
+  public static boolean reachesCopies(String annotation) {
+    return !annotation.equals("kubectl.kubernetes.io/last-applied-configuration")
+        && !annotation.equals("cluster.x-k8s.io/conversion-data")
+        && !annotation.equals(UsedSecrets.RESTRICTED_BY)
+        && !annotation.equals(ForeignKinds.CONTRACT_ANNOTATION);
+  }
 }

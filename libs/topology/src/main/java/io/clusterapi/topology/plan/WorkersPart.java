@@ -147,7 +147,7 @@ record WorkersPart(
     if (topology.replicas != null) {
       spec.put("replicas", topology.replicas);
     }
-    Fields.put(spec, "rollout", topology.rollout, definition.rollout);
+    Fields.merge(spec, "rollout", topology.rollout, definition.rollout);
     JsonNode deletion = mergeDeletion();
     if (deletion.has("order")) {
       spec.putObject("deletion").set("order", deletion.get("order"));

@@ -22,6 +22,7 @@ import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
+import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
@@ -251,8 +252,9 @@ class ApplyTopology implements OperationHandler {
   }
 
   /**
-   * Applies in stages: templates and infrastructure, the control plane, the workers, and last the
-   * deletions. When an owner refuses an object, no later stage runs.
+   * Applies in stages: templates and infrastructure, the control plane, the workers, the deletions,
+   * and last the finalizers that waited for them. When an owner refuses an object, no later stage
+   * runs.
    *
    * @return the applied objects as their owners store them
    */
@@ -275,7 +277,33 @@ class ApplyTopology implements OperationHandler {
                 unwanted ->
                     objects.delete(findKind(unwanted.kind(), before), namespace, unwanted.name()))
             .toList();
-    return last.chain(() -> joinAll(deletions)).replaceWith(applied);
+    return last.chain(() -> joinAll(deletions))
+        .chain(
+            () ->
+                joinAll(
+                    before.stream().flatMap(object -> release(object, objects).stream()).toList()))
+        .replaceWith(applied);
+  }
+
+  /** Lets a MachineDeployment or MachineSet go whose unused templates the plan has deleted. */
+  static Optional<Uni<Void>> release(ObjectNode object, ServiceClient objects) {
+    return TopologyFinalizer.ofKind(object.path("kind").asText())
+        .filter(finalizer -> object.path("metadata").has("deletionTimestamp"))
+        .filter(
+            finalizer ->
+                TopologyFinalizer.isDue(
+                    Mapper.fromTree(object, CurrentTopology.kindOf(object).type())))
+        .map(
+            finalizer ->
+                objects.patchMetadata(
+                    CurrentTopology.kindOf(object),
+                    object,
+                    "finalizers",
+                    object
+                        .at("/metadata/finalizers")
+                        .valueStream()
+                        .filter(other -> !other.asText().equals(finalizer.key()))
+                        .toList()));
   }
 
   /**

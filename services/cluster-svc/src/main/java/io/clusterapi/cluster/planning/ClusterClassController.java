@@ -2,6 +2,7 @@ package io.clusterapi.cluster.planning;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.ClusterClass;
@@ -10,8 +11,8 @@ import io.clusterapi.topology.extension.ClassVariables;
 import io.fabric8.kubernetes.api.model.Condition;
 
 /**
- * Shows the variables of a ClusterClass in its status. A change of the class also replans its
- * Clusters.
+ * Shows the variables of a ClusterClass in its status, and gives it its templates. A change of the
+ * class also replans its Clusters.
  */
 public final class ClusterClassController implements Controller<ClusterClass> {
 
@@ -22,7 +23,8 @@ public final class ClusterClassController implements Controller<ClusterClass> {
 
   @Override
   public boolean isAffectedBy(ClusterClass object, Object change) {
-    return !ClassVariables.findDiscovering(object.getSpec()).isEmpty();
+    return !ClassVariables.findDiscovering(object.getSpec()).isEmpty()
+        || TemplateClaims.concerns(object, change);
   }
 
   @Override
@@ -31,7 +33,8 @@ public final class ClusterClassController implements Controller<ClusterClass> {
       object.setStatus(new ClusterClassStatus());
     }
     ClusterClassStatus status = object.getStatus();
-    ResourcePlan.Builder<ClusterClass> plan = ResourcePlan.of(object);
+    PlanningScope<ClusterClass, Void> scope =
+        new PlanningScope<>(object, snapshot, Void.class, null);
     boolean paused =
         object.getMetadata().getAnnotations() != null
             && object.getMetadata().getAnnotations().containsKey(ClusterController.PAUSED);
@@ -44,12 +47,13 @@ public final class ClusterClassController implements Controller<ClusterClass> {
             (paused ? ClusterReason.Paused : ClusterReason.NotPaused).name(),
             ""));
     if (!paused) {
-      ClassDiscovery.plan(object, snapshot, plan)
+      TemplateClaims.plan(scope);
+      ClassDiscovery.plan(object, snapshot, scope.plan())
           .ifPresent(found -> showVariables(found, object, snapshot));
       set(object, snapshot, positive(ClusterReason.RefVersionsUpToDate));
       status.observedGeneration = object.getMetadata().getGeneration();
     }
-    return plan.build();
+    return scope.build();
   }
 
   private static void showVariables(

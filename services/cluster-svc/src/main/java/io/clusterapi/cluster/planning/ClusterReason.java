@@ -38,6 +38,7 @@ public enum ClusterReason implements Reason {
   ClusterClassNotReconciled,
   TopologyChanged,
   TopologyApplied,
+  TemplateOwned,
   VariablesReady,
   RefVersionsUpToDate,
   VariableDiscoveryFailed,

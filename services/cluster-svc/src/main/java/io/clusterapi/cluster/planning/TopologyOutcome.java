@@ -38,7 +38,7 @@ public record TopologyOutcome(
    */
   TopologyOutcome withObjects(Map<String, Long> objects) {
     return new TopologyOutcome(
-        new TopologyState(state.declared(), state.surroundings(), objects),
+        new TopologyState(state.declared(), state.surroundings(), objects, state.finalizing()),
         generation,
         waits,
         reason,

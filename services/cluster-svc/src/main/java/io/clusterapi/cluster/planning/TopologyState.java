@@ -1,6 +1,7 @@
 package io.clusterapi.cluster.planning;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.InfraClusterDesired;
 import io.clusterapi.events.InfraClusterObserved;
@@ -8,6 +9,7 @@ import io.clusterapi.events.MachineDeploymentDesired;
 import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
+import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
@@ -16,6 +18,7 @@ import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
+import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
@@ -40,10 +43,15 @@ import org.apache.avro.specific.SpecificRecord;
  * @param surroundings the progress of the control plane and the workers; counts only while the
  *     topology waits
  * @param objects the generations of the topology's objects that this service knows, by {@link #key}
+ * @param finalizing a hash of the workers that wait for the deletion of their templates; null if
+ *     none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TopologyState(
-    Map<String, String> declared, String surroundings, Map<String, Long> objects) {
+    Map<String, String> declared,
+    String surroundings,
+    Map<String, Long> objects,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String finalizing) {
   private static final List<Class<? extends SpecificRecord>> RECORDS =
       List.of(
           InfraClusterDesired.class,
@@ -67,7 +75,13 @@ public record TopologyState(
     return new TopologyState(
         declaredBy(cluster, clusterClass, snapshot),
         surroundingsOf(cluster, snapshot),
-        objectsOf(snapshot));
+        objectsOf(snapshot),
+        snapshot.view(WorkersObserved.class).stream()
+            .flatMap(workers -> workers.getConditions().stream())
+            .filter(condition -> condition.getType().equals(TopologyFinalizer.CONDITION))
+            .map(condition -> hash(condition.getMessage() + condition.getLastTransitionTime()))
+            .findFirst()
+            .orElse(null));
   }
 
   /** The reason to apply the topology again; empty if there is no need. */
@@ -83,6 +97,9 @@ public record TopologyState(
               !part.startsWith("spec.")
                   && !(declared.containsKey(part) && last.state().declared.containsKey(part)));
       return Optional.of(String.join(", ", changed) + " changed");
+    }
+    if (finalizing != null && !finalizing.equals(last.state().finalizing)) {
+      return Optional.of("old Machines are gone");
     }
     if (last.waits() && !surroundings.equals(last.state().surroundings)) {
       return Optional.of(last.reason().isEmpty() ? "old Machines are gone" : "the upgrade goes on");
@@ -143,10 +160,18 @@ public record TopologyState(
               .map(
                   view ->
                       hash(List.of(view.getDigest(), sorted(view.getMeta().getLabels())))
+                          + copiedAnnotations(view.getMeta())
                           + restriction(view.getMeta().getAnnotations()))
               .orElse("none"));
     }
     return parts;
+  }
+
+  /** Empty for none, so that the hashes of release 0.3 stay valid. */
+  private static String copiedAnnotations(Meta template) {
+    Map<String, String> copied = sorted(template.getAnnotations());
+    copied.keySet().removeIf(key -> !TopologyLabels.reachesCopies(key));
+    return copied.isEmpty() ? "" : " " + hash(copied);
   }
 
   /** A plan that the mark of a restricted writer has stopped is due again when the mark goes. */

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.cluster.config.ClusterService;
+import io.clusterapi.events.Condition;
+import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Meta;
+import io.clusterapi.events.Owner;
 import io.clusterapi.events.ResourceChanged;
+import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.runtime.TestCluster;
 import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
@@ -18,6 +24,7 @@ import io.clusterapi.topology.plan.TopologyLabels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +122,87 @@ class TopologyStepTest {
     assertThat(world.reconcile().begun()).isEmpty();
     assertThat(world.cluster().getMetadata().getAnnotations())
         .containsEntry(TopologyLabels.REVISION, "2");
+  }
+
+  @Test
+  void aNewAnnotationOfATemplateIsAReasonToApplyAgain() {
+    world.cluster.publish(template(Map.of(), List.of()));
+    applied(false);
+    world.cluster.publish(template(Map.of("capi.clusterapi.io/contract", "v1beta2"), List.of()));
+    assertThat(world.reconcile().begun()).isEmpty();
+
+    world.cluster.publish(template(Map.of("team", "a"), List.of()));
+
+    assertThat(world.reconcile().begun()).hasSize(1);
+  }
+
+  @Test
+  void workersThatWaitForTheirTemplatesAreAReasonToApplyOnce() {
+    applied(false);
+    world.workers(DeletionStage.NONE, 1);
+    world.cluster.publish(
+        WorkersObserved.newBuilder(world.cluster.view(WorkersObserved.class).orElseThrow())
+            .setConditions(
+                List.of(
+                    new Condition(
+                        "DeletingTemplates",
+                        ConditionStatus.TRUE,
+                        "Deleting",
+                        "MachineSet/old",
+                        Instant.EPOCH,
+                        0L)))
+            .build());
+
+    List<String> begun = world.reconcile().begun();
+
+    assertThat(begun).hasSize(1);
+    succeed(begun.get(0), false);
+    assertThat(world.reconcile().begun()).isEmpty();
+  }
+
+  @Test
+  void aClassClaimsEachTemplateThatLacksItAsAnOwner() {
+    clusterClass();
+    TestCluster shared = new TestCluster(new ClusterService(), "default", "");
+    shared.put(world.cluster.get(ClusterClass.class, "aws"));
+    assertThat(shared.reconcile().begun()).isEmpty();
+    ResourceChanged ownerless = template(Map.of(), List.of());
+    shared.publish(ownerless);
+
+    List<String> begun = shared.reconcile(List.of(), List.of(ownerless), Set.of(), false).begun();
+
+    assertThat(begun).singleElement().asString().startsWith("uid-aws/own-template/");
+    shared.succeed(begun.get(0), "");
+    assertThat(shared.reconcile().isIdle()).isTrue();
+    Owner owner = new Owner("cluster.x-k8s.io/v1beta2", "ClusterClass", "aws", "uid-aws", false);
+    shared.publish(template(Map.of(), List.of(owner)));
+    shared.reconcile();
+    assertThat(shared.operations("uid-aws")).isEmpty();
+    shared.publish(ownerless);
+    assertThat(shared.reconcile().begun()).hasSize(1);
+  }
+
+  @Test
+  void aClassDoesNotClaimTheCopyOfACluster() {
+    clusterClass();
+    TestCluster shared = new TestCluster(new ClusterService(), "default", "");
+    shared.put(world.cluster.get(ClusterClass.class, "aws"));
+    ResourceChanged copy = template(Map.of(), List.of());
+    copy.getMeta().setLabels(Map.of(TopologyLabels.OWNED, ""));
+    shared.publish(copy);
+
+    assertThat(shared.reconcile().begun()).isEmpty();
+  }
+
+  private static ResourceChanged template(Map<String, String> annotations, List<Owner> owners) {
+    return ResourceChanged.newBuilder()
+        .setMeta(
+            Meta.newBuilder(ClusterWorld.meta("AWSMachineTemplate", "worker"))
+                .setCluster("")
+                .setAnnotations(annotations)
+                .setOwners(owners)
+                .build())
+        .build();
   }
 
   private void healthCheck(long generation) {

@@ -71,7 +71,8 @@ final class DeploymentConditions {
                 "Deleting",
                 true,
                 MachineReason.Deleting.name(),
-                "Deleting " + machines.size() + " Machines")
+                TemplateHold.describe(deployment)
+                    .orElse("Deleting " + machines.size() + " Machines"))
             : Conditions.of("Deleting", false, MachineReason.NotDeleting.name(), ""));
   }
 

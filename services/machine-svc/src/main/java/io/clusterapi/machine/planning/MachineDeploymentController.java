@@ -16,6 +16,7 @@ import io.clusterapi.model.core.MachineSetSpec;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.MachineTemplateSpec;
 import io.clusterapi.model.core.TemplateMetadata;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -68,6 +69,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       Objects.addFinalizer(deployment, Labels.MACHINEDEPLOYMENT_FINALIZER);
       Objects.setLabel(deployment, Labels.CLUSTER, deployment.getSpec().clusterName);
     }
+    TemplateHold.plan(deployment, snapshot);
     if (cluster.isPresent() && cluster.get().pauses(deployment)) {
       DeploymentConditions.setPaused(deployment, scope.now());
       return scope.build();
@@ -153,9 +155,12 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     scaling.notes().values().forEach(scope::because);
     for (MachineSet set : sets) {
       boolean isCurrent = current.filter(candidate -> candidate == set).isPresent();
-      scope.effect(
-          new Effect.Update(
-              desiredSet(set, isCurrent, scaling, deployment), updateReason(set, scaling)));
+      MachineSet next = desiredSet(set, isCurrent, scaling, deployment);
+      setCreation(next, isCurrent, scope);
+      if (isCurrent) {
+        setRevision(deployment, next, sets);
+      }
+      scope.effect(new Effect.Update(next, updateReason(set, scaling)));
       if (!isCurrent && !paused && isScaledToZero(set)) {
         scope.effect(
             new Effect.Delete(
@@ -203,14 +208,41 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     next.getSpec().template.spec.deletion = deployment.getSpec().template.spec.deletion;
     if (isCurrent) {
       propagateInPlace(deployment, next);
-      // The set may have been an old set before the template was changed back.
-      Objects.setAnnotation(next, Labels.DISABLE_CREATE, null);
-    } else if (RolloutPlanner.isOnDelete(deployment)
-        && !Boolean.TRUE.equals(deployment.getSpec().paused)) {
-      // A Machine that the user deletes must not come back with the old template.
-      Objects.setAnnotation(next, Labels.DISABLE_CREATE, "");
     }
+    setReplicaAnnotations(deployment, next);
     return next;
+  }
+
+  /** With OnDelete, a Machine that the user deletes must not come back with an old template. */
+  private static void setCreation(
+      MachineSet set, boolean isCurrent, PlanningScope<MachineDeployment, Void> scope) {
+    MachineDeployment deployment = scope.object();
+    boolean banned =
+        !isCurrent
+            && (Boolean.TRUE.equals(deployment.getSpec().paused)
+                ? !MachineSetController.mayCreate(set)
+                : RolloutPlanner.isOnDelete(deployment));
+    boolean written = banned || scope.snapshot().featureLevel() >= Features.WORKER_METADATA.level();
+    Objects.setAnnotation(set, Labels.DISABLE_CREATE, written ? Boolean.toString(banned) : null);
+  }
+
+  /** The current set has the highest revision, also after the template was changed back. */
+  private static void setRevision(
+      MachineDeployment deployment, MachineSet current, List<MachineSet> sets) {
+    String name = current.getMetadata().getName();
+    List<MachineSet> others =
+        sets.stream().filter(set -> !set.getMetadata().getName().equals(name)).toList();
+    String revision = Long.toString(Math.max(revision(current), nextRevision(others)));
+    Objects.setAnnotation(current, Labels.REVISION, revision);
+    Objects.setAnnotation(deployment, Labels.REVISION, revision);
+  }
+
+  private static void setReplicaAnnotations(MachineDeployment deployment, MachineSet set) {
+    int desired = RolloutPlanner.replicas(deployment);
+    long surge =
+        RolloutPlanner.isOnDelete(deployment) ? 0 : RolloutPlanner.maxSurge(deployment, desired);
+    Objects.setAnnotation(set, Labels.DESIRED_REPLICAS, Integer.toString(desired));
+    Objects.setAnnotation(set, Labels.MAX_REPLICAS, Long.toString(desired + surge));
   }
 
   static Note updateReason(MachineSet set, RolloutPlanner.Scaling scaling) {
@@ -232,12 +264,15 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   }
 
   private static long nextRevision(List<MachineSet> sets) {
-    return 1
-        + sets.stream()
-            .map(set -> Objects.annotations(set).getOrDefault(Labels.REVISION, "0"))
-            .mapToLong(Long::parseLong)
-            .max()
-            .orElse(0);
+    return 1 + sets.stream().mapToLong(MachineDeploymentController::revision).max().orElse(0);
+  }
+
+  /** Users may write the annotation too. A value that is no number counts as 0. */
+  private static long revision(MachineSet set) {
+    return Objects.annotation(set, Labels.REVISION)
+        .filter(text -> text.matches("[0-9]{1,18}"))
+        .map(Long::parseLong)
+        .orElse(0L);
   }
 
   static MachineSet machineSet(MachineDeployment deployment, long revision, boolean first) {
@@ -302,6 +337,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     }
     labels.putAll(now.labels);
     labels.put(Labels.CLUSTER, deployment.getSpec().clusterName);
+    labels.put(Labels.DEPLOYMENT, deployment.getMetadata().getName());
     set.getMetadata().setLabels(labels);
     Map<String, String> annotations = new HashMap<>(Objects.annotations(set));
     Map<String, String> shared =
@@ -343,7 +379,6 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     if (hash != null) {
       template.metadata.labels.put(Labels.TEMPLATE_HASH, hash);
     }
-    template.metadata.labels.put(Labels.DEPLOYMENT, deployment.getMetadata().getName());
     return template;
   }
 

@@ -74,6 +74,7 @@ public final class MachineSetController implements Controller<MachineSet> {
       Objects.addFinalizer(set, Labels.MACHINESET_FINALIZER);
       Objects.setLabel(set, Labels.CLUSTER, set.getSpec().clusterName);
     }
+    TemplateHold.plan(set, snapshot);
     if (cluster.isPresent() && cluster.get().pauses(set)) {
       SetConditions.setPaused(set, scope.now());
       return scope.build();
@@ -172,7 +173,7 @@ public final class MachineSetController implements Controller<MachineSet> {
     MachineSet set = scope.object();
     int desired = desired(set);
     int difference = desired - machines.size();
-    if (difference > 0 && !Objects.annotations(set).containsKey(Labels.DISABLE_CREATE)) {
+    if (difference > 0 && mayCreate(set)) {
       List<String> blocked = PreflightChecks.failing(set, scope.snapshot());
       if (!blocked.isEmpty()) {
         return blocked;
@@ -197,6 +198,11 @@ public final class MachineSetController implements Controller<MachineSet> {
       }
     }
     return List.of();
+  }
+
+  /** Release 0.3 wrote the ban with an empty value, and took any value from users. */
+  static boolean mayCreate(MachineSet set) {
+    return Objects.annotation(set, Labels.DISABLE_CREATE).orElse("false").equals("false");
   }
 
   static int desired(MachineSet set) {

@@ -60,7 +60,12 @@ final class SetConditions {
                 "Deleting",
                 true,
                 MachineReason.Deleting.name(),
-                "Deleting " + machines.size() + " Machine" + (machines.size() == 1 ? "" : "s"))
+                TemplateHold.describe(set)
+                    .orElse(
+                        "Deleting "
+                            + machines.size()
+                            + " Machine"
+                            + (machines.size() == 1 ? "" : "s")))
             : Conditions.of("Deleting", false, MachineReason.NotDeleting.name(), ""));
   }
 

@@ -17,6 +17,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -122,10 +123,35 @@ public final class WorkersSummary implements ClusterPlanner {
                     owners(deployments, pools, sets),
                     workers,
                     controlPlane,
-                    before.map(WorkersSummary::previousConditions).orElse(List.of()),
+                    withTemplateWait(
+                        before.map(WorkersSummary::previousConditions).orElse(List.of()), snapshot),
                     snapshot.now())))
         .setVersions(Replicas.versions(workers))
         .build();
+  }
+
+  /** Tells cluster-svc that objects wait for the deletion of their templates. */
+  private static List<Condition> withTemplateWait(
+      List<Condition> before, ClusterSnapshot snapshot) {
+    List<String> waiting =
+        Stream.<HasMetadata>concat(
+                snapshot.all(MachineDeployment.class).stream(),
+                snapshot.all(MachineSet.class).stream())
+            .filter(TopologyFinalizer::isDue)
+            .limit(MAX_NAMES)
+            .map(WorkersSummary::name)
+            .toList();
+    return waiting.isEmpty()
+        ? before.stream().filter(old -> !old.getType().equals(TopologyFinalizer.CONDITION)).toList()
+        : Conditions.set(
+            before,
+            Conditions.of(
+                TopologyFinalizer.CONDITION,
+                true,
+                MachineReason.Deleting.name(),
+                String.join(", ", waiting)),
+            null,
+            snapshot.now());
   }
 
   private static int desired(
