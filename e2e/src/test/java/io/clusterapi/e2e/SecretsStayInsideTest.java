@@ -1,8 +1,10 @@
 package io.clusterapi.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
@@ -10,6 +12,9 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.schemas.Topics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +40,8 @@ class SecretsStayInsideTest {
 
   /** The state topics carry annotations. The history hides those of other tools. */
   private static final String ANNOTATED = "annotated-password-2d8b4f6a0c";
+
+  private static final String VARIABLE = "variable-password-9c4e1a7d3f";
 
   private static final String HISTORY =
       "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusterhistories/secretive";
@@ -80,6 +87,51 @@ class SecretsStayInsideTest {
         .isEmpty();
     canaries.put("annotation", ANNOTATED);
     assertNothingInTheHistory(new Leaks(canaries), ready);
+  }
+
+  /** The Cluster comes before its class, so only the plan can check the variable. */
+  @Test
+  void anInvalidVariableIsInNoConditionNoRecordNoLogAndNoHistory()
+      throws InterruptedException, IOException, SQLException {
+    TestCluster shop = new TestCluster(stack, "secretive-class", "shop");
+    String example =
+        Files.readString(Settings.root().resolve("examples/aws-topology.yaml"))
+            .replace("value: eu-central-1", "value: [" + VARIABLE + "]");
+    List<ObjectNode> objects =
+        Manifests.read(example, Limits.DEFAULT).stream().map(ManifestObject::tree).toList();
+    stack
+        .api()
+        .apply(
+            ClassCluster.yaml(
+                "{apiVersion: v1, kind: Namespace, metadata: {name: secretive-class}}"));
+    for (ObjectNode object : objects) {
+      object.withObjectProperty("metadata").put("namespace", shop.namespace());
+      stack.api().apply(object);
+    }
+
+    String problem = "spec.topology.variables[region].value: Invalid value: must be a string";
+    shop.await(
+        problem, () -> shop.cluster().orElseThrow().path("status").toString().contains(problem));
+    String history =
+        "/apis/cluster.x-k8s.io/v1beta2/namespaces/secretive-class/clusterhistories/shop?limit=500";
+    Awaitility.await("the condition in the history")
+        .atMost(Settings.patience())
+        .ignoreExceptions()
+        .until(() -> stack.api().read(history, "read").toString().contains(problem));
+
+    Leaks leaks = new Leaks(Map.of("variable", VARIABLE));
+    assertThat(shop.cluster().orElseThrow().path("status").toString()).doesNotContain(VARIABLE);
+    assertThat(stack.api().read(history, "read").toString()).doesNotContain(VARIABLE);
+    assertThat(leaks.inDatabase(stack.local())).noneMatch(leak -> leak.contains(".history_"));
+    assertThatThrownBy(
+            () ->
+                new ClassCluster(stack, shop)
+                    .edit(topology -> topology.withObject("/controlPlane").put("replicas", 3)))
+        .as("the answer to the writer")
+        .hasMessageContaining(VARIABLE);
+    shop.deleteAndAwaitGone(new Bundle(objects));
+    assertThat(leaks.inRecords(stack.events().records())).as("in Kafka").isEmpty();
+    assertThat(leaks.inFiles(stack.local().options().state().logs())).as("in logs").isEmpty();
   }
 
   private static void addInlineSecret(ObjectNode object) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,15 +165,10 @@ public record Choices(
       return server + "-external";
     }
     throw Text.failure(
-        "--%s is \"%s\", which names no server.".formatted(server, withoutPassword(chosen)),
+        "--%s is \"%s\", which names no server."
+            .formatted(server, TextRedaction.redactAddress(chosen)),
         "Use evaluation, %s or %s. The password goes into the variable %s."
             .formatted(operator, form, passwordVariable(server)));
-  }
-
-  private static String withoutPassword(String address) {
-    return address
-        .replaceFirst(":(?!//).*@", ":***@")
-        .replaceFirst("(?i)password=.*", "password=***");
   }
 
   static String passwordVariable(String server) {

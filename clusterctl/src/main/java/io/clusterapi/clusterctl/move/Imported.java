@@ -187,7 +187,8 @@ final class Imported implements Store {
           .errors()
           .forEach(
               error ->
-                  objects.refuse(object, "is refused: " + error + ".\nCorrect it in upstream."));
+                  objects.refuse(
+                      object, "is refused: " + error.answer() + ".\nCorrect it in upstream."));
     } catch (IllegalArgumentException | UncheckedIOException unreadable) {
       objects.refuse(object, "has a status that cannot be read.\nCorrect it in upstream.");
     }

@@ -202,6 +202,56 @@ class ArchitectureTest {
         .allMatch(module -> testsMention(module, "extends HttpApiContract", "io.restassured"));
   }
 
+  @Test
+  void onlyOnePackageDecidesWhatIsSecret() {
+    // A rule needs a placeholder for the hidden text, or a pattern that finds a password.
+    Pattern rule =
+        Pattern.compile(
+            "(?i)\"[^\"\\n]*(\\*{3}|(?<!\\w)[(\\[<](hidden|masked|redacted)[)\\]>]|passw\\(|password=\\.)");
+
+    assertThat(
+            modules.stream()
+                .filter(module -> !module.equals("simulator"))
+                .flatMap(module -> sourcesBelow(module + "/src/main/java").stream())
+                .filter(file -> rule.matcher(read(file)).find())
+                .map(file -> file.getFileName().toString()))
+        .as("files with a rule for secrets; extend these two instead of adding one")
+        .containsExactlyInAnyOrder("FieldRedaction.java", "TextRedaction.java");
+  }
+
+  @Test
+  void onlyTheAnswerToTheWriterQuotesAnInvalidValue() {
+    Pattern quoting =
+        Pattern.compile(".*\\.(FieldError|AdmissionRefused)\\.(answer|message|value|detail)\\(\\)");
+
+    assertThat(
+            classes.stream()
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(call -> quoting.matcher(call.getTarget().getFullName()).matches())
+                .map(call -> call.getOriginOwner().getSimpleName()))
+        .containsOnly("FieldError", "AdmissionRefused", "ApiFailure", "Proposal", "Imported");
+  }
+
+  @Test
+  void servicesWriteNoLogAndNoSpanPastTheRuleForSecrets() {
+    noClasses()
+        .that(
+            describe(
+                "run in a service",
+                type -> moduleOf.get(type.getName()).matches("(libs|services)/.*")))
+        .and()
+        .resideOutsideOfPackage("io.clusterapi.loop.trace")
+        .should()
+        .accessField(System.class, "out")
+        .orShould()
+        .accessField(System.class, "err")
+        .orShould()
+        .dependOnClassesThat()
+        .resideInAPackage("io.opentelemetry..")
+        .because("LogRedaction sees only log entries, and ExportedTraces only its own spans")
+        .check(classes);
+  }
+
   private static boolean mayUse(String user, String used) {
     if (user.equals(used) || user.equals("benchmarks")) {
       return true;
@@ -224,11 +274,14 @@ class ArchitectureTest {
   }
 
   private static boolean testsMention(String module, String... texts) {
-    try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
-      return files
-          .filter(file -> file.toString().endsWith(".java"))
-          .map(ArchitectureTest::read)
-          .anyMatch(source -> Stream.of(texts).anyMatch(source::contains));
+    return sourcesBelow(module + "/src/test/java").stream()
+        .map(ArchitectureTest::read)
+        .anyMatch(source -> Stream.of(texts).anyMatch(source::contains));
+  }
+
+  private static List<Path> sourcesBelow(String folder) {
+    try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
+      return files.filter(file -> file.toString().endsWith(".java")).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -8,6 +8,7 @@ import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.MoveReason;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.redaction.FieldRedaction;
 import io.clusterapi.schemas.RecordKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -73,7 +74,7 @@ public final class ChangeRecords {
       return List.of();
     }
     ObjectNode object = resource.object();
-    ObjectNode redacted = Redaction.apply(object);
+    ObjectNode redacted = FieldRedaction.redact(object);
     ObjectChanged.Builder change =
         newRecord(resource, entry.at(), typeOf(entry), toText(redacted))
             .setResourceVersion(entry.revision())
@@ -86,7 +87,7 @@ public final class ChangeRecords {
         .ifPresent(by -> change.setUser(shorten(by.group(1))).setManager(shorten(by.group(2))));
     if (entry.previous() != null && (entry.aspects() & JournalEntry.DESIRED) != 0) {
       change.setHiddenChanges(
-          Redaction.findHiddenChanges(entry.previous().object(), object, redacted).stream()
+          HiddenChanges.find(entry.previous().object(), object, redacted).stream()
               .map(ChangeRecords::shorten)
               .toList());
     }
@@ -105,7 +106,7 @@ public final class ChangeRecords {
     if (!hasHistory(resource) || resource.cluster().isEmpty()) {
       return Optional.empty();
     }
-    String object = toText(Redaction.apply(resource.object()));
+    String object = toText(FieldRedaction.redact(resource.object()));
     return Optional.of(
         withKey(resource, newRecord(resource, now, ChangeType.FOUND, object).build()));
   }

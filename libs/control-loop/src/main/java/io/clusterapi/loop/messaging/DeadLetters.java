@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
 import io.micrometer.core.instrument.Counter;
@@ -50,7 +51,7 @@ public class DeadLetters {
         record.topic(), record.partition(), record.offset(), target, reason);
     counter.increment();
     RecordHeaders headers = new RecordHeaders(record.headers().toArray());
-    header(headers, "dead-letter-reason", String.valueOf(reason));
+    header(headers, "dead-letter-reason", TextRedaction.redact(String.valueOf(reason)));
     header(headers, "dead-letter-topic", record.topic());
     header(headers, "dead-letter-partition", Integer.toString(record.partition()));
     header(headers, "dead-letter-offset", Long.toString(record.offset()));

@@ -8,6 +8,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.Owner;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.model.redaction.FieldRedaction;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -112,7 +113,9 @@ public final class Metas {
 
   static Map<String, String> annotations(JsonNode object) {
     Map<String, String> annotations = strings(object);
-    annotations.entrySet().removeIf(each -> ManifestCopies.isCopy(each.getKey(), each.getValue()));
+    annotations
+        .entrySet()
+        .removeIf(each -> FieldRedaction.isManifestCopy(each.getKey(), each.getValue()));
     return annotations;
   }
 

@@ -10,6 +10,7 @@ import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.Published;
+import io.clusterapi.loop.plan.RecordMessages;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.CloudEvents;
@@ -155,7 +156,7 @@ final class RecordFactory {
         entry,
         topic.name(),
         key(entry.resource()),
-        codec.encode(state),
+        codec.encode(RecordMessages.redact(state)),
         state.getSchema().getFullName(),
         part);
   }

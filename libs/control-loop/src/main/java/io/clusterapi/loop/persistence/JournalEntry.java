@@ -2,6 +2,7 @@ package io.clusterapi.loop.persistence;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.schemas.RecordKey;
 import java.time.Instant;
 import java.util.List;
@@ -54,8 +55,12 @@ public record JournalEntry(
     REMEMBERED
   }
 
-  /** Reason and message of one act, as stored. */
-  public record Act(String reason, String message) {}
+  /** Reason and message of one act. It is stored without secrets, and read back without them. */
+  public record Act(String reason, String message) {
+    public Act {
+      message = TextRedaction.redact(message);
+    }
+  }
 
   public boolean isResource() {
     return resource != null;

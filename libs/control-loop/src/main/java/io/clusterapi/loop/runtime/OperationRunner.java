@@ -12,6 +12,7 @@ import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.OperationState.Phase;
 import io.clusterapi.loop.plan.OperationState.Problem;
 import io.clusterapi.loop.trace.Traces;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.All;
@@ -294,7 +295,7 @@ class OperationRunner {
 
   private static Problem problem(Throwable failure) {
     if (failure instanceof OperationFailure known) {
-      return new Problem(known.reason(), String.valueOf(known.getMessage()));
+      return new Problem(known.reason(), TextRedaction.redact(String.valueOf(known.getMessage())));
     }
     LOG.warnf(failure, "an operation failed in a way its handler did not classify");
     return new Problem("InternalError", failure.getClass().getSimpleName());

@@ -5,6 +5,7 @@ import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.plan.RecordMessages;
 import io.clusterapi.loop.runtime.ClusterState.LoadedObject;
 import io.clusterapi.loop.runtime.ClusterState.LoadedView;
 import io.clusterapi.planning.Note;
@@ -205,7 +206,7 @@ final class RoundEffects {
   }
 
   private void send(Effect.Send send) {
-    SpecificRecord command = send.command();
+    SpecificRecord command = RecordMessages.redact(send.command());
     Object id = command.get(command.getSchema().getField("id").pos());
     Object name = command.get(command.getSchema().getField("name").pos());
     if (commands.stream().noneMatch(earlier -> earlier.id().equals(id.toString()))) {
@@ -229,9 +230,12 @@ final class RoundEffects {
     if (before.isPresent() && PublishedState.same(before.get().state(), publish.state())) {
       return List.of();
     }
-    snapshot.publish(
-        new LoadedView(publish.topic(), meta.getKind(), meta.getName(), 0, publish.state()));
-    return List.of(new Change(publish.state(), cause));
+    SpecificRecord state = RecordMessages.redact(publish.state());
+    if (before.isPresent() && PublishedState.same(before.get().state(), state)) {
+      return List.of();
+    }
+    snapshot.publish(new LoadedView(publish.topic(), meta.getKind(), meta.getName(), 0, state));
+    return List.of(new Change(state, cause));
   }
 
   private List<Change> retract(Effect.Retract retract, String cause) {

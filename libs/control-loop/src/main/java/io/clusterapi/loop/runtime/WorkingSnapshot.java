@@ -14,6 +14,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.redaction.FieldRedaction;
 import io.clusterapi.model.schema.UnknownFields;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -329,6 +330,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
         || held(shared, resource.getClass()).containsKey(name)) {
       return Optional.empty();
     }
+    FieldRedaction.redactMessages(tree.path("status"));
     ObjectNode born = SystemMetadata.born(tree, uids.get().toString(), now);
     return Optional.of(lay(kind, null, born).typed());
   }
@@ -342,6 +344,8 @@ final class WorkingSnapshot implements ClusterSnapshot {
     }
     ObjectNode tree = Mapper.toTree(resource);
     ObjectNode stored = before.stored().object();
+    // Before the comparison, or a message with a secret would be a change in every plan.
+    FieldRedaction.redactNewMessages(tree.path("status"), stored.path("status"));
     if (ObjectShape.sameContent(stored, tree)) {
       return Optional.empty();
     }

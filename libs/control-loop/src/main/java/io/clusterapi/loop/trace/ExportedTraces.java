@@ -3,6 +3,7 @@ package io.clusterapi.loop.trace;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.trace.Causes.Cause;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.schemas.CloudEvents;
 import io.clusterapi.schemas.RecordKey;
 import io.opentelemetry.api.trace.Span;
@@ -74,7 +75,7 @@ final class ExportedTraces extends Traces {
         request -> {
           Span span =
               withCluster(newSpan("commit " + kind, SpanKind.INTERNAL, request), cluster)
-                  .setAttribute("capi.name", name)
+                  .setAttribute("capi.name", TextRedaction.redact(name))
                   .startSpan();
           causes.follow(cluster, new Cause<>(span.getSpanContext(), now()));
           return span;
@@ -184,7 +185,7 @@ final class ExportedTraces extends Traces {
                 span.setAttribute(
                     "error.type",
                     failure instanceof OperationFailure known
-                        ? known.reason()
+                        ? TextRedaction.redact(known.reason())
                         : failure.getClass().getSimpleName());
               }
               span.end();
@@ -206,7 +207,7 @@ final class ExportedTraces extends Traces {
   private static SpanBuilder withRecord(SpanBuilder span, String topic, String key) {
     return span.setAttribute("messaging.system", "kafka")
         .setAttribute("messaging.destination.name", topic)
-        .setAttribute("messaging.kafka.message.key", key);
+        .setAttribute("messaging.kafka.message.key", TextRedaction.redact(key));
   }
 
   private static SpanContext readParent(UnaryOperator<String> headers) {

@@ -59,6 +59,19 @@ class ChangeRecordsTest {
   }
 
   @Test
+  void aConditionAndANoteOfAnOlderReleaseLoseTheValueThatTheyQuote() {
+    String stored = "variables[pin].value: Invalid value: 4711: must be a string";
+    StoredResource resource = resource("c", WITH_SECRETS.replace("fine", stored));
+
+    ObjectChanged record = only(entry(Change.ADDED, resource, null, new Act("Failed", stored)));
+
+    String shown = "variables[pin].value: Invalid value: [hidden]: must be a string";
+    assertThat(parse(record.getObject()).at("/status/conditions/0/message").asText())
+        .isEqualTo(shown);
+    assertThat(record.getActs().get(0).getMessage()).isEqualTo(shown);
+  }
+
+  @Test
   void aRecordNamesTheHiddenValuesThatChanged() {
     String changed =
         WITH_SECRETS

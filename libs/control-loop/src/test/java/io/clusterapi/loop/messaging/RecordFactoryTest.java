@@ -5,18 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.ResourceChanged;
+import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.Published;
+import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.TestService;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.core.Cluster;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
+import io.clusterapi.schemas.Topic;
+import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The same entry is told the same, from memory and read back from the table. Pure. */
@@ -84,6 +93,72 @@ class RecordFactoryTest {
         .as("it joined a cluster")
         .extracting(Outgoing::deletedUid)
         .containsOnly(Optional.empty());
+  }
+
+  @Test
+  void aStoredConditionIsPublishedWithoutTheValueThatItQuotes() {
+    Published.Mapping<Cluster> conditions =
+        (cluster, meta, acts) ->
+            WorkloadObserved.newBuilder()
+                .setMeta(meta)
+                .setMessage(Metas.conditions(cluster.getStatus().conditions).get(0).getMessage())
+                .build();
+    ObjectNode cluster =
+        tree(
+            """
+            {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster",
+             "status":{"conditions":[{"type":"A","message":"a: Invalid value: 4711: must be text"}]}}
+            """);
+    JournalEntry entry =
+        new JournalEntry(
+            7,
+            JournalEntry.Change.MODIFIED,
+            new StoredResource(Kinds.of(Cluster.class), UID, "default", "c", "c", 7, cluster),
+            null,
+            null,
+            "",
+            new RecordKey("default", "c", "Cluster", "c"),
+            null,
+            "",
+            List.of(),
+            JournalEntry.DESIRED,
+            Instant.EPOCH);
+    Published<Cluster> row =
+        new Published<>(Cluster.class, Topics.WORKLOAD_OBSERVED, conditions, null, null);
+
+    byte[] value = new RecordFactory(publishing(row), codec).records(entry).get(0).value();
+
+    assertThat(((WorkloadObserved) codec.decode(value)).getMessage())
+        .isEqualTo("a: Invalid value: [hidden]: must be text");
+  }
+
+  private static ServiceDefinition publishing(Published<?> row) {
+    return new ServiceDefinition() {
+      @Override
+      public String name() {
+        return "test-svc";
+      }
+
+      @Override
+      public Owner owner() {
+        return Owner.CLUSTER;
+      }
+
+      @Override
+      public List<Controller<?>> controllers() {
+        return List.of();
+      }
+
+      @Override
+      public List<Published<?>> published() {
+        return List.of(row);
+      }
+
+      @Override
+      public Set<Topic> subscriptions() {
+        return Set.of();
+      }
+    };
   }
 
   private String digest(String object) {

@@ -14,6 +14,7 @@ import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.quarkus.bootstrap.logging.InitialConfigurator;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 import jakarta.enterprise.inject.spi.CDI;
@@ -24,7 +25,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.jboss.logmanager.ExtLogRecord;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,6 +41,17 @@ public abstract class HttpApiContract {
 
   /** JSON of a valid object of a namespaced kind that causes no work, such as a template. */
   protected abstract String sample();
+
+  @Test
+  public void theLogShowsNoSecret() {
+    ExtLogRecord entry = new ExtLogRecord(Level.SEVERE, "sent password=hunter2", "");
+    entry.setLoggerName("contract");
+
+    Stream.of(InitialConfigurator.DELAYED_HANDLER.getHandlers())
+        .forEach(handler -> handler.isLoggable(entry));
+
+    assertThat(entry.getMessage()).isEqualTo("sent password=[hidden]");
+  }
 
   @Test
   public void theServiceReportsItsHealthNameAndMetricsWithoutAToken() {

@@ -223,11 +223,13 @@ class AdmissionTest {
     assertThatThrownBy(() -> create(with("Cluster", "spec.paused", "maybe")))
         .isInstanceOf(AdmissionRefused.class)
         .hasMessage(
-            "Cluster.cluster.x-k8s.io \"c1\" is invalid: spec.paused: Invalid value: \"maybe\": must"
+            "Cluster.cluster.x-k8s.io \"c1\" is invalid: spec.paused: Invalid value: must"
                 + " be a boolean (true or false), found a string")
         .satisfies(
             e -> {
               AdmissionRefused refused = (AdmissionRefused) e;
+              assertThat(refused.answer())
+                  .isEqualTo(refused.getMessage().replace("value: ", "value: \"maybe\": "));
               assertThat(refused.reason().text()).isEqualTo("Invalid");
               assertThat(refused.reason().code()).isEqualTo(422);
               assertThat(refused.errors())

@@ -47,8 +47,8 @@ class MachineDrainRuleRulesTest {
       })
   void whatUpstreamRefusesIsRefused(String spec, String message) {
     assertThatThrownBy(() -> admitted("v1beta2", spec))
-        .isInstanceOf(AdmissionRefused.class)
-        .hasMessageContaining(message);
+        .isInstanceOfSatisfying(
+            AdmissionRefused.class, refused -> assertThat(refused.answer()).contains(message));
   }
 
   private static ObjectNode admitted(String version, String spec) {

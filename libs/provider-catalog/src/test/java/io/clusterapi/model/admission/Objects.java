@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Yaml;
+import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import java.util.Arrays;
 import java.util.List;
@@ -459,7 +460,7 @@ final class Objects {
       attempt.run();
       return List.of();
     } catch (AdmissionRefused refused) {
-      return refused.errors().stream().map(Object::toString).toList();
+      return refused.errors().stream().map(FieldError::answer).toList();
     }
   }
 }

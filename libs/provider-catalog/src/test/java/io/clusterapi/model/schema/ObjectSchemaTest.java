@@ -67,7 +67,7 @@ class ObjectSchemaTest {
         "{name: a, map: {k.e/y: 1}} | map[k.e/y]: Invalid value: 1: must be a string, found an integer"
       })
   void namesFieldFoundAndWanted(String object, String error) {
-    assertThat(SCHEMA.validate(Yaml.tree(object)).stream().map(FieldError::toString))
+    assertThat(SCHEMA.validate(Yaml.tree(object)).stream().map(FieldError::answer))
         .containsExactly(error);
   }
 

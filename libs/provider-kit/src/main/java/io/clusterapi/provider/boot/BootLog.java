@@ -1,5 +1,6 @@
 package io.clusterapi.provider.boot;
 
+import io.clusterapi.model.redaction.TextRedaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +121,7 @@ public final class BootLog {
         lines.add(text);
       }
     }
-    return Redaction.withoutPemBlocks(lines);
+    return TextRedaction.withoutPemBlocks(lines);
   }
 
   private static String cutAtWord(String line) {
@@ -132,7 +133,7 @@ public final class BootLog {
   private static List<String> shown(List<String> lines, int end) {
     List<String> shown = new ArrayList<>();
     for (int i = Math.max(0, end - LINES); i < end; i++) {
-      String line = Redaction.ofLine(lines.get(i));
+      String line = TextRedaction.redactOutput(lines.get(i));
       int cut =
           line.length() > LONGEST_SHOWN_LINE
                   && Character.isLowSurrogate(line.charAt(LONGEST_SHOWN_LINE))

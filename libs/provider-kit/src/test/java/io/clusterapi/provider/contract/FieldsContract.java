@@ -162,7 +162,7 @@ public abstract class FieldsContract {
       stored = Admission.admit(kind, tree, Optional.empty(), FieldValidation.STRICT).object();
     } catch (AdmissionRefused refused) {
       return Optional.of(
-          refused.errors().stream().map(FieldError::toString).collect(Collectors.joining(", ")));
+          refused.errors().stream().map(FieldError::answer).collect(Collectors.joining(", ")));
     }
     return refusal(Mapper.fromTree(stored, kind.type()));
   }

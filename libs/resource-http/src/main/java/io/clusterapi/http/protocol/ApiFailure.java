@@ -218,7 +218,7 @@ public final class ApiFailure extends RuntimeException {
             .map(error -> new Cause(error.type().reason(), error.message(), error.path()))
             .toList());
     return new ApiFailure(
-        refused.reason().code(), refused.reason().text(), refused.getMessage(), details);
+        refused.reason().code(), refused.reason().text(), refused.answer(), details);
   }
 
   /** Something needed is away; the same request may succeed after the given time. */

@@ -5,9 +5,8 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.schema.FieldError;
 import java.util.List;
-import java.util.stream.Collectors;
 
-/** The refusal of an object. The message is meant for the user who sent it. */
+/** The refusal of an object. Its message quotes no value; its {@linkplain #answer answer} does. */
 public final class AdmissionRefused extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -51,7 +50,11 @@ public final class AdmissionRefused extends RuntimeException {
       Kind kind, String version, String name, Reason reason, List<FieldError> errors) {
     // No stack trace: the failure concerns the object and not the program, and many invalid objects
     // may arrive at once.
-    super(message(kind, version, name, reason, errors), null, false, false);
+    super(
+        message(kind, version, name, reason, errors.stream().map(FieldError::toString).toList()),
+        null,
+        false,
+        false);
     this.kind = kind;
     this.version = version;
     this.name = name;
@@ -97,9 +100,14 @@ public final class AdmissionRefused extends RuntimeException {
     return errors;
   }
 
+  /** The message with the invalid values, for the user who sent the object. */
+  public String answer() {
+    return message(kind, version, name, reason, errors.stream().map(FieldError::answer).toList());
+  }
+
   private static String message(
-      Kind kind, String version, String name, Reason reason, List<FieldError> errors) {
-    String all = errors.stream().map(FieldError::toString).collect(Collectors.joining(", "));
+      Kind kind, String version, String name, Reason reason, List<String> errors) {
+    String all = String.join(", ", errors);
     if (reason == Reason.BAD_REQUEST) {
       return kind.kind()
           + " in version \""

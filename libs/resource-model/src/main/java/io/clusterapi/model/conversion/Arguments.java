@@ -22,9 +22,9 @@ final class Arguments {
     if (!value.isObject()) {
       throw scope.refuse(
           path,
-          "must be a map such as {v: \"2\"} in v1beta1 but is "
-              + Steps.described(value)
-              + "; the list form belongs to apiVersion v1beta2");
+          "must be a map such as {v: \"2\"} in v1beta1",
+          value,
+          "; the list form belongs to apiVersion v1beta2");
     }
     Map<String, JsonNode> sorted = new TreeMap<>();
     value.properties().forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));

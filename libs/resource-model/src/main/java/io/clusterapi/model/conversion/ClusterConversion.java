@@ -66,9 +66,7 @@ public final class ClusterConversion {
 
   public static JsonNode domainList(Scope scope, JsonNode value) {
     if (!value.isObject()) {
-      throw scope.refuse(
-          "failureDomains",
-          "must be a map from name to failure domain but is " + Steps.described(value));
+      throw scope.refuse("failureDomains", "must be a map from name to failure domain", value, "");
     }
     Map<String, JsonNode> sorted = new TreeMap<>();
     value.properties().forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));

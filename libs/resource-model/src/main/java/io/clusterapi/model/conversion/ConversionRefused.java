@@ -6,11 +6,25 @@ public final class ConversionRefused extends RuntimeException {
 
   private final String field;
   private final String problem;
+  private final String rule;
 
   ConversionRefused(String field, String problem) {
+    this(field, problem, problem);
+  }
+
+  /**
+   * @param rule the problem without the value that was found
+   */
+  ConversionRefused(String field, String problem, String rule) {
     super(field + ": " + problem);
     this.field = field;
     this.problem = problem;
+    this.rule = rule;
+  }
+
+  /** The message without the value, for everybody but the writer. */
+  public String withoutInput() {
+    return field + ": " + rule;
   }
 
   /**

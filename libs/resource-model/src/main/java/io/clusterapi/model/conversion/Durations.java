@@ -40,11 +40,7 @@ public final class Durations {
     return parse(value.isTextual() ? value.asText() : "")
         .map(IntNode::valueOf)
         .orElseThrow(
-            () ->
-                scope.refuse(
-                    field,
-                    "must be a duration such as 10s, 5m or 1h30m but is "
-                        + Steps.described(value)));
+            () -> scope.refuse(field, "must be a duration such as 10s, 5m or 1h30m", value, ""));
   }
 
   /** The whole seconds of a duration such as {@code 1h30m}; empty for another text. */

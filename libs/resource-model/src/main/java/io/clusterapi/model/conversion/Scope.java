@@ -30,6 +30,16 @@ public record Scope(ObjectNode node, String path, String namespace) {
   }
 
   /**
+   * Refuses a value, and quotes it for the writer.
+   *
+   * @param advice ends the message; may be empty
+   */
+  public ConversionRefused refuse(String field, String rule, JsonNode found, String advice) {
+    return new ConversionRefused(
+        path + field, rule + " but is " + Steps.described(found) + advice, rule + advice);
+  }
+
+  /**
    * Refuses a field that only the stored version has. Otherwise it would be accepted without
    * conversion.
    */

@@ -84,7 +84,7 @@ public final class Translation {
         return Optional.empty();
       }
     } catch (ManifestInvalid e) {
-      errors.add(e.getMessage().replaceFirst("^document 1(, |: )", ""));
+      errors.add(e.withoutInput().replaceFirst("^document 1(, |: )", ""));
       return Optional.empty();
     }
     LoaderOptions options = new LoaderOptions();

@@ -69,7 +69,8 @@ final class JsonReading {
           document,
           line(notJson),
           column(notJson),
-          "this is not valid JSON: " + problem + ": correct it and send it again");
+          "this is not valid JSON: " + problem + ": correct it and send it again",
+          "this is not valid JSON");
     }
   }
 

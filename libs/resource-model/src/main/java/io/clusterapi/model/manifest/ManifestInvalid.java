@@ -10,12 +10,26 @@ public class ManifestInvalid extends RuntimeException {
   private final int document;
   private final int line;
   private final int column;
+  private final String publicProblem;
 
   ManifestInvalid(int document, int line, int column, String problem) {
+    this(document, line, column, problem, problem);
+  }
+
+  /**
+   * @param publicProblem quotes no input
+   */
+  ManifestInvalid(int document, int line, int column, String problem, String publicProblem) {
     super(place(document, line, column) + problem);
     this.document = document;
     this.line = line;
     this.column = column;
+    this.publicProblem = publicProblem;
+  }
+
+  /** The message without quotes from the input, for everybody but its writer. */
+  public String withoutInput() {
+    return place(document, line, column) + publicProblem;
   }
 
   /** Number of the document, from 1; 0 when the problem concerns the whole input. */

@@ -77,7 +77,7 @@ final class YamlReading {
     boolean repeated = insideAlias || !expanded.add(node);
     count(node, depth, repeated);
     if (node instanceof ScalarNode scalar) {
-      return YamlScalars.value(scalar, problem -> invalid(scalar, problem));
+      return YamlScalars.value(scalar, problem -> unreadable(scalar, problem));
     }
     if (!open.add(node)) {
       throw invalid(node, "an anchor contains an alias to itself: write the value out");
@@ -108,7 +108,8 @@ final class YamlReading {
       if (object.has(key)) {
         throw invalid(
             tuple.getKeyNode(),
-            "the key \"" + key + "\" appears twice in the same object: keep one of the two");
+            "the key \"" + key + "\" appears twice in the same object: keep one of the two",
+            "a key appears twice in the same object: keep one of the two");
       }
       object.set(key, tree(tuple.getValueNode(), depth + 1, repeated));
     }
@@ -152,7 +153,7 @@ final class YamlReading {
           "a key must be text, not a list or an object: a template variable left unfilled looks"
               + " like this");
     }
-    JsonNode value = YamlScalars.value(scalar, problem -> invalid(scalar, problem));
+    JsonNode value = YamlScalars.value(scalar, problem -> unreadable(scalar, problem));
     if (value.isNull()) {
       throw invalid(
           node, "a key is empty: write it, or quote it if it is meant to be the text \"null\"");
@@ -177,7 +178,15 @@ final class YamlReading {
   }
 
   private ManifestInvalid invalid(Node node, String problem) {
-    return new ManifestInvalid(documentIndex + 1, line(node), column(node), problem);
+    return invalid(node, problem, problem);
+  }
+
+  private ManifestInvalid invalid(Node node, String problem, String publicProblem) {
+    return new ManifestInvalid(documentIndex + 1, line(node), column(node), problem, publicProblem);
+  }
+
+  private ManifestInvalid unreadable(ScalarNode scalar, String problem) {
+    return invalid(scalar, problem, "this value cannot be read: quote it if it is text");
   }
 
   private ManifestTooLarge limit(int line, int column, String problem) {
@@ -190,8 +199,9 @@ final class YamlReading {
     int line = mark == null ? 0 : mark.getLine() + 1;
     int column = mark == null ? 0 : mark.getColumn() + 1;
     String problem = e.getProblem() == null ? "it cannot be parsed" : e.getProblem();
-    // The parser has no codes for its problems, only words.
-    if (problem.contains("depth") || problem.contains("limit")) {
+    // The parser has no codes for its problems, only words. An alias' name is the user's text.
+    if (!problem.contains("undefined alias")
+        && (problem.contains("depth") || problem.contains("limit"))) {
       return limit(line, column, problem);
     }
     String context = e.getContext() == null ? "" : e.getContext() + ": ";
@@ -212,7 +222,8 @@ final class YamlReading {
         documentIndex + 1,
         line,
         column,
-        "this is not valid YAML: " + context + problem + ": " + hint);
+        "this is not valid YAML: " + context + problem + ": " + hint,
+        "this is not valid YAML: " + context + hint);
   }
 
   private static boolean hasNoBreakSpace(Mark mark) {

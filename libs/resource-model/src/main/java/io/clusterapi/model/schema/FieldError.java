@@ -1,20 +1,24 @@
 package io.clusterapi.model.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.clusterapi.model.redaction.FieldRedaction;
+import io.clusterapi.model.redaction.TextRedaction;
 import java.util.Collection;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A problem of one field, in the words of Kubernetes.
+ * A problem of one field, in the words of Kubernetes. Only the {@linkplain #answer answer} to the
+ * writer quotes the value, which may be secret.
  *
  * @param path such as {@code spec.clusterNetwork.pods.cidrBlocks[0]}
  * @param value the invalid value as JSON, cut to 120 characters; empty if it is useless or
  *     confidential
- * @param detail the rule
+ * @param detail the rule, for the writer
+ * @param publicDetail the rule for everybody else; it differs if {@code detail} may quote the value
  */
-public record FieldError(Type type, String path, String value, String detail) {
+public record FieldError(Type type, String path, String value, String detail, String publicDetail) {
 
   /** Kinds of errors; the names are the {@code reason} of a cause in a Kubernetes Status. */
   public enum Type {
@@ -42,25 +46,13 @@ public record FieldError(Type type, String path, String value, String detail) {
 
   private static final int SHOWN_CHARACTERS = 120;
 
-  /**
-   * Fields that contain keys, tokens, password hashes or files, which often contain such secrets.
-   */
-  private static final Set<String> CONFIDENTIAL =
-      Set.of(
-          "data",
-          "stringData",
-          "binaryData",
-          "token",
-          "tlsBootstrapToken",
-          "passwd",
-          "content",
-          "userData",
-          "additionalConfig",
-          "config");
-
   public FieldError {
     Objects.requireNonNull(type);
     Objects.requireNonNull(path);
+  }
+
+  public FieldError(Type type, String path, String value, String detail) {
+    this(type, path, value, detail, detail);
   }
 
   public static FieldError required(String path, String detail) {
@@ -72,8 +64,7 @@ public record FieldError(Type type, String path, String value, String detail) {
   }
 
   public static FieldError invalid(String path, String value, String detail) {
-    return new FieldError(
-        Type.INVALID, path, confidential(path) ? "" : cut('"' + value + '"'), detail);
+    return invalid(path, TextNode.valueOf(value), detail);
   }
 
   public static FieldError wrongType(String path, JsonNode value, String detail) {
@@ -113,16 +104,36 @@ public record FieldError(Type type, String path, String value, String detail) {
 
   /** The same error without the invalid value. */
   public FieldError withoutValue() {
-    return new FieldError(type, path, "", detail);
+    return new FieldError(type, path, "", detail, publicDetail);
+  }
+
+  /** The same error with another rule for everybody but the writer. */
+  public FieldError withPublicDetail(String other) {
+    return new FieldError(type, path, value, detail, other);
   }
 
   /** The same error under another path, for clients of another version. */
   public FieldError at(String otherPath) {
-    return new FieldError(type, otherPath, value, detail);
+    return new FieldError(type, otherPath, value, detail, publicDetail);
   }
 
-  /** The error without its path, as the {@code message} of a cause in a Kubernetes Status. */
+  /** The {@linkplain #answer answer} without its path: the {@code message} of a Status' cause. */
   public String message() {
+    return describe(value, detail);
+  }
+
+  /** The error with its value. Show it to the writer only: never store, publish or log it. */
+  public String answer() {
+    return withPath(message());
+  }
+
+  /** The error without its value. */
+  @Override
+  public String toString() {
+    return withPath(describe("", TextRedaction.redact(publicDetail)));
+  }
+
+  private String describe(String found, String rule) {
     String head =
         switch (type) {
           case REQUIRED -> "Required value";
@@ -136,40 +147,26 @@ public record FieldError(Type type, String path, String value, String detail) {
           case UNKNOWN -> "unknown field \"" + path + '"';
         };
     StringBuilder message = new StringBuilder(head);
-    if (!value.isEmpty()) {
-      message.append(": ").append(value);
+    if (!found.isEmpty()) {
+      message.append(": ").append(found);
     }
-    if (!detail.isEmpty()) {
-      message.append(type == Type.UNKNOWN ? ", " : ": ").append(detail);
+    if (!rule.isEmpty()) {
+      message.append(type == Type.UNKNOWN ? ", " : ": ").append(rule);
     }
     return message.toString();
   }
 
-  @Override
-  public String toString() {
-    return type == Type.UNKNOWN || path.isEmpty() ? message() : path + ": " + message();
+  private String withPath(String message) {
+    return type == Type.UNKNOWN || path.isEmpty() ? message : path + ": " + message;
   }
 
   private static String shown(String path, JsonNode value) {
-    return value == null || value.isMissingNode() || confidential(path)
+    return value == null || value.isMissingNode() || FieldRedaction.isConfidential(path)
         ? ""
         : cut(value.toString());
   }
 
   private static String cut(String text) {
     return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "...";
-  }
-
-  private static boolean confidential(String path) {
-    int start = 0;
-    for (int i = 0; i <= path.length(); i++) {
-      if (i == path.length() || path.charAt(i) == '.' || path.charAt(i) == '[') {
-        if (CONFIDENTIAL.contains(path.substring(start, i))) {
-          return true;
-        }
-        start = i + 1;
-      }
-    }
-    return false;
   }
 }

@@ -1,6 +1,9 @@
 package io.clusterapi.topology.extension;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.redaction.FieldRedaction;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.model.runtime.ExtensionConfigStatus;
 import io.clusterapi.model.runtime.ExtensionConfigStatus.Handler;
 import java.util.LinkedHashMap;
@@ -24,6 +27,14 @@ public final class Answers {
     if (!status.equals("Success")) {
       throw new ExtensionFailure(
           "status: wanted Success or Failure, found \"" + shorten(status) + '"');
+    }
+  }
+
+  /** Removes the request's variables and settings from the answer's message, in place. */
+  public static void redactMessage(JsonNode answer, JsonNode request) {
+    String message = answer.path("message").asText("");
+    if (!message.isEmpty() && answer instanceof ObjectNode object) {
+      object.put("message", TextRedaction.redact(message, FieldRedaction.findSecrets(request)));
     }
   }
 

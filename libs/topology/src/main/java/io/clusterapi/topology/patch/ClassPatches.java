@@ -12,6 +12,8 @@ import io.clusterapi.model.core.ClusterClassSpec.PatchSelector;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.redaction.FieldRedaction;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.clusterapi.topology.extension.ExternalPatches;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.limit.LimitExceeded;
@@ -200,11 +202,15 @@ public final class ClassPatches {
       return new Value(
           Manifests.value(rendered.text(), Limits.DEFAULT), template.variables(), warnings);
     } catch (TemplateFailure e) {
-      throw new PatchFailure(patch.name, field, "line " + e.line() + ": " + e.getMessage(), e);
+      // A template may put a variable into the text of fail.
+      String problem =
+          TextRedaction.redact(e.getMessage(), FieldRedaction.findSecretsOfVariables(variables));
+      throw new PatchFailure(patch.name, field, "line " + e.line() + ": " + problem, null);
     } catch (LimitExceeded e) {
       throw new PatchFailure(patch.name, field, e.getMessage(), e);
     } catch (ManifestInvalid e) {
-      throw new PatchFailure(patch.name, field, "the output is not YAML: " + e.getMessage(), e);
+      throw new PatchFailure(
+          patch.name, field, "the output is not YAML: " + e.withoutInput(), null);
     }
   }
 

@@ -47,7 +47,7 @@ public record PatchStep(
                   template.path("kind").asText(),
                   template.at("/metadata/name").asText(),
                   op.equals("add") ? "its parent" : "the field"),
-          e);
+          null);
     }
   }
 }

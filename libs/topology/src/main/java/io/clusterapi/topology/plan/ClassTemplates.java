@@ -96,8 +96,10 @@ final class ClassTemplates {
           patched.steps(),
           result,
           patched.warnings().stream().map(warning -> source + warning).toList());
-    } catch (PatchFailure | ConversionRefused e) {
+    } catch (PatchFailure e) {
       throw new TopologyFailure(source + e.getMessage(), e);
+    } catch (ConversionRefused e) {
+      throw new TopologyFailure(source + e.withoutInput());
     } catch (LimitExceeded e) {
       throw new TopologyFailure(
           source + reference.kind + " " + reference.name + ": " + e.getMessage(), e);

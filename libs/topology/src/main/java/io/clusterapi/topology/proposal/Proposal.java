@@ -66,7 +66,9 @@ public final class Proposal {
               .orElseThrow(() -> refused("There is no kind " + name + " of " + apiVersion));
       try {
         propose(kind, Conversion.toStorage(manifest).deepCopy(), namespace);
-      } catch (AdmissionRefused | ConversionRefused e) {
+      } catch (AdmissionRefused e) {
+        throw refused(e.answer());
+      } catch (ConversionRefused e) {
         throw refused(e.getMessage());
       }
     }
@@ -240,7 +242,7 @@ public final class Proposal {
     if (!errors.isEmpty()) {
       throw refused(
           new AdmissionRefused(key.kind(), key.name(), AdmissionRefused.Reason.INVALID, errors)
-              .getMessage());
+              .answer());
     }
   }
 

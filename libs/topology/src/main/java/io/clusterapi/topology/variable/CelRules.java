@@ -22,6 +22,9 @@ final class CelRules {
   private final Budget budget;
   private final List<FieldError> errors = new ArrayList<>();
 
+  /** A computed message and an error of CEL may quote the value, so only the writer gets them. */
+  private record Violation(String detail, String publicDetail) {}
+
   private CelRules(Budget budget) {
     this.budget = budget;
   }
@@ -60,10 +63,11 @@ final class CelRules {
     for (JsonNode rule : schema.path(KEYWORD)) {
       findViolation(rule, value, old, schema)
           .ifPresent(
-              problem ->
+              violation ->
                   errors.add(
                       FieldError.invalid(
-                          path + rule.path("fieldPath").asText(""), value, problem)));
+                              path + rule.path("fieldPath").asText(""), value, violation.detail())
+                          .withPublicDetail(violation.publicDetail())));
     }
     for (Map.Entry<String, JsonNode> field : value.properties()) {
       String name = field.getKey();
@@ -76,7 +80,7 @@ final class CelRules {
     }
   }
 
-  private Optional<String> findViolation(
+  private Optional<Violation> findViolation(
       JsonNode rule, JsonNode value, JsonNode old, JsonNode schema) {
     String expression = rule.path("rule").asText();
     boolean readsOld = expression.contains("oldSelf");
@@ -94,16 +98,19 @@ final class CelRules {
       }
       // The error prints the value.
       budget.spendOnResult(value);
+      String fixed = rule.path("message").asText("must satisfy: " + expression);
       if (rule.has("messageExpression")
           && CelExpressions.evaluate(rule.path("messageExpression").asText(), variables, budget)
               instanceof String message) {
-        return Optional.of(message);
+        return Optional.of(new Violation(message, fixed));
       }
-      return Optional.of(rule.path("message").asText("must satisfy: " + expression));
+      return Optional.of(new Violation(fixed, fixed));
     } catch (CelExpressions.EvaluationFailed e) {
-      return Optional.of("the rule " + expression + " cannot be evaluated: " + e.getMessage());
+      String problem = "the rule " + expression + " cannot be evaluated";
+      return Optional.of(new Violation(problem + ": " + e.getMessage(), problem));
     } catch (LimitExceeded e) {
-      return Optional.of("the rule " + expression + " costs too much: " + e.getMessage());
+      String problem = "the rule " + expression + " costs too much: " + e.getMessage();
+      return Optional.of(new Violation(problem, problem));
     }
   }
 }

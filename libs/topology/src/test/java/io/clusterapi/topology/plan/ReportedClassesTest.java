@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.MachineHealthCheck;
+import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.ClassCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,10 @@ class ReportedClassesTest {
       case "class-schema-list-type.yaml" -> admitted(manifest);
       case "class-schema-wrong-inside.yaml" ->
           assertThat(
-                  ClassCheck.problems(new ExampleClass(manifest).clusterClass.getSpec()).toString())
+                  ClassCheck.problems(new ExampleClass(manifest).clusterClass.getSpec()).stream()
+                      .map(FieldError::answer)
+                      .toList()
+                      .toString())
               .contains(
                   "properties[size].default: Invalid value: 4",
                   "[1].schema.openAPIV3Schema.enum[0]",

@@ -12,6 +12,7 @@ import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.TemplateMetadata;
+import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
 import java.io.IOException;
@@ -263,6 +264,7 @@ class TopologyPlannerTest {
     var spec = world.clusterClass.getSpec();
     spec.patches.get(2).enabledIf = "\n{{ .sshKey }}";
     assertThat(ClassCheck.problems(spec))
+        .map(FieldError::answer)
         .singleElement()
         .asString()
         .contains("\".sshKey\": patch sshKey, line 2: names no variable");

@@ -79,7 +79,7 @@ class VariablesTest {
   void wrongValuesAreNamed(String variables, String error) {
     ObjectNode topology = yaml("{variables: " + variables + "}");
     List<FieldError> errors = Variables.complete(CLASS, topology, Optional.empty(), new Budget());
-    assertThat(errors).extracting(FieldError::toString).containsExactly(error);
+    assertThat(errors).extracting(FieldError::answer).containsExactly(error);
   }
 
   @Test

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.redaction.FieldRedaction;
+import io.clusterapi.model.redaction.TextRedaction;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A new row of the history.
@@ -30,16 +33,31 @@ public record Entry(ObjectKey key, String kind, Level level, State state, Object
   }
 
   /**
+   * Reads an object or an entry, and redacts its messages: release 0.3 stored them with values.
+   *
    * @throws IllegalArgumentException if the text is not a JSON object
    */
   public static ObjectNode parse(String text) {
     try {
       if (Mapper.json().readTree(text) instanceof ObjectNode object) {
+        FieldRedaction.redactMessages(object);
+        object.path("changes").forEach(Entry::redactChange);
         return object;
       }
     } catch (JsonProcessingException e) {
       // The parser's message quotes its input, so it must not reach a log.
     }
     throw new IllegalArgumentException("the record's object is not a JSON object");
+  }
+
+  private static void redactChange(JsonNode change) {
+    String path = change.path("path").asText();
+    if (FieldRedaction.isMessage(path.substring(path.lastIndexOf('.') + 1))) {
+      for (String side : List.of("before", "after")) {
+        if (change.path(side).isTextual()) {
+          ((ObjectNode) change).put(side, TextRedaction.redact(change.get(side).asText()));
+        }
+      }
+    }
   }
 }

@@ -151,7 +151,7 @@ class ApplyResource implements OperationHandler {
         }
       } catch (ManifestInvalid e) {
         throw OperationFailure.terminal(
-            "InvalidManifest", source + ", key " + entry.getKey() + ": " + e.getMessage());
+            "InvalidManifest", source + ", key " + entry.getKey() + ": " + e.withoutInput());
       }
       if (objects.size() > MAX_OBJECTS) {
         throw tooLarge(source, MAX_OBJECTS + " objects");

@@ -113,6 +113,7 @@ class ExtensionClient {
     return post(extension, hook.path(name.replaceFirst("\\..*", "")), seconds, sent)
         .onFailure(failure -> ignorable && "Ignore".equals(handler.failurePolicy))
         .recoverWithItem(request.objectNode().put("status", "Success"))
+        .invoke(answer -> Answers.redactMessage(answer, sent))
         .invoke(Answers::requireSuccess);
   }
 

@@ -26,6 +26,19 @@ class EntriesTest {
   private long revision;
 
   @Test
+  void aRowOfAnOlderReleaseIsReadWithoutTheValueThatItQuotes() {
+    String row =
+        """
+        {"status":{"conditions":[{"message":"QUOTE"}]},"acts":[{"message":"QUOTE"}],
+         "changes":[{"path":"status.conditions[A].message","before":"QUOTE","after":"QUOTE"}]}
+        """;
+
+    assertThat(Entry.parse(row.replace("QUOTE", "a: Invalid value: 4711: must be text")).toString())
+        .contains("a: Invalid value: [hidden]: must be text")
+        .doesNotContain("4711");
+  }
+
+  @Test
   void changedFieldsHaveTheirPathAndBothValues() {
     assertThat(
             diff(

@@ -34,6 +34,14 @@ class ApplyResourceTest {
         .hasMessageContainingAll("ConfigMap addons", "more than 400000 values");
   }
 
+  /** The manifest may come from a Secret, and the failure becomes a condition. */
+  @Test
+  void aSyntaxErrorNamesItsPlaceAndQuotesNoInput() {
+    assertThatThrownBy(() -> ApplyResource.parseObjects(REQUEST, keys(1, OBJECT + "a: *hunter2")))
+        .hasMessageContainingAll("ConfigMap addons, key k0", "line 4", "not valid YAML")
+        .hasMessageNotContaining("hunter2");
+  }
+
   private static Map<String, String> keys(int count, String text) {
     return IntStream.range(0, count).boxed().collect(Collectors.toMap(i -> "k" + i, i -> text));
   }

@@ -25,6 +25,7 @@ import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.ManifestTooLarge;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -118,11 +119,33 @@ final class ManifestApplier {
                   submit(submission, object, deadline)
                       .map(
                           result -> {
-                            done.add(result);
+                            done.add(redact(result, object));
                             return done;
                           }));
     }
     return results;
+  }
+
+  /**
+   * A result is the answer to the writer, but on a topic. So it quotes only values that the
+   * submission has published already, and no value of the stored object.
+   */
+  static ManifestResult redact(ManifestResult result, ManifestObject submitted) {
+    if (result.getOutcome() != Outcome.REFUSED) {
+      return result;
+    }
+    String json = submitted.tree().toString();
+    return ManifestResult.newBuilder(result)
+        .setMessage(TextRedaction.redactAnswer(result.getMessage(), json))
+        .setProblems(
+            result.getProblems().stream()
+                .map(
+                    problem ->
+                        FieldProblem.newBuilder(problem)
+                            .setMessage(TextRedaction.redactAnswer(problem.getMessage(), json))
+                            .build())
+                .toList())
+        .build();
   }
 
   static ManifestResult unreadable(

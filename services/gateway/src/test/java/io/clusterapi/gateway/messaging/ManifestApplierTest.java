@@ -2,6 +2,7 @@ package io.clusterapi.gateway.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.FieldProblem;
 import io.clusterapi.events.ManifestAction;
 import io.clusterapi.events.ManifestResult;
 import io.clusterapi.events.Outcome;
@@ -15,6 +16,9 @@ import io.clusterapi.http.serving.ApiServer;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
@@ -88,6 +92,25 @@ class ManifestApplierTest {
   void stop() {
     server.close();
     vertx.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  @Test
+  void aResultQuotesSubmittedValuesButNoStoredOnes() {
+    ManifestObject submitted =
+        Manifests.read("{apiVersion: v1, kind: A, metadata: {name: a}, b: banana}", Limits.DEFAULT)
+            .get(0);
+    String refusal =
+        "[b: Invalid value: \"banana\": no version, c: Invalid value: \"hunter2\": no number]";
+    ManifestResult answer =
+        ManifestResult.newBuilder(
+                ManifestApplier.unreadable("s", ManifestAction.APPLY, 422, "Invalid", refusal))
+            .setProblems(List.of(new FieldProblem("c", refusal)))
+            .build();
+
+    ManifestResult result = ManifestApplier.redact(answer, submitted);
+
+    assertThat(List.of(result.getMessage(), result.getProblems().get(0).getMessage()))
+        .containsOnly(refusal.replace("\"hunter2\"", "[hidden]"));
   }
 
   @Test

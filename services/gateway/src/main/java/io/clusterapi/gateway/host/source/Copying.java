@@ -12,6 +12,7 @@ import io.clusterapi.gateway.http.Forwarding;
 import io.clusterapi.gateway.reference.Source;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.redaction.TextRedaction;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,9 @@ final class Copying {
                         failure ->
                             failure instanceof Refused && kubeconfig.isPresent()
                                 ? condition
-                                    .show(kubeconfig.get(), failure.getMessage())
+                                    .show(
+                                        kubeconfig.get(),
+                                        TextRedaction.redact(failure.getMessage()))
                                     .transform(shown -> Future.failedFuture(failure))
                                 : Future.failedFuture(failure)));
   }
