@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -121,8 +120,8 @@ public final class BenchStack implements AutoCloseable {
                 .orElse(false));
     Map<String, String> services = new HashMap<>(wish.serviceSettings());
     services.put("capi.provider.rate-limits", Boolean.toString(wish.rateLimits()));
-    Map<String, String> simulator = new HashMap<>(wish.simulatorSettings());
-    simulator.putIfAbsent("capi.simulator.load-balancer.addresses", addresses());
+    Map<String, String> simulator = new HashMap<>(free.simulatorSettings());
+    simulator.putAll(wish.simulatorSettings());
     Options options =
         new Options(
             project,
@@ -140,13 +139,6 @@ public final class BenchStack implements AutoCloseable {
       options = options.withInfrastructure(infrastructure);
     }
     return new BenchStack(project, options.state(), Optional.of(LocalStack.start(options)));
-  }
-
-  // Picks a random block outside the user's stack's 127.64.0.0/10, so that benchmarks seldom
-  // collide.
-  private static String addresses() {
-    Random random = new Random();
-    return "127.%d.%d.0/20".formatted(128 + random.nextInt(127), random.nextInt(16) * 16);
   }
 
   /** The stack that runs in the project's folder. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -90,9 +91,15 @@ public record Options(
         Duration.ofSeconds(90),
         128,
         Map.of(),
-        Map.of(),
+        Map.of("capi.simulator.load-balancer.addresses", ownAddresses()),
         false,
         1);
+  }
+
+  // The user's stack has 127.64.0.0/10. This is one of 2,032 blocks above it.
+  private static String ownAddresses() {
+    Random random = new Random();
+    return "127.%d.%d.0/20".formatted(128 + random.nextInt(127), random.nextInt(16) * 16);
   }
 
   private static Map<Component, Integer> freePorts() {

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.function.UnaryOperator;
 
 /** The running system all tests of the suite share, and the ways to look at it. */
@@ -72,9 +71,9 @@ public final class Stack implements AutoCloseable {
       List<String> infrastructures,
       Map<String, String> simulatorSettings,
       UnaryOperator<Options> change) {
-    Map<String, String> simulator = new HashMap<>(simulatorSettings);
-    simulator.put("capi.simulator.load-balancer.addresses", addresses());
     Options options = change.apply(Options.onFreePorts(Settings.root(), state));
+    Map<String, String> simulator = new HashMap<>(options.simulatorSettings());
+    simulator.putAll(simulatorSettings);
     for (String infrastructure : infrastructures) {
       options = options.withInfrastructure(infrastructure);
     }
@@ -110,12 +109,6 @@ public final class Stack implements AutoCloseable {
                 .withServiceSettings(settings));
     second.stop(Component.SIMULATOR);
     return new Stack(second, clouds);
-  }
-
-  // A developer's stack has 127.64.0.0/10; another run of the suite most likely another block.
-  private static String addresses() {
-    Random random = new Random();
-    return "127.%d.%d.0/20".formatted(128 + random.nextInt(127), random.nextInt(16) * 16);
   }
 
   public LocalStack local() {
