@@ -21,6 +21,7 @@ import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.ProviderService;
+import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.clusterapi.simulator.vsphere.VSphereSettings;
@@ -89,6 +90,11 @@ class VSphereFixture implements ProviderFixture {
             vsphere.guestDelay()));
   }
 
+  /** The address of vCenter. */
+  URI address(Simulator simulator) {
+    return simulator.uri();
+  }
+
   /** Changes the password in the Secret. */
   void password(String text) {
     password = text;
@@ -111,9 +117,9 @@ class VSphereFixture implements ProviderFixture {
 
   @Override
   public List<PartDriver> drivers(Surroundings around) {
-    if (!around.simulator().uri().equals(endpoint)) {
+    if (!address(around.simulator()).equals(endpoint)) {
       logout();
-      endpoint = around.simulator().uri();
+      endpoint = address(around.simulator());
     }
     io.clusterapi.vsphere.cloud.VSphereSettings settings =
         new io.clusterapi.vsphere.cloud.VSphereSettings(
