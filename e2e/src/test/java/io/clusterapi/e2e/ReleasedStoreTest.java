@@ -89,7 +89,11 @@ class ReleasedStoreTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource({"68afe62, 103, 4, 11, true", "e64ac5d, 132, 5, 13, false"})
+  @CsvSource({
+    "68afe62, 103, 4, 11, true",
+    "e64ac5d, 132, 5, 13, false",
+    "091a5b9, 146, 6, 16, false"
+  })
   void clustersOfAReleaseLiveOn(
       String commit, int objects, int clusters, int machines, boolean firstTables)
       throws Exception {
