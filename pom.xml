@@ -46,6 +46,7 @@
     <module>clusterctl</module>
     <module>deploy/kubernetes</module>
     <module>deploy/local</module>
+    <module>e2e/lanes</module>
     <module>e2e</module>
     <module>benchmarks</module>
   </modules>
@@ -60,9 +61,9 @@
     <!-- Services load their classes through the JDK's own loader, the only one whose classes a class-data
          archive can hold: a start takes 0.86 s instead of 2.0 s. -->
     <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
-    <kafka.version>4.1.1</kafka.version>
+    <kafka.version>4.1.2</kafka.version>
     <avro.version>1.12.1</avro.version>
-    <fabric8.version>7.6.1</fabric8.version>
+    <fabric8.version>7.5.2</fabric8.version>
     <awssdk.version>2.41.11</awssdk.version>
     <!-- signin does not resolve in that version. An older service module runs on a newer core. -->
     <awssdk.signin.version>2.40.2</awssdk.signin.version>
@@ -70,7 +71,7 @@
     <awssdk.autoscaling.version>2.41.28</awssdk.autoscaling.version>
     <!-- Nor does eks. -->
     <awssdk.eks.version>2.40.2</awssdk.eks.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <!-- Its native part, by the machine that builds; the profiles at the end choose. -->
     <corretto-crypto.classifier>linux-x86_64</corretto-crypto.classifier>
@@ -133,7 +134,7 @@
          Tests with the tag "real" need a container engine: e2e/real-lane runs them. -->
     <test.lane>daily</test.lane>
     <test.left-out>ci | long | real</test.left-out>
-    <!-- The CI lane also takes the long tests with the tag "turn-N". .ci/run chooses N by the commit. -->
+    <!-- Selects the seeds that the CI lane plays. .ci/run counts the commits for it. -->
     <test.turn>0</test.turn>
     <!-- Where the tests' broker and database run: as processes of this machine, or as containers. -->
     <test.servers>embedded</test.servers>
@@ -265,7 +266,7 @@
           <configuration>
             <outputFormat>json</outputFormat>
             <includeTestScope>false</includeTestScope>
-            <excludeArtifactId>capi-e2e,capi-benchmarks</excludeArtifactId>
+            <excludeArtifactId>capi-e2e,capi-lanes,capi-benchmarks</excludeArtifactId>
           </configuration></plugin>
       </plugins>
     </pluginManagement>
@@ -281,13 +282,18 @@
   </build>
   <profiles>
     <profile><id>ci</id>
-      <properties><test.lane>ci</test.lane><test.left-out>real | (long &amp; !turn-${test.turn})</test.left-out>
+      <properties><test.lane>ci</test.lane><test.left-out>long | real</test.left-out>
         <surefire.timeout>2700</surefire.timeout></properties></profile>
     <profile><id>long</id>
       <properties><test.lane>long</test.lane><test.left-out>real</test.left-out>
         <!-- A fault scenario keeps every record of its run. -->
         <surefire.heap>2g</surefire.heap>
         <surefire.timeout>28800</surefire.timeout><surefire.method.timeout>90 m</surefire.method.timeout></properties></profile>
+    <!-- A part of .ci/run or .ci/all. Two parts of one module may run at once, so each has folders of its own. -->
+    <profile><id>part</id>
+      <activation><property><name>env.CAPI_TEST_PART</name></property></activation>
+      <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration><reportsDirectory>${env.CAPI_TEST_REPORTS}</reportsDirectory><tempDir>surefire-${env.CAPI_TEST_PART}</tempDir></configuration></plugin></plugins></build></profile>
     <profile><id>containers</id>
       <properties><test.servers>containers</test.servers></properties>
       <dependencies>

@@ -54,13 +54,14 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-bridge-svc</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-lanes</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-simulator</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
   <build><plugins>
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
       <configuration><forkCount>${e2e.forks}</forkCount><systemPropertyVariables>
-        <capi.e2e.fork>${surefire.forkNumber}</capi.e2e.fork>
         <!-- No Quarkus in this JVM. -->
         <java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager>
       </systemPropertyVariables></configuration></plugin>

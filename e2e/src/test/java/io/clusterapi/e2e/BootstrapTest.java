@@ -26,7 +26,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * its steps and called again.
  */
 @Tag("long")
-@Tag("turn-4")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class BootstrapTest {
   private static final Set<String> MACHINES =
@@ -112,7 +110,6 @@ class BootstrapTest {
 
   @Test
   void anAbortedBootstrapLeavesNothing() throws Exception {
-    Assumptions.assumeTrue(Settings.thorough(), "part of the long lane");
     killAt("Machines ready", "aws");
     new StackRecords(folder.plane()).stopAll(StackListener.NONE);
     assertThat(LedgerReader.read(cloudPort, true)).isNotEmpty();

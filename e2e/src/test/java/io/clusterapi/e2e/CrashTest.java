@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * becomes ready all the same, and nothing is made twice.
  */
 @Tag("long")
-@Tag("turn-2")
 @OnTheStack
 class CrashTest {
   // Network, addresses, gateways, route tables, security groups and load balancer of the template

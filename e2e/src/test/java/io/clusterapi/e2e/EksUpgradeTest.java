@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** clusterctl upgrades, describes and moves EKS clusters with a class and with pools. */
 @Tag("long")
-@Tag("turn-10")
 @OnTheStack
 class EksUpgradeTest {
   private static final String NAMESPACE = "eks-upgrade";

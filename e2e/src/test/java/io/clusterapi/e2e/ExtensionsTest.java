@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** Runtime extensions through all services, against an extension on loopback. */
 @Tag("long")
-@Tag("turn-10")
 @OnTheStack
 class ExtensionsTest {
   private static final String RUNTIME = "runtime.cluster.x-k8s.io/v1beta2";

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * with Java in Turkish.
  */
 @Tag("long")
-@Tag("turn-5")
 class FirstHourTest {
   private static final String NOBODY = "65534";
   private static final int MINUTES = 30;

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
  * other test's clusters count.
  */
 @Tag("long")
-@Tag("turn-8")
 class GrowthTest {
   private static final double MORE = 1.2;
   private static final Duration QUIET = Duration.ofSeconds(20);

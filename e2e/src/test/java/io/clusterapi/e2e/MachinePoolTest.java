@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** The pool of the manual, through all services: it becomes ready, scales, rolls and goes. */
 @Tag("long")
-@Tag("turn-3")
 @OnTheStack
 class MachinePoolTest {
   private static final String POOL = "pooled-mp-0";

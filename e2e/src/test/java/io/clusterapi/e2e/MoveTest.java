@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code clusterctl move} between two management planes that share the simulated clouds. */
 @OnTheStack
 @Tag("long")
-@Tag("turn-1")
 class MoveTest {
   private static final String NAMESPACE = "moving";
   private static final int CLUSTERS = Settings.thorough() ? 20 : 4;

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A service as Kubernetes treats it: started before its database, and stopped while it has clients.
  */
 @Tag("long")
-@Tag("turn-2")
 class StartAndStopTest {
   private static final Component SERVICE = Component.MACHINE;
   private static final String MACHINES = "/apis/cluster.x-k8s.io/v1beta2/machines";

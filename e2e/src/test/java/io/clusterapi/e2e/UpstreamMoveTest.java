@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @OnTheStack
 @Tag("long")
-@Tag("turn-11")
 class UpstreamMoveTest {
   private static final String NAMESPACE = "roaming";
 

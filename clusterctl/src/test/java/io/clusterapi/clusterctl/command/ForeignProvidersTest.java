@@ -94,7 +94,6 @@ class ForeignProvidersTest extends HostClusterTest {
 
   @Test
   @Tag("long")
-  @Tag("turn-10")
   void aRepositoryOfUpstreamsLayoutUpgradesOnlyOnRequest() throws IOException {
     String file = "repository/infrastructure-moon/%s/infrastructure-components.yaml";
     write(file.formatted("v1.2.0"), components.replace("manager:v1", "manager:v1.2"));
@@ -158,7 +157,6 @@ class ForeignProvidersTest extends HostClusterTest {
 
   @Test
   @Tag("long")
-  @Tag("turn-10")
   void deletionSparesClustersAndObjects() {
     ok("init -i moon=moon.yaml");
     serve(GROUP + "/v1alpha1", "MoonCluster", true);

@@ -330,7 +330,6 @@ class UpstreamMoverTest {
   }
 
   @Tag("long")
-  @Tag("turn-11")
   @Test
   void aTakeOverThatIsKilledAtAnyStepEndsByTheSameCommandOrByAnAbort() {
     Set<Boolean> aborted = new HashSet<>();
@@ -351,7 +350,6 @@ class UpstreamMoverTest {
   }
 
   @Tag("long")
-  @Tag("turn-11")
   @Test
   void aHandOverThatIsKilledAtAnyStepEndsByTheSameCommandOrByAnAbort() throws IOException {
     for (int step = 0; ; step += STRIDE) {

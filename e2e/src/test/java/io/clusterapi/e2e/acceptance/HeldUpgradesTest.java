@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Upgrades of three control-plane Machines that hooks hold, and an old worker that comes later. */
 @Tag("long")
-@Tag("turn-10")
 @OnTheStack
 class HeldUpgradesTest {
   private final Stack stack;

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whether the rows see anything: with one protection taken away each must fail, and with all of
@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * selects. {@code capi.fault.protection} names others, with commas.
  */
 @Tag("long")
-@Tag("turn-3")
 class BrokenBuildTest {
   private static final String ONLY = "capi.fault.protection";
 
@@ -55,9 +54,8 @@ class BrokenBuildTest {
   }
 
   @ParameterizedTest(name = "without {0}")
-  @EnumSource
+  @MethodSource("protections")
   void isCaught(Protection protection) throws Exception {
-    assumeAskedFor(protection);
     for (Component service : protection.services()) {
       agent.install(service, protection.rules(service).toArray(Rule[]::new));
     }
@@ -66,19 +64,19 @@ class BrokenBuildTest {
   }
 
   @ParameterizedTest(name = "with {0}")
-  @EnumSource
+  @MethodSource("protections")
   void isNeededForNothingElse(Protection protection) throws Exception {
-    assumeAskedFor(protection);
     assertThat(judged(protection, "whole")).as("what the row saw with %s", protection).isEmpty();
   }
 
-  private static void assumeAskedFor(Protection protection) {
-    Protection[] all = Protection.values();
-    Protection usual =
-        Settings.thorough() ? protection : all[Settings.random(ONLY).nextInt(all.length)];
-    Assumptions.assumeTrue(
-        List.of(System.getProperty(ONLY, usual.name()).split(",")).contains(protection.name()),
-        "this run tries other protections");
+  /** The named protections, else all at the full size and one at the small size. */
+  static List<Protection> protections() {
+    String named = System.getProperty(ONLY, "");
+    if (!named.isEmpty()) {
+      return Stream.of(named.split(",")).map(Protection::valueOf).toList();
+    }
+    List<Protection> all = List.of(Protection.values());
+    return Settings.thorough() ? all : List.of(all.get(Settings.random(ONLY).nextInt(all.size())));
   }
 
   private List<Violation> judged(Protection protection, String build) throws Exception {

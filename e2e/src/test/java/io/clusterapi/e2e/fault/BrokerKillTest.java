@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
  * nothing.
  */
 @Tag("long")
-@Tag("turn-11")
 @OnTheStack
 class BrokerKillTest {
   private final Stack stack;

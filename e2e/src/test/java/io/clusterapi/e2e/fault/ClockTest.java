@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
  * goes for it, and what was asked for is done all the same.
  */
 @Tag("long")
-@Tag("turn-12")
 @OnTheStack
 class ClockTest {
   private static final List<Duration> STEPS =

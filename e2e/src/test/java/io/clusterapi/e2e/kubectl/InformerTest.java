@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
  * change reaches it once and in order, since a watch resumes from the journal by resource version.
  */
 @Tag("long")
-@Tag("turn-12")
 @OnTheStack
 class InformerTest {
   private static final String NAMESPACE = "informed";

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of an installation, on a simulated cluster whose Pods run the built programs. */
 @Tag("long")
-@Tag("turn-7")
 class OverlayTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String SYSTEM = "--namespace=capi-system";

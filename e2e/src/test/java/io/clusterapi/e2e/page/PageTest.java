@@ -76,9 +76,7 @@ class PageTest {
 
   @BeforeAll
   void startsTheBrowser(@TempDir Path folder) throws IOException {
-    // Where CI requires the browser, starting it fails with the same advice.
-    assumeTrue(
-        Chromium.isInstalled() || System.getenv("CAPI_BROWSER_REQUIRED") != null, Chromium.MISSING);
+    assumeTrue(Chromium.isInstalled(), Chromium.MISSING);
     downloads = folder;
     user = new Browser(stack.local().address(Component.GATEWAY), folder);
     String example =

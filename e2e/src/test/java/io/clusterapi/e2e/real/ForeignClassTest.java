@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  * of their kinds. The host has no nodes, so the services and providers run beside it.
  */
 @Tag("long")
-@Tag("turn-10")
 class ForeignClassTest {
   private static final String NAMESPACE = "classes";
   private static final String OLD = "v1.35.3";

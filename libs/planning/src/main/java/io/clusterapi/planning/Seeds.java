@@ -4,7 +4,8 @@ import java.util.stream.IntStream;
 
 /**
  * The seeds for tests that play planners to a {@link FixedPoint}. The long lane plays 400 seeds. A
- * CI run plays the quarter that belongs to its turn. {@code -Dcapi.test.seeds=10000} plays more.
+ * CI run plays a quarter, which changes with each commit. {@code -Dcapi.test.seeds=10000} plays
+ * more.
  */
 public final class Seeds {
   private static final int ALL = 400;

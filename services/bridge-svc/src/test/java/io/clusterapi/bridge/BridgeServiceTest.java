@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** The service beside a host that fails. ForeignProviderTest in e2e has a real host. */
 @Tag("long")
-@Tag("turn-6")
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(BridgeServiceTest.FailingHost.class)

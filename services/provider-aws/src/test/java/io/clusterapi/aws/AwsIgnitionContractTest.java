@@ -4,7 +4,6 @@ import io.clusterapi.provider.contract.ProviderContract;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
-@Tag("turn-8")
 class AwsIgnitionContractTest extends ProviderContract {
   AwsIgnitionContractTest() {
     super(new AwsIgnitionFixture());

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the AWS kinds may be left out. */
 @Tag("long")
-@Tag("turn-9")
 class AwsOptionalFieldsTest extends OptionalFieldsContract {
   AwsOptionalFieldsTest() {
     super(

@@ -4,7 +4,6 @@ import io.clusterapi.provider.contract.PoolFaultsContract;
 import org.junit.jupiter.api.Tag;
 
 @Tag("long")
-@Tag("turn-3")
 class AwsPoolFaultsTest extends PoolFaultsContract<AwsFixture> {
   AwsPoolFaultsTest() {
     super(new AwsFixture());

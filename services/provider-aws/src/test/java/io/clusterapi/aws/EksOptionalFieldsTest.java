@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the kinds of EKS may be left out. */
 @Tag("long")
-@Tag("turn-5")
 class EksOptionalFieldsTest extends OptionalFieldsContract {
   EksOptionalFieldsTest() {
     super(

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Every optional field of node groups and Fargate profiles may be left out. */
 @Tag("long")
-@Tag("turn-9")
 class NodeGroupOptionalFieldsTest extends OptionalFieldsContract {
   private static final String POOL = "AWSManagedMachinePool spec.";
 

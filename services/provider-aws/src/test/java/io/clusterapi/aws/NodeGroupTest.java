@@ -17,7 +17,6 @@ import software.amazon.awssdk.services.eks.model.Nodegroup;
 
 /** Node groups and Fargate profiles on the simulator. */
 @Tag("long")
-@Tag("turn-9")
 class NodeGroupTest extends PoolContract<NodeGroupFixture> {
   NodeGroupTest() {
     super(new NodeGroupFixture());

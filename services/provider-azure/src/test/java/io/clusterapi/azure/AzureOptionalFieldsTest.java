@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the Azure kinds may be left out. */
 @Tag("long")
-@Tag("turn-6")
 class AzureOptionalFieldsTest extends OptionalFieldsContract {
   private static final String CLUSTER_TEMPLATE =
       """

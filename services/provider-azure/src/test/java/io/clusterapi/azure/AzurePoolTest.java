@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
-@Tag("turn-3")
 class AzurePoolTest extends PoolContract<AzureFixture> {
   private static final String SET =
       ArmType.SCALE_SET.id(AzureFixture.SUBSCRIPTION, "demo", "workers");

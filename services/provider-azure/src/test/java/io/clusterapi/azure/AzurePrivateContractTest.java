@@ -5,7 +5,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract for a private dual-stack cluster with bastion, peering and DNS zone. */
 @Tag("long")
-@Tag("turn-8")
 class AzurePrivateContractTest extends ProviderContract {
   AzurePrivateContractTest() {
     super(new AzureNetworksFixture(AzureNetworksFixture.PRIVATE));

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Every optional field of a private AzureCluster may be left out. */
 @Tag("long")
-@Tag("turn-8")
 class AzurePrivateOptionalFieldsTest extends OptionalFieldsContract {
   AzurePrivateOptionalFieldsTest() {
     super(

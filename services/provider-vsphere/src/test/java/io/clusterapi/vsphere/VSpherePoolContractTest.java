@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract for machines that take their addresses from a pool. */
 @Tag("long")
-@Tag("turn-9")
 class VSpherePoolContractTest extends ProviderContract {
   VSpherePoolContractTest() {
     super(new WithPool());

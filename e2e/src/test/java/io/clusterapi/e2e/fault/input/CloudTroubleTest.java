@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
  * and deleted meanwhile; nothing is made twice and nothing is left.
  */
 @Tag("long")
-@Tag("turn-9")
 @OnTheStack
 class CloudTroubleTest {
   private final Stack stack;

@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * nothing is left in the cloud, and what holds a deletion up for a minute says why.
  */
 @Tag("long")
-@Tag("turn-9")
 @OnTheStack
 class DeletionRaceTest {
   private static final int LATEST_MILLIS = 5_000;

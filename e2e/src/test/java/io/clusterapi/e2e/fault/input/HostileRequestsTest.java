@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
  * answered within a second and without a server error, and whoever is refused is told the field.
  */
 @Tag("long")
-@Tag("turn-6")
 @OnTheStack
 class HostileRequestsTest {
   private static final Duration HANG = Settings.limit(Duration.ofSeconds(1));

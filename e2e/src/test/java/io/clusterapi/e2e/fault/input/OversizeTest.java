@@ -109,7 +109,6 @@ class OversizeTest {
 
   @Test
   @Tag("long")
-  @Tag("turn-6")
   void watchersWhoDoNotReadCostLittleAndHoldUpNobody() throws Exception {
     int watchers = FaultSettings.rounds(50, 1_000);
     List<HttpResponse<java.io.InputStream>> open = new ArrayList<>();

@@ -61,7 +61,6 @@ class PoisonedTopicsTest {
 
   @Test
   @Tag("long")
-  @Tag("turn-10")
   void whatNobodyCanReadIsPutAsideByEveryServiceThatTakesTheTopic() throws Exception {
     Random random = new Random(FaultSettings.seed());
     System.out.printf("F6: -Dcapi.fault.seed=%d%n", FaultSettings.seed());

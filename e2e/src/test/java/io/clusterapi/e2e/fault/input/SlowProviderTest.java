@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * clouds they become ready as if it were not there, and its own follow when it is back.
  */
 @Tag("long")
-@Tag("turn-6")
 @OnTheStack
 class SlowProviderTest {
   private static final List<String> OTHERS = List.of("vsphere", "azure", "maas");

@@ -55,7 +55,6 @@ import org.junit.jupiter.api.Test;
 
 /** A whole service as an active replica, beside a second one that plans nothing. */
 @Tag("long")
-@Tag("turn-12")
 @QuarkusTest
 @TestProfile(ActiveReplicaTest.Active.class)
 @QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -61,7 +60,7 @@ public abstract class ContractNotices {
         .toList();
   }
 
-  // The daily check runs enough of them to include each protection.
+  // The small size runs enough of them to include each protection.
   private List<Lack> lacks() {
     List<Lack> all = new ArrayList<>();
     for (Family family : Family.values()) {
@@ -96,12 +95,13 @@ public abstract class ContractNotices {
 
   /**
    * Each case must fail without at least one of its family's protections, and pass with all of
-   * them. A case that nothing can fail proves nothing or repeats another.
+   * them. A case that nothing can fail proves nothing or repeats another. The small size checks one
+   * family.
    */
   @TestFactory
   List<DynamicTest> eachCaseNotices() {
-    Assumptions.assumeTrue(Family.allRun(), "runs every case once for each protection: -Plong");
     return Arrays.stream(Family.values())
+        .filter(family -> Family.allRun() || family == Family.LIFE)
         .filter(family -> !cases(family, intact).isEmpty())
         .map(family -> DynamicTest.dynamicTest(family.title(), () -> eachNotices(family)))
         .toList();

@@ -105,7 +105,7 @@ public enum Family {
   /** The number of cases of a family that {@code mvn verify} runs. */
   private static final int SAMPLE = 2;
 
-  /** The number of cases that CI runs in the turn of the provider. */
+  /** The number of cases that a long test runs at its small size. */
   private static final int LARGER_SAMPLE = 6;
 
   private final String title;

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
  * cluster has the machines cp-0 and w-0. The simulator's ledger is the evidence.
  */
 @Tag("long")
-@Tag("turn-11")
 public abstract class InheritanceContract<F extends ProviderFixture> extends OnSimulator<F> {
   private static final List<String> MACHINES = List.of("cp-0", "w-0");
 

@@ -1,0 +1,226 @@
+package io.clusterapi.lanes;
+
+import io.clusterapi.lanes.LongOrder.Candidate;
+import io.clusterapi.lanes.TestResult.State;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The program behind {@code .ci/run} and {@code .ci/all}. */
+public final class Lanes {
+  private static final String USAGE =
+      """
+      Usage: .ci/all [--full-size] [--again] [--record] [PART...] [-DOPTION...]
+
+      Runs every test, in parts. Called again, it runs only the parts that have not passed.
+        --full-size  runs each test at its full size, one part at a time; this takes many hours
+        --again      also runs the parts that have passed
+        --record     writes the measured seconds into .ci/long-tests.txt
+        PART         runs only the parts whose names contain this text, such as KillTest or ci.e2e
+        -DOPTION     goes to Maven
+      """;
+  private static final List<String> FLAGS = List.of("--full-size", "--again", "--record");
+
+  /** A CI run may take 45 minutes. The rest is room for a part that is slower than its row. */
+  private static final Duration CI_TIME = Duration.ofMinutes(Long.getLong("capi.ci.minutes", 42));
+
+  private static final int LOG_LINES = 25;
+
+  private final Path root;
+  private final List<TestClass> classes;
+  private final Tables tables;
+  private final Parts parts;
+  private final PartFolders folders;
+  private final Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
+
+  private Lanes(Path root, boolean fullSize, List<String> options) throws IOException {
+    this.root = root;
+    this.classes = TestSources.read(root);
+    this.tables = Tables.read(root);
+    this.parts = new Parts(classes, fullSize, options);
+    this.folders =
+        new PartFolders(root, root.resolve("target/lanes").resolve(fullSize ? "full" : "small"));
+  }
+
+  /** Takes {@code ci} and the second at which the run began, or {@code all} and its options. */
+  public static void main(String[] arguments) throws InterruptedException {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
+    try {
+      System.exit(run(arguments[0], List.of(arguments).subList(1, arguments.length)));
+    } catch (IOException e) {
+      System.err.println("error: " + e.getMessage());
+      System.exit(1);
+    }
+  }
+
+  private static int run(String command, List<String> words)
+      throws IOException, InterruptedException {
+    if (words.stream().anyMatch(word -> word.matches("-[^D].*") && !FLAGS.contains(word))) {
+      System.err.print(USAGE);
+      return 2;
+    }
+    Path root = Path.of("").toAbsolutePath();
+    List<String> options = new ArrayList<>(List.of("-Dtest.turn=" + new History(root).turn()));
+    words.stream().filter(word -> word.startsWith("-D")).forEach(options::add);
+    Lanes lanes = new Lanes(root, words.contains("--full-size"), options);
+    List<String> problems = lanes.parts.problems(lanes.tables);
+    if (!problems.isEmpty()) {
+      throw new IOException(String.join("\n", problems));
+    }
+    if (command.equals("ci")) {
+      lanes.ci(Instant.ofEpochSecond(Long.parseLong(words.get(0))).plus(CI_TIME));
+    } else {
+      lanes.all(words);
+    }
+    return lanes.summarize() ? 0 : 1;
+  }
+
+  private void ci(Instant end) throws IOException, InterruptedException {
+    History history = new History(root);
+    String base = history.lastLanding();
+    List<List<String>> commits = history.changesSince(base);
+    Map<String, Part> longParts = parts.longParts();
+    List<Candidate> candidates =
+        longParts.keySet().stream()
+            .map(
+                name -> new Candidate(name, parts.ownCode(name), tables.rows().get(name).folders()))
+            .toList();
+    List<String> order = LongOrder.of(candidates, commits, history.turn());
+    List<String> changed =
+        candidates.stream()
+            .filter(part -> LongOrder.isChanged(part, commits))
+            .map(Candidate::name)
+            .toList();
+    System.out.printf(
+        "%d of %d long parts test code that changed since %s. Their order:%n  %s%n",
+        changed.size(), order.size(), base, String.join(" ", order));
+
+    PartFolders.delete(folders.folder());
+    if (!build(parts.daily())) {
+      return;
+    }
+    // The daily part shows how much slower this machine is than the one that measured the rows.
+    double pace = Math.max(1, (double) outcomes.get(Parts.DAILY).seconds() / seconds(Parts.DAILY));
+    List<Part> queue = new ArrayList<>(List.of(parts.archives()));
+    queue.addAll(parts.ci());
+    order.forEach(name -> queue.add(longParts.get(name)));
+    Workers.run(
+        queue,
+        part ->
+            !longParts.containsKey(part.name())
+                || Instant.now().plusSeconds((long) (pace * seconds(part.name()))).isBefore(end),
+        this::runPart);
+    List<String> left = changed.stream().filter(name -> !outcomes.containsKey(name)).toList();
+    if (!left.isEmpty()) {
+      System.out.printf(
+          "No time was left for %d parts of changed code. .ci/all runs them:%n  %s%n",
+          left.size(), String.join(" ", left));
+    }
+  }
+
+  private void all(List<String> words) throws IOException, InterruptedException {
+    List<String> names = words.stream().filter(word -> !word.startsWith("-")).toList();
+    List<Part> all = new ArrayList<>(List.of(parts.daily()));
+    all.addAll(parts.ci());
+    // The longest first, so that both workers end together.
+    parts.longParts().values().stream()
+        .sorted(Comparator.comparing(Part::alone).thenComparing(part -> -seconds(part.name())))
+        .forEach(all::add);
+    for (String name : names) {
+      if (all.stream().noneMatch(part -> part.name().contains(name))) {
+        throw new IOException("No part has %s in its name. See .ci/all --help.".formatted(name));
+      }
+    }
+    List<Part> queue = new ArrayList<>();
+    for (Part part : all) {
+      if (names.isEmpty() || names.stream().anyMatch(part.name()::contains)) {
+        Optional<Outcome> passed =
+            folders.earlier(part).filter(earlier -> !words.contains("--again") && passed(earlier));
+        passed.ifPresentOrElse(
+            earlier -> outcomes.put(part.name(), earlier), () -> queue.add(part));
+      }
+    }
+    System.out.printf("%d parts have passed before, and %d run.%n", outcomes.size(), queue.size());
+    if (!queue.isEmpty() && build(queue.remove(parts.daily()) ? parts.daily() : parts.build())) {
+      if (queue.stream().flatMap(part -> part.classes().stream()).anyMatch(Lanes::isEndToEnd)) {
+        runPart(parts.archives());
+      }
+      Workers.run(queue, part -> true, this::runPart);
+    }
+    if (words.contains("--record")) {
+      Tables.recordSeconds(
+          root,
+          outcomes.values().stream()
+              .filter(this::passed)
+              .collect(Collectors.toMap(outcome -> outcome.part().name(), Outcome::seconds)));
+    }
+  }
+
+  private static boolean isEndToEnd(String testClass) {
+    return testClass.startsWith("e2e.");
+  }
+
+  /** Returns whether the programs are built. Failed tests do not hold up the other parts. */
+  private boolean build(Part part) throws IOException, InterruptedException {
+    runPart(part);
+    return outcomes.get(part.name()).exitCode() == 0;
+  }
+
+  private void runPart(Part part) throws IOException, InterruptedException {
+    Outcome outcome = folders.run(part);
+    outcomes.put(part.name(), outcome);
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s %5d s %5d tests  %s"
+            .formatted(
+                passed(outcome) ? "passed" : "FAILED",
+                outcome.seconds(),
+                outcome.tests().size(),
+                part.name()));
+    if (!passed(outcome)) {
+      lines.addAll(outcome.failures(tables.allowedSkips().keySet()));
+      if (outcome.count(State.FAILED) == 0) {
+        List<String> log =
+            new String(Files.readAllBytes(folders.log(part)), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        lines.addAll(log.subList(Math.max(0, log.size() - LOG_LINES), log.size()));
+      }
+      lines.add("The log is " + root.relativize(folders.log(part)));
+    }
+    System.out.println(String.join("\n    ", lines));
+  }
+
+  private boolean passed(Outcome outcome) {
+    return outcome.failures(tables.allowedSkips().keySet()).isEmpty();
+  }
+
+  private int seconds(String part) {
+    return tables.rows().get(part).seconds();
+  }
+
+  private boolean summarize() throws IOException {
+    Summary summary = new Summary(classes, outcomes.values(), tables.allowedSkips().keySet());
+    Path list = folders.folder().resolve("classes.txt");
+    Files.write(list, summary.classList());
+    Stream.concat(
+            Stream.of(root.relativize(list) + " has the result of each class."),
+            summary.lines().stream())
+        .forEach(System.out::println);
+    return summary.failures().isEmpty();
+  }
+}
