@@ -63,7 +63,8 @@
     <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
     <kafka.version>4.1.2</kafka.version>
     <avro.version>1.12.1</avro.version>
-    <fabric8.version>7.5.2</fabric8.version>
+    <!-- Newer than the version in Quarkus' BOM, with which workload-client cannot share one HTTP/2 connection. -->
+    <fabric8.version>7.6.1</fabric8.version>
     <awssdk.version>2.41.11</awssdk.version>
     <!-- signin does not resolve in that version. An older service module runs on a newer core. -->
     <awssdk.signin.version>2.40.2</awssdk.signin.version>
@@ -142,6 +143,13 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client-bom</artifactId>
+        <version>${fabric8.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
