@@ -20,9 +20,9 @@ class ReleaseNamesTest {
   private static final Path TABLE = ROOT.resolve("docs/releases.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| [\\d.]+ \\| ([0-9a-f]{7}) \\|");
 
-  /** Tests hand commits to git and find released stores by them. Results record their build. */
+  /** Tests and CI hand commits to git, and find stores by them. Results record their build. */
   private static final Set<String> SKIPPED_FOLDERS =
-      Set.of("test", "results", "target", ".local", ".git");
+      Set.of("test", ".ci", "results", "target", ".local", ".git");
 
   private static final Pattern TEXT_FILE =
       Pattern.compile("[^.]+|.*\\.(md|txt|java|js|html|sql|avdl|yaml|xml|properties|sh)");

@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.ec2.model.Route;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 
-@org.junit.jupiter.api.Tag("ci")
+@Tag("ci")
 class AwsIpv6Test extends OnSimulator<AwsFixture> {
   AwsIpv6Test() {
     super(new AwsFixture());
