@@ -62,6 +62,7 @@ public final class ForeignKinds {
         false,
         Optional.empty(),
         List.of(),
-        false);
+        false,
+        true);
   }
 }

@@ -21,6 +21,8 @@ import java.util.function.Predicate;
  * @param scale paths of the {@code /scale} subresource, if there is one
  * @param columns columns of {@code kubectl get} after the name
  * @param specRequired whether an object without {@code spec} is refused
+ * @param orphanable whether a deletion may leave the dependants behind; false if other services run
+ *     machines, infrastructure or bootstrap data for the object
  */
 public record Kind(
     String group,
@@ -37,7 +39,8 @@ public record Kind(
     boolean statusSubresource,
     Optional<Scale> scale,
     List<Column> columns,
-    boolean specRequired) {
+    boolean specRequired,
+    boolean orphanable) {
 
   /** Paths of the scale subresource, in the notation of CRDs ({@code .spec.replicas}). */
   public record Scale(
@@ -75,7 +78,8 @@ public record Kind(
         statusSubresource,
         scale,
         columns,
-        specRequired);
+        specRequired,
+        orphanable);
   }
 
   /** {@code plural.group}, the name of the CRD; just the plural for core kinds. */

@@ -27,6 +27,7 @@ public final class KindEntry {
   private Optional<Kind.Scale> scale = Optional.empty();
   private List<Column> columns = List.of(AGE);
   private boolean specRequired;
+  private boolean orphanable = true;
 
   private KindEntry(Class<? extends HasMetadata> type, String group, Owner owner) {
     this.type = type;
@@ -100,6 +101,12 @@ public final class KindEntry {
     return this;
   }
 
+  /** Other services run dependants of this kind, so a deletion cannot leave them behind. */
+  public KindEntry notOrphanable() {
+    orphanable = false;
+    return this;
+  }
+
   public KindEntry status() {
     status = true;
     return this;
@@ -132,6 +139,7 @@ public final class KindEntry {
         status,
         scale,
         columns,
-        specRequired);
+        specRequired,
+        orphanable);
   }
 }

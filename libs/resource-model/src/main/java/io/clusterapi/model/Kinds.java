@@ -46,6 +46,7 @@ public final class Kinds {
           entry(Cluster.class, Groups.CLUSTER, Owner.CLUSTER)
               .plural("clusters")
               .shortNames("cl")
+              .notOrphanable()
               .specRequired()
               .status()
               .columns(
@@ -76,6 +77,7 @@ public final class Kinds {
           entry(Machine.class, Groups.CLUSTER, Owner.MACHINE)
               .plural("machines")
               .shortNames("ma")
+              .notOrphanable()
               .specRequired()
               .status()
               .columns(
@@ -139,6 +141,7 @@ public final class Kinds {
           entry(MachinePool.class, Groups.CLUSTER, Owner.MACHINE)
               .plural("machinepools")
               .shortNames("mp")
+              .notOrphanable()
               .specRequired()
               .status()
               .scale()
@@ -202,6 +205,7 @@ public final class Kinds {
           entry(KubeadmControlPlane.class, Groups.CONTROL_PLANE, Owner.CONTROLPLANE)
               .plural("kubeadmcontrolplanes")
               .shortNames("kcp")
+              .notOrphanable()
               .specRequired()
               .status()
               .scale()

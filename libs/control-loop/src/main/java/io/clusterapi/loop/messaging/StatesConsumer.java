@@ -13,12 +13,15 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -27,7 +30,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 /**
  * Takes the states that other services publish. One statement stores a batch, then its clusters go
  * into the work queue. A stored batch is acknowledged: after a restart every cluster is reconciled
- * anyway.
+ * anyway, and the tables name the owners that are gone.
  */
 @ApplicationScoped
 public class StatesConsumer {
@@ -75,13 +78,43 @@ public class StatesConsumer {
         unreadable.add(deadLetters.send(record, e.getMessage()));
       }
     }
-    Uni<Void> stored = store(read);
+    Uni<Void> stored =
+        Multi.createFrom()
+            .iterable(splitAfterDeletions(read))
+            .onItem()
+            .transformToUniAndConcatenate(this::store)
+            .onItem()
+            .ignoreAsUni();
     return unreadable.isEmpty()
         ? stored
         : stored.chain(() -> Uni.join().all(unreadable).andFailFast().replaceWithVoid());
   }
 
   private record Read(ConsumerRecord<String, byte[]> record, ReceivedState received) {}
+
+  /**
+   * One statement stores only the newest record of a key. So an object's successor of the same name
+   * begins a new part, or it would hide the deletion.
+   */
+  private static List<List<Read>> splitAfterDeletions(List<Read> batch) {
+    List<List<Read>> parts = new ArrayList<>();
+    Set<String> deleted = new HashSet<>();
+    int start = 0;
+    for (int i = 0; i < batch.size(); i++) {
+      ReceivedState received = batch.get(i).received();
+      String id = received.topic() + " " + received.key();
+      if (deleted.contains(id)) {
+        parts.add(batch.subList(start, i));
+        start = i;
+        deleted.clear();
+      }
+      if (received.gone().isPresent()) {
+        deleted.add(id);
+      }
+    }
+    parts.add(batch.subList(start, batch.size()));
+    return parts;
+  }
 
   /**
    * Stores a batch, and waits while the database is away. If the database refuses a record for its

@@ -17,11 +17,10 @@ import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
 import org.jboss.logging.Logger;
@@ -53,13 +52,25 @@ public class ClusterRows {
    * Everything stored of one cluster.
    *
    * @param revision of the last commit that the objects include
+   * @param goneOwners deleted objects whose dependants are not collected yet
    */
   public record Rows(
       ClusterKey key,
       long revision,
       List<ObjectRow> objects,
       List<ViewRow> views,
-      List<OperationIntent> operations) {}
+      List<OperationIntent> operations,
+      List<GoneOwner> goneOwners) {
+
+    public Rows(
+        ClusterKey key,
+        long revision,
+        List<ObjectRow> objects,
+        List<ViewRow> views,
+        List<OperationIntent> operations) {
+      this(key, revision, objects, views, operations, List.of());
+    }
+  }
 
   /** Reads one cluster, without the kinds that the service does not plan with. */
   public Uni<Rows> read(ClusterKey key, Set<String> leftOut) {
@@ -70,10 +81,11 @@ public class ClusterRows {
                     .chain(
                         views ->
                             readOperations(key)
-                                .map(operations -> rows(key, objects, views, operations))));
+                                .map(
+                                    operations -> rows(key, leftOut, objects, views, operations))));
   }
 
-  /** One statement reads the revision and the objects, so that both belong to one snapshot. */
+  /** One statement reads revision, objects and gone owners, so that all are of one moment. */
   private Uni<RowSet<Row>> readObjects(ClusterKey key, Set<String> leftOut) {
     Tuple values = Tuple.of(key.namespace(), key.cluster());
     if (!leftOut.isEmpty()) {
@@ -81,9 +93,12 @@ public class ClusterRows {
     }
     return pool.preparedQuery(
             "select c.revision as newest, r.* from clock c left join ("
-                + "select uid, kind, namespace, name, cluster, revision, object, memory"
+                + "select uid, kind, namespace, name, cluster, revision, object, memory,"
+                + " null::timestamptz as gone_at"
                 + " from resource where namespace = $1 and cluster = $2"
                 + (leftOut.isEmpty() ? "" : " and kind <> all ($3)")
+                + " union all select uid, kind, namespace, null, cluster, null, null, null, gone_at"
+                + " from gone_owner where namespace = $1 and cluster = $2"
                 + ") r on true")
         .execute(values);
   }
@@ -106,18 +121,29 @@ public class ClusterRows {
   }
 
   private Rows rows(
-      ClusterKey key, RowSet<Row> objects, RowSet<Row> views, List<OperationIntent> operations) {
+      ClusterKey key,
+      Set<String> leftOut,
+      RowSet<Row> objects,
+      RowSet<Row> views,
+      List<OperationIntent> operations) {
     List<ObjectRow> objectRows = new ArrayList<>();
+    List<GoneOwner> goneOwners = new ArrayList<>();
     long newest = 0;
     for (Row row : objects) {
       newest = row.getLong("newest");
-      if (row.getString("uid") != null && Journal.isKnown(row.getString("kind"))) {
+      OffsetDateTime goneAt = row.getOffsetDateTime("gone_at");
+      if (goneAt != null) {
+        goneOwners.add(
+            leftOut.contains(row.getString("kind"))
+                ? GoneOwner.withoutDependants(row.getString("uid"))
+                : new GoneOwner(row.getString("uid"), goneAt.toInstant()));
+      } else if (row.getString("uid") != null && Journal.isKnown(row.getString("kind"))) {
         objectRows.add(object(row));
       }
     }
     List<ViewRow> viewRows = new ArrayList<>();
     views.forEach(row -> view(row, viewRows));
-    return new Rows(key, newest, objectRows, viewRows, operations);
+    return new Rows(key, newest, objectRows, viewRows, operations, goneOwners);
   }
 
   /**
@@ -129,7 +155,8 @@ public class ClusterRows {
             "select namespace, cluster from"
                 + " (select namespace, cluster, revision from resource"
                 + " union all select namespace, cluster, null from view"
-                + " union all select namespace, cluster, null from operation) as stored"
+                + " union all select namespace, cluster, null from operation"
+                + " union all select namespace, cluster, null from gone_owner) as stored"
                 + " group by 1, 2 order by cluster <> '', min(revision), 1, 2")
         .execute()
         .map(
@@ -137,23 +164,6 @@ public class ClusterRows {
               Set<ClusterKey> keys = new LinkedHashSet<>();
               rows.forEach(row -> keys.add(new ClusterKey(row.getString(0), row.getString(1))));
               return keys;
-            });
-  }
-
-  /** The clusters of the deleted objects that the journal still has, by UID. */
-  public Uni<Map<String, ClusterKey>> deletions() {
-    return pool.preparedQuery(
-            "select uid, namespace, cluster from journal"
-                + " where (change = 'DELETED' and not notes::jsonb @> $1::text::jsonb)"
-                + " or (change = 'RECEIVED' and uid <> '')")
-        .execute(Tuple.of("[{\"reason\": \"%s\"}]".formatted(MoveReason.MovedAway)))
-        .map(
-            rows -> {
-              Map<String, ClusterKey> deleted = new HashMap<>();
-              for (Row row : rows) {
-                deleted.put(row.getString(0), new ClusterKey(row.getString(1), row.getString(2)));
-              }
-              return deleted;
             });
   }
 

@@ -39,8 +39,9 @@ public class Commits {
 
   /** No row when another process leads. The lock on the row makes a new leader wait for us. */
   private static final String COMMIT =
-      "select commit_transition($1::text::jsonb)"
-          + " from (select 1 from leadership where term = $2 for share) as led";
+      "with written as materialized (select commit_transition($1::text::jsonb) as base"
+          + " from (select 1 from leadership where term = $2 for share) as led)"
+          + " select base, forget_gone_owners($3::text::jsonb) is null from written";
 
   private final Pool pool;
   private final Journal journal;
@@ -293,7 +294,7 @@ public class Commits {
       return;
     }
     pool.preparedQuery(COMMIT)
-        .execute(Tuple.of(json.text(journal.newest()), leadership.term()))
+        .execute(Tuple.of(json.text(journal.newest()), leadership.term(), json.collectedText()))
         .subscribe()
         .with(
             rows -> {
@@ -319,7 +320,7 @@ public class Commits {
       }
     }
     replica
-        .write(json.text(journal.newest()), conditions)
+        .write(json, conditions)
         .chain(
             written ->
                 readOthers(written.base())

@@ -23,7 +23,8 @@ import java.util.function.LongConsumer;
 @Singleton
 public class ReplicaCommits {
   private static final String COMMIT =
-      "select base, newest from commit_as_replica($1::text::jsonb, $2, $3, $4, $5, $6)";
+      "select base, newest, forget_gone_owners($7::text::jsonb) is null"
+          + " from commit_as_replica($1::text::jsonb, $2, $3, $4, $5, $6)";
 
   private static final String ACCEPT =
       "select fresh, newest from accept_as_replica($1::text::jsonb, $2, $3)";
@@ -88,13 +89,14 @@ public class ReplicaCommits {
     return ownership.isDivided();
   }
 
-  Uni<Written> write(String transitions, Conditions conditions) {
+  Uni<Written> write(TransitionJson json, Conditions conditions) {
     Tuple values =
-        Tuple.of(transitions, ownership.epoch())
+        Tuple.of(json.text(journal.newest()), ownership.epoch())
             .addArrayOfLong(ownership.terms(conditions.planned))
             .addLong(conditions.leaderTerm)
             .addArrayOfString(conditions.requested.toArray(String[]::new))
-            .addArrayOfString(conditions.compared.toArray(String[]::new));
+            .addArrayOfString(conditions.compared.toArray(String[]::new))
+            .addString(json.collectedText());
     return pool.preparedQuery(COMMIT)
         .execute(values)
         .map(

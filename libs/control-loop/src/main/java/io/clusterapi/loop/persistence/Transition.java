@@ -10,6 +10,7 @@ import io.clusterapi.schemas.RecordKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -22,6 +23,7 @@ import org.apache.avro.specific.SpecificRecord;
  * @param begin operations to begin
  * @param end ids of operations to drop
  * @param inbox ids of the commands that this transition applies
+ * @param collected gone owners whose dependants this transition deletes
  */
 public record Transition(
     List<ResourceWrite> resources,
@@ -30,10 +32,37 @@ public record Transition(
     List<CommandWrite> commands,
     List<Begun> begin,
     List<String> end,
-    List<String> inbox) {
+    List<String> inbox,
+    List<Collected> collected) {
 
   static final Transition EMPTY =
       new Transition(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+
+  /** A transition that collects no dependants. */
+  public Transition(
+      List<ResourceWrite> resources,
+      List<MemoryWrite> memories,
+      List<RecordWrite> records,
+      List<CommandWrite> commands,
+      List<Begun> begin,
+      List<String> end,
+      List<String> inbox) {
+    this(resources, memories, records, commands, begin, end, inbox, List.of());
+  }
+
+  /**
+   * This transition as the plan of a cluster. It has collected the dependants of these owners, and
+   * of the cluster's objects that it deletes itself.
+   */
+  public Transition collecting(ClusterKey key, Set<String> goneOwners) {
+    Stream<String> deleted =
+        resources.stream()
+            .filter(write -> write.change() == ResourceChange.Type.DELETED)
+            .map(ResourceWrite::uid);
+    List<Collected> all =
+        Stream.concat(goneOwners.stream(), deleted).map(uid -> new Collected(key, uid)).toList();
+    return new Transition(resources, memories, records, commands, begin, end, inbox, all);
+  }
 
   /** A transition of one object only. */
   public static Transition of(ResourceWrite write) {
@@ -48,7 +77,8 @@ public record Transition(
         && commands.isEmpty()
         && begin.isEmpty()
         && end.isEmpty()
-        && inbox.isEmpty();
+        && inbox.isEmpty()
+        && collected.isEmpty();
   }
 
   /** The rows that it writes. Transitions of one statement must have none in common. */
@@ -136,6 +166,8 @@ public record Transition(
   public record RecordWrite(String topic, RecordKey key, SpecificRecord state) {}
 
   public record CommandWrite(String topic, RecordKey key, String id, SpecificRecord command) {}
+
+  public record Collected(ClusterKey clusterKey, String ownerUid) {}
 
   public record Begun(ClusterKey clusterKey, OperationIntent intent) {}
 }

@@ -29,6 +29,7 @@ final class TransitionJson {
   private final ArrayNode begin = argument.putArray("begin");
   private final ArrayNode end = argument.putArray("end");
   private final ArrayNode inbox = argument.putArray("inbox");
+  private final ArrayNode collected = Mapper.json().createArrayNode();
 
   private final List<ResourceWrite> resourceWrites = new ArrayList<>();
   private final List<RecordWrite> recordWrites = new ArrayList<>();
@@ -66,7 +67,19 @@ final class TransitionJson {
             });
     transition.end().forEach(end::add);
     transition.inbox().forEach(inbox::add);
+    for (Transition.Collected owner : transition.collected()) {
+      collected
+          .addArray()
+          .add(owner.clusterKey().namespace())
+          .add(owner.clusterKey().cluster())
+          .add(owner.ownerUid());
+    }
     return this;
+  }
+
+  /** The argument of {@code forget_gone_owners}. */
+  String collectedText() {
+    return collected.toString();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.persistence.ClusterRows;
+import io.clusterapi.loop.persistence.GoneOwner;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.PackedTree;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
@@ -89,6 +90,7 @@ final class ClusterState {
   private final Map<Class<?>, NavigableMap<String, LoadedView>> views = new ConcurrentHashMap<>();
   private final Map<String, Map<String, OperationState>> operations = new ConcurrentHashMap<>();
   private final Map<Class<?>, Map<String, Object>> observations = new ConcurrentHashMap<>();
+  private final Map<String, GoneOwner> goneOwners = new ConcurrentHashMap<>();
 
   private final long readAt;
   private final long tenure;
@@ -133,6 +135,7 @@ final class ClusterState {
               Optional.empty(),
               Optional.empty()));
     }
+    rows.goneOwners().forEach(state::put);
     return state;
   }
 
@@ -186,6 +189,19 @@ final class ClusterState {
 
   NavigableMap<String, LoadedObject> objects(Class<?> type) {
     return byType.getOrDefault(type, java.util.Collections.emptyNavigableMap());
+  }
+
+  void put(GoneOwner owner) {
+    goneOwners.put(owner.uid(), owner);
+  }
+
+  /** The deleted objects whose dependants are not collected yet, by UID. */
+  Map<String, GoneOwner> goneOwners() {
+    return Map.copyOf(goneOwners);
+  }
+
+  void forgetGoneOwners() {
+    goneOwners.clear();
   }
 
   void put(LoadedView seen) {

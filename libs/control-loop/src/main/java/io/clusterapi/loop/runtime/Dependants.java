@@ -44,6 +44,11 @@ final class Dependants {
   }
 
   private static void orphan(WorkingSnapshot snapshot, LoadedObject owner, List<Step> steps) {
+    if (!owner.stored().kind().orphanable()) {
+      // A user set the finalizer beforehand. The owner needs its dependants to end them in order.
+      steps.add(release(owner, Propagation.ORPHAN, "its kind cannot leave dependants behind"));
+      return;
+    }
     String uid = owner.stored().uid();
     for (LoadedObject dependant : snapshot.ownedBy(uid)) {
       HasMetadata free = copy(dependant);

@@ -65,16 +65,6 @@ class Handover {
     Predicate<ClusterKey> own = within(partitions);
     Set<ClusterKey> keys = new LinkedHashSet<>(rows.keys().await().atMost(PATIENCE));
     keys.removeIf(own.negate());
-    // Clients go on deleting while a partition has no owner.
-    rows.deletions()
-        .await()
-        .atMost(PATIENCE)
-        .forEach(
-            (uid, key) -> {
-              if (keys.contains(key)) {
-                queue.submitLater(key, new Input.OwnerGone(uid));
-              }
-            });
     seniority.stood(keys);
     keys.forEach(queue::replan);
     LOG.infof("this replica takes partitions %s with %d clusters", partitions, keys.size());

@@ -34,9 +34,6 @@ sealed interface Input {
       String id, Function<ClusterSnapshot, List<Effect>> apply, UniEmitter<? super Void> answer)
       implements Input {}
 
-  /** An object was deleted before this replica got the cluster. */
-  record OwnerGone(String uid) implements Input {}
-
   /** The deadline of an object has come. */
   record Due(String uid) implements Input {}
 

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.persistence.GoneOwner;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterPlanner;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,15 +87,13 @@ final class PlanningRound {
    * Plans with the effects that were {@linkplain #give given} before.
    *
    * @param outside changes that no planner of this cluster made
-   * @param goneOwners UIDs of objects of other services that are gone
    * @param uids objects to plan in any case
    * @param everything plan every object
    */
-  void run(List<Object> outside, List<String> goneOwners, Set<String> uids, boolean everything) {
+  void run(List<Object> outside, Set<String> uids, boolean everything) {
     List<Change> changes = new ArrayList<>();
     outside.forEach(subject -> changes.add(new Change(subject, "")));
     changes.addAll(given);
-    goneOwners.forEach(uid -> changes.addAll(effects.collectOrphans(uid)));
     Set<String> dirty = new LinkedHashSet<>(uids);
     if (everything) {
       snapshot.objects().forEach(held -> dirty.add(held.stored().uid()));
@@ -106,9 +106,9 @@ final class PlanningRound {
           .forEach(held -> dirty.add(held.stored().uid()));
     }
     for (int round = 0; round <= MOST_ROUNDS; round++) {
-      if (whole || !changes.isEmpty()) {
-        // First, because a planner that does not know that an object is orphaned deletes it with
-        // its owner.
+      if (round == 0 || !changes.isEmpty()) {
+        // First, or a planner would delete the orphans with their owner. A cluster that was just
+        // read may show a deletion before its input arrives.
         changes.addAll(effects.settleDependants());
         changes.addAll(effects.applyAll(OwnerVersions.renew(snapshot, whole, changes), ""));
         for (ClusterPlanner planner : definition.clusterPlanners()) {
@@ -136,9 +136,9 @@ final class PlanningRound {
     }
   }
 
-  /** Deletes the objects that these owners left behind, and runs no planner. */
-  void collect(Set<String> goneOwners) {
-    goneOwners.forEach(effects::collectOrphans);
+  /** Deletes the objects that these owners left behind. Call it before {@link #run}. */
+  void collect(Collection<GoneOwner> goneOwners) {
+    goneOwners.forEach(owner -> given.addAll(effects.collectOrphans(owner)));
   }
 
   private void reportUnsettled(List<Change> last) {

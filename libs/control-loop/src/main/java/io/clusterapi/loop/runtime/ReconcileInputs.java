@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.loop.persistence.GoneOwner;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -31,14 +32,12 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
    *
    * @param fresh the cluster was just read, so it holds at least what the inputs say
    * @param anew the cluster was read again after a failed try
-   * @param goneOwners gets the UIDs of objects that are gone
    */
   static ReconcileInputs take(
       ClusterState state,
       List<Input> inputs,
       boolean fresh,
       boolean anew,
-      Set<String> goneOwners,
       ClusterStates clusters,
       WorkQueue queue) {
     List<Object> changes = new ArrayList<>();
@@ -50,15 +49,15 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
         boolean held = fresh || state.wasReadWith(entry);
         if (entry.change() != JournalEntry.Change.REMEMBERED) {
           Input.Viewed viewed = new Input.Viewed(SharedEntries.toState(entry));
-          viewed(state, viewed, held, goneOwners, clusters, queue).ifPresent(changes::add);
+          viewed(state, viewed, held, clusters, queue).ifPresent(changes::add);
         } else if (!held) {
           SharedEntries.remember(state, entry);
         }
       } else if (input instanceof Input.Committed committed) {
-        changes.addAll(taken(state, committed.entry(), fresh, goneOwners, clusters));
+        changes.addAll(taken(state, committed.entry(), fresh, clusters));
         wakeReaders(state, committed.entry(), queue);
       } else if (input instanceof Input.Viewed viewed) {
-        viewed(state, viewed, fresh, goneOwners, clusters, queue).ifPresent(changes::add);
+        viewed(state, viewed, fresh, clusters, queue).ifPresent(changes::add);
       } else if (input instanceof Input.SharedChange shared) {
         changes.add(shared.change() instanceof JournalEntry entry ? typed(entry) : shared.change());
       } else if (input instanceof Input.Noticed noticed) {
@@ -70,8 +69,6 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
           state.put(ended.operation());
           changes.add(ended.operation());
         }
-      } else if (input instanceof Input.OwnerGone gone) {
-        goneOwners.add(gone.uid());
       } else if (input instanceof Input.Due due) {
         uids.add(due.uid());
       } else if (input instanceof Input.Replan) {
@@ -105,7 +102,6 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
       ClusterState state,
       Input.Viewed viewed,
       boolean fresh,
-      Set<String> goneOwners,
       ClusterStates clusters,
       WorkQueue queue) {
     Class<? extends SpecificRecord> record =
@@ -118,7 +114,7 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
                 viewed.received().key().kind(),
                 viewed.received().key().name());
     // The object names its owner itself. The cluster may not have been in memory.
-    viewed.received().gone().ifPresent(goneOwners::add);
+    viewed.received().gone().map(GoneOwner::justNow).ifPresent(state::put);
     if (!fresh) {
       LoadedView known =
           state
@@ -151,30 +147,25 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
   }
 
   private static List<Object> taken(
-      ClusterState state,
-      JournalEntry entry,
-      boolean fresh,
-      Set<String> goneOwners,
-      ClusterStates clusters) {
-    if (!clusters.keeps(entry.resource().kind().type())) {
+      ClusterState state, JournalEntry entry, boolean fresh, ClusterStates clusters) {
+    String uid = entry.resource().uid();
+    boolean kept = clusters.keeps(entry.resource().kind().type());
+    if (entry.isDeletion()) {
+      state.put(kept ? GoneOwner.justNow(uid) : GoneOwner.withoutDependants(uid));
+    }
+    if (!kept) {
       return List.of();
     }
-    String uid = entry.resource().uid();
     // This arrived while the cluster was read, so the object may have been planned and deleted
     // since.
     if (fresh || state.wasReadWith(entry)) {
-      if (entry.isDeletion()) {
-        goneOwners.add(uid);
-      }
-    } else if (entry.change() == JournalEntry.Change.DELETED
-        || !entry.clusterKey().equals(state.key())) {
+      return List.of(typed(entry));
+    }
+    if (entry.change() == JournalEntry.Change.DELETED || !entry.clusterKey().equals(state.key())) {
       boolean cameBack =
           state.object(uid).map(held -> held.stored().revision() > entry.revision()).orElse(false);
       if (!cameBack) {
         state.remove(uid);
-      }
-      if (entry.isDeletion()) {
-        goneOwners.add(uid);
       }
     } else {
       ClusterState.LoadedObject held =

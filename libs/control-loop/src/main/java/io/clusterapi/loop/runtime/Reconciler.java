@@ -4,6 +4,7 @@ import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.FeatureLevel;
 import io.clusterapi.loop.persistence.Fence;
+import io.clusterapi.loop.persistence.GoneOwner;
 import io.clusterapi.loop.persistence.Inbox;
 import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.Refusals;
@@ -26,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,8 +132,6 @@ class Reconciler {
     final ClusterKey key;
     List<Input> inputs = List.of();
     boolean taken;
-    // UIDs that a failed try found to be gone. A cluster that was read again no longer shows them.
-    final Set<String> goneOwners = new LinkedHashSet<>();
     boolean anew;
     int conflicts;
 
@@ -307,10 +305,10 @@ class Reconciler {
       ClusterState state, Attempts attempts, boolean fresh, WorkQueue queue) {
     List<Input> inputs = attempts.inputs;
     ReconcileInputs taken =
-        ReconcileInputs.take(
-            state, inputs, fresh, attempts.anew, attempts.goneOwners, clusters, queue);
+        ReconcileInputs.take(state, inputs, fresh, attempts.anew, clusters, queue);
     if (state.tenure() == Ownership.ELSEWHERE) {
-      // Another replica plans these shared objects.
+      // Another replica plans these shared objects, and collects their dependants.
+      state.forgetGoneOwners();
       return Uni.createFrom().voidItem();
     }
     if (taken.everything()) {
@@ -341,12 +339,11 @@ class Reconciler {
         command.answer().fail(e);
       }
     }
-    if (fence.stopsPlanning(namespace)) {
-      // Commands and deletions arrive only once. Everything else is planned after the move.
-      round.collect(attempts.goneOwners);
-    } else {
-      round.run(
-          taken.changes(), List.copyOf(attempts.goneOwners), taken.uids(), taken.everything());
+    Map<String, GoneOwner> goneOwners = state.goneOwners();
+    round.collect(goneOwners.values());
+    // A move takes along the result of commands and deletions. The rest is planned after it.
+    if (!fence.stopsPlanning(namespace)) {
+      round.run(taken.changes(), taken.uids(), taken.everything());
     }
     round
         .faults()
@@ -357,7 +354,10 @@ class Reconciler {
             });
     RoundWrites writes =
         round.writes(uid -> !settle.isZero() && !taken.everything() && !taken.uids().contains(uid));
-    Transition transition = writes.transition(commands.stream().map(Input.Commanded::id).toList());
+    Transition transition =
+        writes
+            .transition(commands.stream().map(Input.Commanded::id).toList())
+            .collecting(state.key(), goneOwners.keySet());
     waiting.increment(writes.waiting().size());
     if (transition.isEmpty()) {
       idleReconciliations.increment();
@@ -384,6 +384,7 @@ class Reconciler {
       Transition transition,
       List<JournalEntry> entries,
       WorkQueue queue) {
+    state.forgetGoneOwners();
     for (JournalEntry entry : entries) {
       if (entry.isResource() && clusters.keeps(entry.resource().kind().type())) {
         String uid = entry.resource().uid();

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import io.clusterapi.events.Meta;
+import io.clusterapi.loop.persistence.GoneOwner;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -180,6 +181,11 @@ final class RoundEffects {
 
   /** Deletes objects whose only owner is gone, as Kubernetes' garbage collector does. */
   List<Change> collectOrphans(String uid) {
+    return collectOrphans(GoneOwner.justNow(uid));
+  }
+
+  List<Change> collectOrphans(GoneOwner gone) {
+    String uid = gone.uid();
     if (snapshot.held(uid).isPresent()) {
       return List.of();
     }
@@ -194,7 +200,7 @@ final class RoundEffects {
           held.typed().getMetadata().getOwnerReferences().stream()
               .filter(owner -> !owner.getUid().equals(uid))
               .toList();
-      if (others.isEmpty()) {
+      if (others.isEmpty() && gone.takes(held.typed())) {
         changes.addAll(
             recordChange(
                 snapshot.delete(held.stored().uid()),

@@ -118,11 +118,7 @@ public class WorkQueue implements Intake {
 
   /** Plans every object of a cluster, as background work. */
   void replan(ClusterKey clusterKey) {
-    submitLater(clusterKey, new Input.Replan());
-  }
-
-  void submitLater(ClusterKey clusterKey, Input input) {
-    submit(clusterKey, input, false);
+    submit(clusterKey, new Input.Replan(), false);
   }
 
   /** Reads the clusters again. Completes when all their earlier inputs are committed. */

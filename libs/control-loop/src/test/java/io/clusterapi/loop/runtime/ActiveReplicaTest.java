@@ -13,8 +13,10 @@ import io.clusterapi.loop.database.Database;
 import io.clusterapi.loop.leadership.HandReplica;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.messaging.GroupPeer;
+import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.Propagation;
+import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -26,6 +28,7 @@ import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveParticipant;
 import io.clusterapi.schemas.ClusterPartitioner;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -75,6 +78,7 @@ class ActiveReplicaTest {
   @Inject ClusterStates clusters;
   @Inject MoveParticipant moves;
   @Inject ScriptedOperation operations;
+  @Inject ClusterRows rows;
   @Inject Database database;
   @Inject Pool pool;
 
@@ -148,8 +152,35 @@ class ActiveReplicaTest {
 
     get(store.delete(owner, Propagation.BACKGROUND, List.of()));
     until(() -> clusters.findShared(shared.namespace()).objects().size() == 1);
+    // The journal forgets the deletion, as after a quarter of an hour.
+    get(pool.query("update journal set uid = '' where change = 'DELETED'").execute());
     letTheOtherLeave();
     until(() -> find(shared, "dependant").isEmpty());
+  }
+
+  @Test
+  void aTombstoneThatTheFormerOwnerOnlyStoredIsNotLost() throws Exception {
+    letTheOtherJoin();
+    ClusterKey key = clusterIn(ownership.isOpen(0) ? 1 : 0);
+    String uid = UUID.randomUUID().toString();
+    ConfigMap dependant = mapOf(key, "dependant", Map.of());
+    dependant
+        .getMetadata()
+        .setOwnerReferences(List.of(new OwnerReferenceBuilder().withUid(uid).build()));
+    get(store.create(MAP, Mapper.toTree(dependant), List.of()));
+    String topic = Topics.CLUSTER_DESIRED.name();
+    RecordKey owner = new RecordKey(key.namespace(), key.cluster(), "Cluster", key.cluster());
+    get(
+        other.states.accept(
+            List.of(new ReceivedState(topic, owner, 1, new byte[] {1}, null, true))));
+    get(
+        other.states.accept(
+            List.of(new ReceivedState(topic, owner, 2, null, null, true, Optional.of(uid)))));
+
+    letTheOtherLeave();
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> find(key, "dependant").isEmpty());
+    assertThat(get(rows.keys())).as("clusters with stored rows").doesNotContain(key);
   }
 
   @Test

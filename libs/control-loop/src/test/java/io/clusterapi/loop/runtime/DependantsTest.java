@@ -2,11 +2,16 @@ package io.clusterapi.loop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.persistence.ObjectShape;
 import io.clusterapi.loop.persistence.Propagation;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -19,7 +24,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Foreground and orphan deletion, by Kubernetes' rules. */
 class DependantsTest {
@@ -125,6 +133,43 @@ class DependantsTest {
     assertThat(names(cluster.all(Secret.class))).containsExactly("child");
     assertThat(deleting(cluster.get(Secret.class, "child"))).isFalse();
     assertThat(cluster.all(ConfigMap.class)).isEmpty();
+  }
+
+  static Stream<Kind> namespacedKinds() {
+    return Kinds.all().stream().filter(Kind::namespaced);
+  }
+
+  @ParameterizedTest
+  @MethodSource("namespacedKinds")
+  void only_an_orphanable_kind_leaves_its_dependants(Kind kind) {
+    for (Propagation policy : Propagation.values()) {
+      for (boolean preset : List.of(false, true)) {
+        ObjectNode tree = Mapper.json().createObjectNode();
+        tree.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
+        ObjectNode metadata = tree.putObject("metadata").put("name", "c1");
+        if (preset) {
+          policy.finalizer().ifPresent(metadata.putArray("finalizers")::add);
+        }
+        String key = ObjectShape.cluster(kind, tree);
+        TestCluster world =
+            new TestCluster(new TestService(kind.owner(), List.of(), List.of()), "default", key);
+        HasMetadata owner = world.put(Mapper.fromTree(tree, kind.type()));
+        Secret dependant = TestObjects.secret("dependant");
+        dependant.getMetadata().setLabels(Map.of(CLUSTER_LABEL, key));
+        dependant
+            .getMetadata()
+            .setOwnerReferences(List.of(TestObjects.reference(kind.kind(), owner)));
+        world.put(dependant);
+
+        world.delete(owner, preset ? Propagation.BACKGROUND : policy);
+        world.reconcile();
+
+        assertThat(world.named(kind.type(), "c1")).isEmpty();
+        assertThat(world.named(Secret.class, "dependant").isPresent())
+            .as("the dependant stays after %s, preset: %s", policy, preset)
+            .isEqualTo(policy == Propagation.ORPHAN && kind.orphanable());
+      }
+    }
   }
 
   private static boolean deleting(HasMetadata object) {

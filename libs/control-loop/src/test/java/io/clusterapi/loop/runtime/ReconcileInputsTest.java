@@ -22,7 +22,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,33 +100,29 @@ class ReconcileInputsTest {
   void theEndOfAClusterIsNotThatOfItsSuccessor() {
     revision = 11;
     read(cluster("Pending", false));
-    Set<String> gone = new HashSet<>();
     ReconcileInputs.take(
-        state, List.of(new Input.Viewed(endOf("old", 9))), false, false, gone, clusters, null);
-    assertThat(gone).containsExactly("old");
+        state, List.of(new Input.Viewed(endOf("old", 9))), false, false, clusters, null);
+    assertThat(state.goneOwners().keySet()).containsExactly("old");
     assertThat(known().getPhase()).isEqualTo("Pending");
   }
 
   /** The table has forgotten it by the time the cluster is read, and nothing else names its UID. */
   @Test
   void theEndOfAnOwnerIsHeardThoughItsClusterWasNotInMemory() {
-    Set<String> gone = new HashSet<>();
     ReconcileInputs.take(
-        state, List.of(new Input.Viewed(endOf("u", 9))), true, false, gone, clusters, null);
-    assertThat(gone).containsExactly("u");
+        state, List.of(new Input.Viewed(endOf("u", 9))), true, false, clusters, null);
+    assertThat(state.goneOwners().keySet()).containsExactly("u");
   }
 
   /** It was told under another key before, or is told no more: it is there all the same. */
   @Test
   void whatIsTakenBackWithoutADeletionLeavesNoOrphans() {
     read(cluster("Pending", false));
-    Set<String> gone = new HashSet<>();
     ReceivedState tombstone =
         new ReceivedState(Topics.CLUSTER_OBSERVED.name(), key(), 9, null, null, true);
-    ReconcileInputs.take(
-        state, List.of(new Input.Viewed(tombstone)), false, false, gone, clusters, null);
+    ReconcileInputs.take(state, List.of(new Input.Viewed(tombstone)), false, false, clusters, null);
     assertThat(state.views(ClusterObserved.class)).isEmpty();
-    assertThat(gone).isEmpty();
+    assertThat(state.goneOwners().keySet()).isEmpty();
   }
 
   /** Both are told in one turn, before a planner could have given up the operation. */
@@ -203,13 +198,7 @@ class ReconcileInputsTest {
 
   private List<Object> take(ClusterState state, JournalEntry entry) {
     return ReconcileInputs.take(
-            state,
-            List.of(new Input.Committed(entry)),
-            false,
-            false,
-            new HashSet<>(),
-            clusters,
-            null)
+            state, List.of(new Input.Committed(entry)), false, false, clusters, null)
         .changes();
   }
 
@@ -248,13 +237,7 @@ class ReconcileInputsTest {
 
   private List<Object> take(ReceivedState received) {
     return ReconcileInputs.take(
-            state,
-            List.of(new Input.Viewed(received)),
-            false,
-            false,
-            new HashSet<>(),
-            clusters,
-            null)
+            state, List.of(new Input.Viewed(received)), false, false, clusters, null)
         .changes();
   }
 

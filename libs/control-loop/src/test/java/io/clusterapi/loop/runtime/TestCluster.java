@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.persistence.ClusterRows;
+import io.clusterapi.loop.persistence.GoneOwner;
 import io.clusterapi.loop.persistence.ObjectShape;
 import io.clusterapi.loop.persistence.Propagation;
 import io.clusterapi.loop.persistence.ResourceChange;
@@ -312,10 +313,11 @@ public final class TestCluster extends ForwardingSnapshot {
       List<Effect> given, List<Object> changes, Set<String> uids, boolean everything) {
     WorkingSnapshot working = working().atLevel(level);
     PlanningRound round = new PlanningRound(definition, controllers, working);
-    List<String> goneOwners = List.copyOf(gone);
+    List<GoneOwner> goneOwners = gone.stream().map(GoneOwner::justNow).toList();
     gone.clear();
     round.give(given);
-    round.run(changes, goneOwners, uids, everything);
+    round.collect(goneOwners);
+    round.run(changes, uids, everything);
     RoundWrites writes = round.writes(uid -> wordsWait && !everything && !uids.contains(uid));
     Transition transition = writes.transition(List.of());
     waiting = Set.copyOf(writes.waiting());
@@ -350,6 +352,7 @@ public final class TestCluster extends ForwardingSnapshot {
       remove(write.uid());
       if (write.change() != ResourceChange.Type.DELETED) {
         KnownConditions.check(write.object());
+        checkOwners(write);
         store(
             write.kind(),
             write.object(),
@@ -375,6 +378,25 @@ public final class TestCluster extends ForwardingSnapshot {
             });
     transition.end().forEach(own::forget);
     working.begun().values().forEach(own::put);
+  }
+
+  /** A service cannot orphan dependants that another service runs, so the kind must say so. */
+  private static void checkOwners(Transition.ResourceWrite write) {
+    Kind dependant = write.kind();
+    if (!dependant.statusSubresource() || dependant.kind().endsWith("Template")) {
+      return;
+    }
+    for (JsonNode reference : write.object().at("/metadata/ownerReferences")) {
+      Kinds.findByApiVersion(reference.path("apiVersion").asText(), reference.path("kind").asText())
+          .filter(owner -> owner.owner() != dependant.owner() && owner.orphanable())
+          .filter(owner -> reference.path("controller").asBoolean())
+          .ifPresent(
+              owner -> {
+                throw new AssertionError(
+                    "%s controls %s of another service: declare it notOrphanable()"
+                        .formatted(owner, dependant));
+              });
+    }
   }
 
   /** As a database would give it back. */

@@ -115,7 +115,7 @@ class TwoBuildsPlanningTest {
             Map.of(Machine.class, machines),
             snapshot.atLevel(level),
             new Features(List.of(features)));
-    round.run(List.of(), List.of(), Set.of(), true);
+    round.run(List.of(), Set.of(), true);
     return round.transition(List.of());
   }
 }

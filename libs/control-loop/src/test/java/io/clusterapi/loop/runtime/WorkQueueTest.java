@@ -20,7 +20,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -86,9 +85,7 @@ class WorkQueueTest {
       ClusterState state = clusters.get(key).await().indefinitely();
       List<Input> inputs = fresh ? before : queue.take(key);
       // As if it had been in memory: the tables here hold nothing of what was heard.
-      changes.add(
-          ReconcileInputs.take(state, inputs, false, false, new HashSet<>(), clusters, queue)
-              .changes());
+      changes.add(ReconcileInputs.take(state, inputs, false, false, clusters, queue).changes());
       return Uni.createFrom().emitter(emitter -> underWay = emitter);
     }
 

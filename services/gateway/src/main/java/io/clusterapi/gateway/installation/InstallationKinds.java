@@ -63,6 +63,7 @@ public final class InstallationKinds {
         false,
         Optional.empty(),
         columns,
-        false);
+        false,
+        true);
   }
 }
