@@ -105,6 +105,9 @@ public final class MachineController implements Controller<Machine> {
               .get(Labels.DEPLOYMENT)
               .equals(Objects.labels(machine).get(Labels.DEPLOYMENT));
     }
+    if (change instanceof Machine other) {
+      return Objects.isDeleting(machine) && Duplicates.haveSameProviderId(machine, other);
+    }
     if (change instanceof MachineDrainRule) {
       return Objects.isDeleting(machine);
     }

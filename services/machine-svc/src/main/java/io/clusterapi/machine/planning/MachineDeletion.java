@@ -54,6 +54,13 @@ public final class MachineDeletion {
     if (status.deletion == null) {
       status.deletion = new MachineStatus.Deletion();
     }
+    Optional<Machine> holder = Duplicates.findHolder(scope);
+    if (holder.isPresent()) {
+      NodeDrain.cancel(scope);
+      String name = holder.get().getMetadata().getName();
+      complete(scope, Note.of(MachineReason.Duplicate, "host and Node stay with Machine %s", name));
+      return;
+    }
     boolean needsNodeCleanup = needsNodeCleanup(scope);
     if (needsNodeCleanup && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
       if (status.deletion.waitForPreDrainHookStartTime == null) {
@@ -103,10 +110,14 @@ public final class MachineDeletion {
         return;
       }
     }
-    scope.because(
-        new Note(MachineReason.DeletionCompleted, "host, configuration and Node are gone"));
+    complete(
+        scope, new Note(MachineReason.DeletionCompleted, "host, configuration and Node are gone"));
+  }
+
+  private static void complete(MachineScope scope, Note because) {
+    scope.because(because);
     setDeleting(scope, MachineReason.DeletionCompleted, "Deletion completed");
-    Objects.removeFinalizer(machine, Labels.MACHINE_FINALIZER);
+    Objects.removeFinalizer(scope.object(), Labels.MACHINE_FINALIZER);
   }
 
   private static String deletionMessage(ContractVersionedObjectReference object) {
@@ -120,7 +131,8 @@ public final class MachineDeletion {
         && scope.cluster().isPresent()
         && !scope.cluster().get().deleting()
         && !isDeletedWithControlPlane(scope)
-        && !isLastOfControlPlane(scope);
+        && !isLastOfControlPlane(scope)
+        && !Duplicates.borrowsNode(scope);
   }
 
   /** The API server ends with this Machine's host, so the Node could not be deleted. */

@@ -13,6 +13,7 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachinePoolSpec;
@@ -20,6 +21,7 @@ import io.clusterapi.model.core.MachinePoolStatus;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -195,6 +197,15 @@ public final class MachinePoolController implements Controller<MachinePool> {
       Objects.removeFinalizer(scope.object(), Labels.MACHINEPOOL_FINALIZER);
       return;
     }
-    PoolRequests.publish(scope, machines, machines.stream().allMatch(PoolMachines::isReleased));
+    // An instance without a Machine needs its drain too. Later, a missing Machine means that a user
+    // has removed it by force, so that the deletion goes on.
+    boolean begins = !Conditions.isTrue(scope.object().getStatus().conditions, "Deleting");
+    boolean created = begins && PoolMachines.createMissing(machines, scope);
+    if (created) {
+      // No change follows if another owner has the Machine of that name.
+      scope.wakeAfter(Duration.ofSeconds(5));
+    }
+    PoolRequests.publish(
+        scope, machines, !created && machines.stream().allMatch(PoolMachines::isReleased));
   }
 }

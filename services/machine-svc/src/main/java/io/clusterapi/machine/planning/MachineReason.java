@@ -79,6 +79,7 @@ public enum MachineReason implements Reason {
   OwnerDeleting,
   InstanceStarted,
   InstanceEnded,
+  Duplicate,
   Autoscaled,
   TemplateChanged,
   Counted,

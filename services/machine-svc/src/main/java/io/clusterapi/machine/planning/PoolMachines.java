@@ -18,9 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * Keeps one Machine for each instance of a pool. Its infrastructureRef names the infrastructure
@@ -59,31 +62,56 @@ final class PoolMachines {
   }
 
   /**
-   * Returns the pool's Machines, which follow its template. It adopts those that have lost their
-   * owner.
+   * Returns the pool's Machines, one for each instance, which follow its template. It adopts those
+   * that have lost their owner, and deletes its own {@link Duplicates}.
    */
   static List<Machine> claim(PoolScope scope) {
     MachinePool pool = scope.object();
     InPlaceChanges changes =
         InPlaceChanges.of(asSet(pool), fresh(scope), scope.memory().handedDown());
     scope.remember(scope.memory().withHandedDown(changes.keys()));
+    List<Machine> candidates =
+        scope.snapshot().all(Machine.class).stream()
+            .filter(machine -> Objects.isControlledBy(machine, pool) || isAdoptable(machine, scope))
+            .toList();
+    BinaryOperator<Machine> first = BinaryOperator.minBy(Duplicates.holderFirst(scope.snapshot()));
+    Map<String, Machine> holders = new HashMap<>();
+    candidates.forEach(machine -> holders.merge(instanceKey(machine), machine, first));
     List<Machine> machines = new ArrayList<>();
-    for (Machine machine : scope.snapshot().all(Machine.class)) {
-      if (Objects.isControlledBy(machine, pool)) {
+    for (Machine machine : candidates) {
+      Machine holder = holders.get(instanceKey(machine));
+      boolean own = Objects.isControlledBy(machine, pool);
+      if (holder == machine && own) {
         machines.add(changes.isAppliedTo(machine) ? machine : update(machine, changes, scope));
-      } else if (isAdoptable(machine, scope)) {
-        Machine adopted = Adoption.adoptedCopy(machine, pool, Machine.class);
-        scope.effect(
-            new Effect.Update(
-                adopted,
-                Note.of(
-                    MachineReason.Adopted,
-                    "MachinePool %s adopts the Machine of its instance",
-                    scope.name())));
-        machines.add(adopted);
+      } else if (holder == machine) {
+        machines.add(adopt(machine, scope));
+      } else if (own) {
+        String name = holder.getMetadata().getName();
+        delete(
+            machine,
+            Note.of(MachineReason.Duplicate, "Machine %s has the same instance", name),
+            scope);
       }
     }
     return machines;
+  }
+
+  /** Machines without a providerID share no instance. */
+  private static String instanceKey(Machine machine) {
+    String id = machine.getSpec().providerID;
+    return id == null ? machine.getMetadata().getUid() : id;
+  }
+
+  private static Machine adopt(Machine machine, PoolScope scope) {
+    Machine adopted = Adoption.adoptedCopy(machine, scope.object(), Machine.class);
+    scope.effect(
+        new Effect.Update(
+            adopted,
+            Note.of(
+                MachineReason.Adopted,
+                "MachinePool %s adopts the Machine of its instance",
+                scope.name())));
+    return adopted;
   }
 
   private static Machine update(Machine machine, InPlaceChanges changes, PoolScope scope) {
@@ -104,7 +132,6 @@ final class PoolMachines {
         && machine.getSpec().providerID != null
         && Objects.controller(machine).isEmpty()
         && !Objects.isDeleting(machine)
-        && !Objects.isDeleting(scope.object())
         && scope.report().isPresent();
   }
 
@@ -117,17 +144,17 @@ final class PoolMachines {
     if (scope.group().isEmpty()) {
       return List.of();
     }
-    Map<String, PoolInstance> withoutMachine = new TreeMap<>();
+    Map<String, PoolInstance> instances = new TreeMap<>();
     scope
         .group()
         .get()
         .getInstances()
-        .forEach(instance -> withoutMachine.put(instance.getProviderId(), instance));
+        .forEach(instance -> instances.put(instance.getProviderId(), instance));
     List<Machine> listed = new ArrayList<>();
     Map<String, Long> missingSince = new TreeMap<>();
     for (Machine machine : machines) {
       String id = String.valueOf(machine.getSpec().providerID);
-      PoolInstance instance = withoutMachine.remove(id);
+      PoolInstance instance = instances.get(id);
       if (Objects.isDeleting(machine)) {
         continue;
       }
@@ -143,19 +170,35 @@ final class PoolMachines {
       }
     }
     scope.remember(scope.memory().withMissingSince(missingSince));
-    withoutMachine.values().stream()
-        .filter(instance -> !instance.getTerminating())
-        .forEach(
-            instance ->
-                scope.effect(
-                    new Effect.Create(
-                        machine(instance, scope),
-                        Note.of(
-                            MachineReason.InstanceStarted,
-                            "MachinePool %s has the new instance %s",
-                            scope.name(),
-                            instance.getProviderId()))));
+    createMissing(machines, scope);
     return listed;
+  }
+
+  /**
+   * Creates a Machine for each instance that has none and is not ending.
+   *
+   * @return whether it created any
+   */
+  static boolean createMissing(List<Machine> machines, PoolScope scope) {
+    Set<String> known = new HashSet<>();
+    machines.forEach(machine -> known.add(machine.getSpec().providerID));
+    List<PoolInstance> missing =
+        scope.group().stream()
+            .flatMap(group -> group.getInstances().stream())
+            .filter(
+                instance -> !instance.getTerminating() && !known.contains(instance.getProviderId()))
+            .toList();
+    for (PoolInstance instance : missing) {
+      scope.effect(
+          new Effect.Create(
+              machine(instance, scope),
+              Note.of(
+                  MachineReason.InstanceStarted,
+                  "MachinePool %s has the new instance %s",
+                  scope.name(),
+                  instance.getProviderId())));
+    }
+    return !missing.isEmpty();
   }
 
   private static boolean isMissingForGood(

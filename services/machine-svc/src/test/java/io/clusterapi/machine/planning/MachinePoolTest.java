@@ -10,6 +10,7 @@ import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.TemplateMetadata;
@@ -296,6 +297,42 @@ class MachinePoolTest {
     assertThat(pool.world.cluster.all(MachinePool.class)).isEmpty();
     assertThat(pool.world.machines()).isEmpty();
     assertThat(pool.world.cluster.views(PoolInstancesDesired.class)).isEmpty();
+  }
+
+  @Test
+  void aDeletedPoolDrainsTheMachinesThatLostTheirOwner() {
+    PoolWorld pool = running(2);
+    for (Machine machine : pool.world.machines()) {
+      Machine free = Mapper.copy(machine, Machine.class);
+      free.getMetadata().setOwnerReferences(List.of());
+      pool.world.apply(free);
+    }
+    pool.world.delete(pool.pool());
+    pool.world.react();
+    assertThat(pool.request().getDiscarded()).isFalse();
+
+    pool.settle();
+
+    assertThat(drains(pool)).isEqualTo(2);
+    assertThat(pool.world.machines()).isEmpty();
+  }
+
+  @Test
+  void aDeletedPoolDrainsTheInstancesThatHadNoMachineYet() {
+    PoolWorld pool = running(0);
+    pool.edit(next -> next.getSpec().replicas = 2);
+    pool.world.react();
+    pool.edit(next -> Objects.setAnnotation(next, Labels.PAUSED, ""));
+    pool.settle();
+    assertThat(pool.instances).hasSize(2);
+    assertThat(pool.world.machines()).isEmpty();
+
+    pool.edit(next -> Objects.setAnnotation(next, Labels.PAUSED, null));
+    pool.world.delete(pool.pool());
+    pool.settle();
+
+    assertThat(drains(pool)).isEqualTo(2);
+    assertThat(pool.world.cluster.all(MachinePool.class)).isEmpty();
   }
 
   @Test

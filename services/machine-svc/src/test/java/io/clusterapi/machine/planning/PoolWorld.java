@@ -201,7 +201,7 @@ final class PoolWorld {
   }
 
   private boolean publish(SpecificRecord state) {
-    boolean known = world.cluster.view(state.getClass()).filter(state::equals).isPresent();
+    boolean known = world.cluster.views(state.getClass()).contains(state);
     if (!known) {
       world.publish(state);
     }

@@ -13,6 +13,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.PrepareBootstrap;
 import io.clusterapi.events.ProvisionMachine;
+import io.clusterapi.loop.persistence.Propagation;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.runtime.TestCluster;
@@ -106,7 +107,11 @@ final class World {
 
   /** A user deletes an object. */
   void delete(HasMetadata object) {
-    cluster.delete(object);
+    delete(object, Propagation.BACKGROUND);
+  }
+
+  void delete(HasMetadata object, Propagation propagation) {
+    cluster.delete(object, propagation);
     uids.add(object.getMetadata().getUid());
   }
 
