@@ -233,7 +233,14 @@ public class ServiceClient {
 
   /** Requests the deletion of an object. An object that does not exist counts as deleted. */
   public Uni<Void> delete(Kind kind, String namespace, String name) {
-    return call(new Target(kind, namespace, name), HttpMethod.DELETE, "", null, 200, 202, 404)
+    return call(
+            new Target(kind, namespace, name),
+            HttpMethod.DELETE,
+            "?propagationPolicy=Background",
+            null,
+            200,
+            202,
+            404)
         .replaceWithVoid();
   }
 

@@ -69,6 +69,11 @@ public class Fence {
     return closed && stopsActs(namespace);
   }
 
+  /** Fails with {@link Moving} if a client's write would. */
+  public Uni<Void> check(String namespace) {
+    return admit(namespace, Uni.createFrom().voidItem());
+  }
+
   /** Runs a client's write, or fails with {@link Moving}. */
   <T> Uni<T> admit(String namespace, Uni<T> write) {
     return Uni.createFrom()

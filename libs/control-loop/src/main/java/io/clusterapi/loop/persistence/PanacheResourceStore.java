@@ -96,6 +96,11 @@ public class PanacheResourceStore implements ResourceStore {
   }
 
   @Override
+  public Uni<Void> checkWritable(String namespace) {
+    return fence.check(namespace);
+  }
+
+  @Override
   public Uni<ResourcePage> list(ResourceQuery query) {
     return rows(query)
         .map(

@@ -32,6 +32,9 @@ public interface ResourceStore {
   /** Whether the namespace takes part in a move, so that a missing object may still arrive. */
   boolean isMoving(String namespace);
 
+  /** Fails as a write to the namespace would fail while it moves. For dry runs. */
+  Uni<Void> checkWritable(String namespace);
+
   Uni<ResourcePage> list(ResourceQuery query);
 
   /**

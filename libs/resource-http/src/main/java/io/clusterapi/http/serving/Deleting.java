@@ -13,18 +13,10 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Deletes objects, one by name or all that a selector finds. */
 final class Deleting {
   private static final int ATTEMPTS = 20;
-
-  /** Kinds that other services run machines, infrastructure or bootstrap data for. */
-  private static final Set<String> DEPENDANTS_ELSEWHERE =
-      Set.of(
-          "clusters.cluster.x-k8s.io",
-          "machines.cluster.x-k8s.io",
-          "kubeadmcontrolplanes.controlplane.cluster.x-k8s.io");
 
   private final ResourceStore store;
   private final ObjectRules rules;
@@ -38,8 +30,15 @@ final class Deleting {
     this.representing = representing;
   }
 
+  /**
+   * @param policyNamed false if the request leaves the policy to the object's finalizers
+   */
   private record Options(
-      String uid, String resourceVersion, Propagation propagation, boolean dryRun) {}
+      String uid,
+      String resourceVersion,
+      Propagation propagation,
+      boolean policyNamed,
+      boolean dryRun) {}
 
   Uni<Answer> delete(Call call, byte[] body) {
     Options options = options(call, body);
@@ -69,18 +68,7 @@ final class Deleting {
   }
 
   private Uni<ObjectNode> deleteOne(Call call, Options options, StoredResource resource) {
-    if (options.dryRun) {
-      return Uni.createFrom().item(resource.object());
-    }
-    return rules
-        .deletable(call.kind(), resource.object())
-        .chain(
-            () ->
-                store.delete(
-                    resource,
-                    options.propagation,
-                    List.of(Writing.note(ApiReason.DeletionRequested, call))))
-        .map(StoredResource::object)
+    return checkAndDelete(call, options, resource)
         .onFailure(ResourceStore.Conflict.class)
         .recoverWithUni(
             () ->
@@ -104,24 +92,56 @@ final class Deleting {
                       found.orElseThrow(() -> ApiFailure.notFound(kind, call.name()));
                   Metadata.checkPreconditions(
                       kind, live.object(), options.resourceVersion, options.uid);
-                  boolean asked = live.object().path("metadata").has("deletionTimestamp");
-                  if (options.dryRun || (asked && options.propagation == Propagation.BACKGROUND)) {
+                  if (isDeleting(live) && options.propagation == Propagation.BACKGROUND) {
                     return Uni.createFrom().item(live.object());
                   }
-                  return rules
-                      .deletable(kind, live.object())
-                      .chain(
-                          () ->
-                              store.delete(
-                                  NamespaceObjects.isNamespace(kind)
-                                      ? NamespaceObjects.terminating(live)
-                                      : live,
-                                  options.propagation,
-                                  List.of(Writing.note(ApiReason.DeletionRequested, call))))
-                      .map(StoredResource::object);
+                  return checkAndDelete(
+                      call,
+                      options,
+                      NamespaceObjects.isNamespace(kind) && !options.dryRun
+                          ? NamespaceObjects.terminating(live)
+                          : live);
                 });
     return once.onFailure(failure -> attempts > 1 && failure instanceof ResourceStore.Conflict)
         .recoverWithUni(() -> attempt(call, options, attempts - 1));
+  }
+
+  /** A dry run passes the same checks, and leaves out only the write. */
+  private Uni<ObjectNode> checkAndDelete(Call call, Options options, StoredResource live) {
+    if (!options.policyNamed && !isDeleting(live)) {
+      refusePresetOrphan(live);
+    }
+    return rules
+        .deletable(call.kind(), live.object())
+        .chain(
+            () ->
+                options.dryRun
+                    ? store.checkWritable(call.namespace()).replaceWith(live)
+                    : store.delete(
+                        live,
+                        options.propagation,
+                        List.of(Writing.note(ApiReason.DeletionRequested, call))))
+        .map(StoredResource::object);
+  }
+
+  private static boolean isDeleting(StoredResource live) {
+    return live.object().path("metadata").has("deletionTimestamp");
+  }
+
+  /** As in Kubernetes, the finalizer is the policy of a request that names none. */
+  private static void refusePresetOrphan(StoredResource live) {
+    String orphan = Propagation.ORPHAN.finalizer().orElseThrow();
+    if (!live.kind().orphanable()
+        && live.object()
+            .at("/metadata/finalizers")
+            .valueStream()
+            .anyMatch(one -> one.asText().equals(orphan))) {
+      throw ApiFailure.badRequest(
+          ("%s %s: metadata.finalizers has orphan, but this kind cannot leave its dependants"
+                  + " behind. To delete them too, remove the finalizer or set propagationPolicy:"
+                  + " Background")
+              .formatted(live.kind().kind(), live.name()));
+    }
   }
 
   /** The object while finalizers hold it, otherwise the success Status Kubernetes answers. */
@@ -147,11 +167,12 @@ final class Deleting {
             ? JsonNodeFactory.instance.objectNode()
             : Bodies.options(body, call.contentType());
     JsonNode preconditions = sent.path("preconditions");
+    String policy =
+        sent.path("propagationPolicy").asText(call.query().getOrDefault("propagationPolicy", ""));
     Propagation propagation =
         propagation(
             call.kind(),
-            sent.path("propagationPolicy")
-                .asText(call.query().getOrDefault("propagationPolicy", "")),
+            policy,
             sent.path("orphanDependents").asBoolean(call.flag("orphanDependents")));
     boolean dryRun = call.dryRun();
     for (JsonNode value : sent.path("dryRun")) {
@@ -167,6 +188,7 @@ final class Deleting {
             .path("resourceVersion")
             .asText(query.getOrDefault("preconditions.resourceVersion", "")),
         propagation,
+        !policy.isEmpty(),
         dryRun);
   }
 
@@ -181,7 +203,7 @@ final class Deleting {
               throw ApiFailure.badRequest(
                   "propagationPolicy: wanted Background, Foreground or Orphan, found " + policy);
         };
-    if (propagation == Propagation.ORPHAN && DEPENDANTS_ELSEWHERE.contains(kind.resourceName())) {
+    if (propagation == Propagation.ORPHAN && !kind.orphanable()) {
       throw ApiFailure.badRequest(
           "propagationPolicy: Orphan is not supported for %s: what other services run for it would"
                   .formatted(kind.resourceName())

@@ -12,6 +12,7 @@ import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.conversion.Conversion;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -89,6 +90,7 @@ final class Reading {
   private static boolean isAsStored(Call call) {
     return call.representation().equals(Representation.JSON)
         && call.path().version().equals(call.kind().storageVersion())
+        && Conversion.isShownAsStored(call.kind().kind())
         && call.labels().isEverything()
         && call.fields().isEverything();
   }

@@ -281,7 +281,8 @@ public final class Writing {
     String name = Metadata.text(admitted.object(), "name");
     if (call.dryRun()) {
       return store
-          .find(kind, call.namespace(), name)
+          .checkWritable(call.namespace())
+          .chain(() -> store.find(kind, call.namespace(), name))
           .map(
               found -> {
                 if (found.isPresent()) {
@@ -320,7 +321,9 @@ public final class Writing {
   private Uni<Answer> replaceAdmitted(
       Call call, StoredResource found, Admitted admitted, Note note) {
     return call.dryRun()
-        ? Uni.createFrom().item(answer(call, 200, admitted.object(), admitted.warnings()))
+        ? store
+            .checkWritable(call.namespace())
+            .replaceWith(() -> answer(call, 200, admitted.object(), admitted.warnings()))
         : store
             .replace(found, admitted.object(), List.of(note))
             .map(stored -> answer(call, 200, stored.object(), admitted.warnings()));

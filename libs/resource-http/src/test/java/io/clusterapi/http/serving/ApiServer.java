@@ -23,6 +23,10 @@ public final class ApiServer implements AutoCloseable {
   }
 
   public ApiServer(Collection<Kind> kinds) {
+    this(kinds, new ModelRules());
+  }
+
+  public ApiServer(Collection<Kind> kinds, ObjectRules rules) {
     vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2).setWorkerPoolSize(2));
     api =
         new ResourceApi(
@@ -31,7 +35,7 @@ public final class ApiServer implements AutoCloseable {
             store,
             "test-svc",
             kinds,
-            new ModelRules(),
+            rules,
             InternalToken.of(TOKEN),
             2 * 1024 * 1024,
             Clock.systemUTC());

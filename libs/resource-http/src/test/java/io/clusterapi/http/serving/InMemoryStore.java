@@ -2,6 +2,7 @@ package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.persistence.EventLog;
+import io.clusterapi.loop.persistence.Fence;
 import io.clusterapi.loop.persistence.Propagation;
 import io.clusterapi.loop.persistence.ResourceChange;
 import io.clusterapi.loop.persistence.ResourcePage;
@@ -11,6 +12,7 @@ import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.TextPage;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.admission.Generations;
+import io.clusterapi.model.move.Move;
 import io.clusterapi.planning.Note;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -52,15 +54,28 @@ public final class InMemoryStore implements ResourceStore, EventLog {
   private long oldest = 100;
   private RuntimeException away;
   private int reads;
-  private volatile boolean moving;
+  private final Fence fence = new Fence();
 
+  /** Begins or ends a move of the namespace {@code default}. */
   public void setMoving(boolean moving) {
-    this.moving = moving;
+    if (moving) {
+      fence
+          .raise(
+              new Move("m", Move.Side.SOURCE, "p", "p", List.of("default"), Move.Phase.HELD, false))
+          .join();
+    } else {
+      fence.lift();
+    }
   }
 
   @Override
   public boolean isMoving(String namespace) {
-    return moving;
+    return fence.stopsActs(namespace);
+  }
+
+  @Override
+  public Uni<Void> checkWritable(String namespace) {
+    return fence.check(namespace);
   }
 
   @Override

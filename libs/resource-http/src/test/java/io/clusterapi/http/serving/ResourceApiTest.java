@@ -3,9 +3,13 @@ package io.clusterapi.http.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.loop.persistence.Propagation;
+import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.smallrye.mutiny.Uni;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +44,7 @@ class ResourceApiTest {
              "kind":"AWSMachineTemplate","name":"t"}}}}}
       """;
 
-  private final ApiServer server = new ApiServer(Kinds.all());
+  private final ApiServer server = new ApiServer(Kinds.all(), new KeepingRules());
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -50,6 +55,16 @@ class ResourceApiTest {
         node = node.path(step);
       }
       return node.asText();
+    }
+  }
+
+  /** Refuses to delete an object with the name {@code needed}. */
+  private static final class KeepingRules extends ModelRules {
+    @Override
+    public Uni<Void> deletable(Kind kind, ObjectNode object) {
+      return Metadata.text(object, "name").equals("needed")
+          ? Uni.createFrom().failure(ApiFailure.forbidden("", kind.plural(), "needed", "in use"))
+          : Uni.createFrom().voidItem();
     }
   }
 
@@ -360,6 +375,128 @@ class ResourceApiTest {
         .containsExactly(Propagation.BACKGROUND, Propagation.FOREGROUND, Propagation.ORPHAN);
     assertThat(send("DELETE", CONFIG_MAPS + "/d?propagationPolicy=Sideways", null).text("message"))
         .contains("propagationPolicy", "Sideways");
+  }
+
+  @Test
+  void refusesToOrphanTheDependantsThatOtherServicesRun() {
+    List<String> refusing = new ArrayList<>();
+    for (Kind kind : Kinds.all()) {
+      if (kind.namespaced()) {
+        String all = store(kind, "{\"name\":\"a\",\"namespace\":\"default\"}");
+        if (send("DELETE", all + "/a?propagationPolicy=Orphan", null).code() == 400) {
+          refusing.add(kind.kind());
+          assertThat(send("DELETE", all + "?orphanDependents=true", null).code()).isEqualTo(400);
+        }
+      }
+    }
+
+    assertThat(refusing)
+        .containsExactlyInAnyOrder("Cluster", "Machine", "MachinePool", "KubeadmControlPlane");
+  }
+
+  @Test
+  void aPresetOrphanFinalizerIsThePolicyOfADeletionThatNamesNone() {
+    for (Kind kind : Kinds.all()) {
+      if (!kind.orphanable()) {
+        String all =
+            store(kind, "{\"name\":\"a\",\"namespace\":\"default\",\"finalizers\":[\"orphan\"]}");
+
+        for (String path : List.of(all, all + "/a", all + "/a?dryRun=All")) {
+          assertThat(send("DELETE", path, null).text("message"))
+              .contains(kind.kind() + " a", "metadata.finalizers", "orphan");
+        }
+        assertThat(send("DELETE", all + "/a?propagationPolicy=Background", null).code())
+            .isEqualTo(200);
+      }
+    }
+  }
+
+  @Test
+  void aDryRunRefusesTheDeletionThatTheRealCallRefuses() {
+    send("POST", CONFIG_MAPS, configMap("needed", "1"));
+    send("POST", CONFIG_MAPS, configMap("free", "1"));
+
+    for (String path : List.of(CONFIG_MAPS + "/needed", CONFIG_MAPS)) {
+      assertThat(send("DELETE", path + "?dryRun=All", null).code()).as(path).isEqualTo(403);
+    }
+    assertThat(send("DELETE", CONFIG_MAPS + "/free?dryRun=All", null).code()).isEqualTo(200);
+    assertThat(server.store().propagations()).isEmpty();
+    assertThat(send("DELETE", CONFIG_MAPS + "/needed", null).code()).isEqualTo(403);
+  }
+
+  @Test
+  void aDryRunOfEachVerbIsRefusedWhileItsNamespaceMoves() {
+    send("POST", CONFIG_MAPS, configMap("a", "1"));
+    send("POST", DEPLOYMENTS, DEPLOYMENT);
+    server.store().setMoving(true);
+
+    assertThat(
+            List.of(
+                send("POST", CONFIG_MAPS + "?dryRun=All", configMap("b", "1")),
+                send("PUT", CONFIG_MAPS + "/a?dryRun=All", configMap("a", "2")),
+                merge(DEPLOYMENTS + "/md/scale?dryRun=All", "{\"spec\":{\"replicas\":3}}"),
+                send("DELETE", CONFIG_MAPS + "/a?dryRun=All", null),
+                send("DELETE", CONFIG_MAPS + "?dryRun=All", null)))
+        .extracting(Reply::code)
+        .containsOnly(423);
+  }
+
+  @Test
+  void showsTheDeprecatedCountersInTheStoredVersion() throws Exception {
+    Map<String, String> counters =
+        Map.of(
+            "machinesets", "{fullyLabeledReplicas:5,readyReplicas:4,availableReplicas:3}",
+            "machinedeployments",
+                "{updatedReplicas:2,readyReplicas:4,availableReplicas:3,unavailableReplicas:2}",
+            "machinepools", "{readyReplicas:4,availableReplicas:3,unavailableReplicas:2}",
+            "kubeadmcontrolplanes", "{updatedReplicas:2,readyReplicas:4,unavailableReplicas:1}");
+    for (Map.Entry<String, String> expected : counters.entrySet()) {
+      Kind kind = Kinds.findByArgument(expected.getKey()).orElseThrow();
+      String all = store(kind, "{\"name\":\"a\",\"namespace\":\"default\"}");
+
+      try (BufferedReader watch = watch(all + "?watch=1")) {
+        assertThat(
+                List.of(
+                    send("GET", all + "/a", null).body(),
+                    send("GET", all, null).body().at("/items/0"),
+                    Mapper.json().readTree(watch.readLine()).path("object")))
+            .extracting(
+                object -> object.at("/status/deprecated/v1beta1").toString().replace("\"", ""))
+            .containsOnly(expected.getValue());
+      }
+      assertThat(
+              server
+                  .store()
+                  .find(kind, "default", "a")
+                  .await()
+                  .indefinitely()
+                  .orElseThrow()
+                  .object()
+                  .path("status")
+                  .has("deprecated"))
+          .isFalse();
+    }
+  }
+
+  /** Stores an object with counters and without admission, and returns its collection's path. */
+  private String store(Kind kind, String metadata) {
+    String object =
+        """
+        {"apiVersion":"%s","kind":"%s","metadata":%s,
+         "status":{"replicas":5,"readyReplicas":4,"availableReplicas":3,"upToDateReplicas":2}}
+        """
+            .formatted(kind.apiVersion(), kind.kind(), metadata);
+    try {
+      server
+          .store()
+          .create(kind, (ObjectNode) Mapper.json().readTree(object), List.of())
+          .await()
+          .indefinitely();
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+    return "/%s/%s/namespaces/default/%s"
+        .formatted(kind.group().isEmpty() ? "api" : "apis", kind.apiVersion(), kind.plural());
   }
 
   @Test

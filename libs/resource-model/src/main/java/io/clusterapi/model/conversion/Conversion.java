@@ -83,18 +83,23 @@ public final class Conversion {
   }
 
   /**
-   * Converts a stored object for a client that reads another version, with that version's
-   * conditions and counters.
+   * Converts a stored object for a client that reads a version, with that version's conditions and
+   * counters. The stored version also shows the deprecated counters.
    *
    * @throws ConversionRefused when the kind is not served in that version
    */
   public static ObjectNode shown(ObjectNode storage, String apiVersion) {
     if (storage.path("apiVersion").asText().equals(apiVersion)) {
-      return storage;
+      return OlderCounters.addedTo(storage);
     }
     ObjectNode filled = storage.deepCopy();
     OlderStatus.fill(filled);
     return to(filled, apiVersion);
+  }
+
+  /** Whether {@link #shown} leaves the objects of a kind as they are in the stored version. */
+  public static boolean isShownAsStored(String kind) {
+    return !OlderCounters.existIn(kind);
   }
 
   /**

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 /**
  * Fills {@code status.deprecated.v1beta1} of a stored object with the conditions and counters of
  * v1beta1. Upstream's controllers write them on every change. Here they are derived when a client
- * reads v1beta1, so that other clients cost nothing.
+ * reads v1beta1, so that nothing more is stored.
  */
 final class OlderStatus {
   private static final Map<String, BiConsumer<OlderConditions, ObjectNode>> KINDS =
@@ -75,6 +75,7 @@ final class OlderStatus {
     if (kind == null || !(stored.get("status") instanceof ObjectNode status)) {
       return;
     }
+    OlderCounters.fill(name, status);
     OlderConditions conditions = new OlderConditions(status.path("conditions"));
     kind.accept(conditions, stored);
     ArrayNode list = conditions.list();
@@ -209,10 +210,6 @@ final class OlderStatus {
   private static void machineSet(OlderConditions conditions, ObjectNode set) {
     machinesOf(conditions);
     conditions.ready("MachinesCreated", "Resized", "MachinesReady");
-    ObjectNode status = (ObjectNode) set.get("status");
-    count(status, "fullyLabeledReplicas", number(status, "replicas"));
-    count(status, "readyReplicas", number(status, "readyReplicas"));
-    count(status, "availableReplicas", number(status, "availableReplicas"));
   }
 
   private static void machinesOf(OlderConditions conditions) {
@@ -230,14 +227,6 @@ final class OlderStatus {
         "Available", "Available", Map.of("NotAvailable", problem("WaitingForAvailableMachines")));
     conditions.same("MachineSetReady", "MachinesReady", Map.of());
     conditions.ready("Available");
-    ObjectNode status = (ObjectNode) deployment.get("status");
-    count(status, "updatedReplicas", number(status, "upToDateReplicas"));
-    count(status, "readyReplicas", number(status, "readyReplicas"));
-    count(status, "availableReplicas", number(status, "availableReplicas"));
-    count(
-        status,
-        "unavailableReplicas",
-        Math.max(0, number(status, "replicas") - number(status, "availableReplicas")));
   }
 
   private static void machinePool(OlderConditions conditions, ObjectNode pool) {
@@ -247,13 +236,6 @@ final class OlderStatus {
     conditions.same(
         "ReplicasReady", "Available", Map.of("NotAvailable", waiting("WaitingForReplicasReady")));
     conditions.ready("BootstrapReady", "InfrastructureReady", "ReplicasReady");
-    ObjectNode status = (ObjectNode) pool.get("status");
-    count(status, "readyReplicas", number(status, "readyReplicas"));
-    count(status, "availableReplicas", number(status, "availableReplicas"));
-    count(
-        status,
-        "unavailableReplicas",
-        Math.max(0, number(status, "replicas") - number(status, "availableReplicas")));
   }
 
   private static void clusterClass(OlderConditions conditions, ObjectNode clusterClass) {
@@ -283,13 +265,6 @@ final class OlderStatus {
         "MachinesReady",
         "Available",
         "CertificatesAvailable");
-    ObjectNode status = (ObjectNode) controlPlane.get("status");
-    count(status, "updatedReplicas", number(status, "upToDateReplicas"));
-    count(status, "readyReplicas", number(status, "readyReplicas"));
-    count(
-        status,
-        "unavailableReplicas",
-        Math.max(0, number(status, "replicas") - number(status, "readyReplicas")));
   }
 
   private static void health(OlderConditions conditions, String type, String subject) {
@@ -332,13 +307,5 @@ final class OlderStatus {
         conditions.same(type, type, Map.of());
       }
     }
-  }
-
-  private static int number(ObjectNode status, String field) {
-    return status.path(field).asInt();
-  }
-
-  private static void count(ObjectNode status, String field, int value) {
-    older(status).put(field, value);
   }
 }

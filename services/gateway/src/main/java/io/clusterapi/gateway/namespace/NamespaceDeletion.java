@@ -201,7 +201,9 @@ final class NamespaceDeletion {
   private Future<Pass> clearKind(String namespace, Kind kind) {
     ApiPath collection = ApiPaths.of(kind, namespace, "");
     return writes
-        .send(ApiCall.of("DELETE", kind, collection, KnownNamespaces.SELF))
+        .send(
+            ApiCall.of("DELETE", kind, collection, KnownNamespaces.SELF)
+                .withParameter("propagationPolicy", "Background"))
         .compose(
             answer -> {
               if (answer.code() == 503 && !source.mayHoldObjectsOf(namespace, kind.owner())) {
