@@ -83,7 +83,7 @@ final class OwnershipGuard implements UserReview, WriteReview {
               JsonNode metadata = owner.body().path("metadata");
               if (owner.ok()
                   && readUid(metadata).equals(readUid(reference))
-                  && !releases(metadata, change)) {
+                  && !releases(kind, metadata, change)) {
                 throw change.forbid("its owner, %s %s, exists".formatted(kind.kind(), name));
               }
               return null;
@@ -91,10 +91,12 @@ final class OwnershipGuard implements UserReview, WriteReview {
   }
 
   /** Whether the owner's deletion asks for this change of its dependants. */
-  private static boolean releases(JsonNode metadata, Change change) {
+  private static boolean releases(Kind kind, JsonNode metadata, Change change) {
     return metadata.has("deletionTimestamp")
         && (hasFinalizer(metadata, "foregroundDeletion")
-            || (change.operation() == Operation.UPDATE && hasFinalizer(metadata, "orphan")));
+            || (change.operation() == Operation.UPDATE
+                && kind.orphanable()
+                && hasFinalizer(metadata, "orphan")));
   }
 
   private static boolean hasFinalizer(JsonNode metadata, String finalizer) {

@@ -118,13 +118,36 @@ class OwnershipGuardTest {
   @Test
   void itDoesWhatTheOwnersDeletionAsksFor() {
     String first = createDependant("first", createCluster("first", "foregroundDeletion"));
-    String freed = createDependant("freed", createCluster("freed", "orphan"));
+    GatewayClient.Reply owner =
+        client.post(
+            TEMPLATES,
+            """
+            {"apiVersion": "bootstrap.cluster.x-k8s.io/v1beta2", "kind": "KubeadmConfigTemplate",
+             "metadata": {"name": "parent", "finalizers": ["orphan"]},
+             "spec": {"template": {"spec": {"preKubeadmCommands": ["date"]}}}}
+            """);
+    String freed = createDependant("freed", "1");
+    String owners =
+        """
+        {"metadata": {"ownerReferences": [{"name": "parent", "kind": "KubeadmConfigTemplate",
+          "apiVersion": "bootstrap.cluster.x-k8s.io/v1beta2", "uid": "%s"}]}}
+        """
+            .formatted(owner.body().at("/metadata/uid").asText());
+    assertThat(collect("PATCH", freed, owners).code()).isEqualTo(200);
     delete(CLUSTERS + "/first");
-    delete(CLUSTERS + "/freed");
+    delete(TEMPLATES + "/parent");
 
     assertThat(collect("DELETE", first, null).code()).isEqualTo(200);
     assertThat(collect("DELETE", freed, null).code()).isEqualTo(403);
     assertThat(collect("PATCH", freed, NO_OWNERS).code()).isEqualTo(200);
+  }
+
+  @Test
+  void itCannotOrphanTheDependantsOfAKindThatNeedsThem() {
+    String kept = createDependant("kept", createCluster("kept", "orphan"));
+    delete(CLUSTERS + "/kept?propagationPolicy=Background");
+
+    assertThat(collect("PATCH", kept, NO_OWNERS).code()).isEqualTo(403);
   }
 
   @Test
