@@ -12,10 +12,12 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SocketAddress;
 import java.net.URI;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Posts JSON to servers of others: admission webhooks and runtime extensions. An answer is bounded
@@ -59,6 +61,14 @@ public final class WebhookCalls {
    * @return fails with the reason if no whole answer arrives
    */
   public Future<WholeAnswer> post(URI url, String caBundle, int seconds, byte[] body) {
+    return post(url, Optional.empty(), caBundle, seconds, body);
+  }
+
+  /**
+   * @param server takes the call in place of the URL's host. Its certificate must name that host.
+   */
+  public Future<WholeAnswer> post(
+      URI url, Optional<SocketAddress> server, String caBundle, int seconds, byte[] body) {
     if (!"https".equals(url.getScheme())) {
       return Future.failedFuture("clientConfig.url: wanted https, found " + url.getScheme());
     }
@@ -70,6 +80,7 @@ public final class WebhookCalls {
             .putHeader("Content-Type", JSON)
             .putHeader("Accept", JSON)
             .putHeader("User-Agent", userAgent);
+    server.ifPresent(options::setServer);
     HttpClient client = clientFor(caBundle);
     Promise<WholeAnswer> answer = Promise.promise();
     long timer =

@@ -14,6 +14,7 @@ import io.clusterapi.model.runtime.ExtensionConfigStatus.Handler;
 import io.clusterapi.topology.extension.Answers;
 import io.clusterapi.topology.extension.ExtensionFailure;
 import io.clusterapi.topology.extension.Hook;
+import io.quarkus.runtime.Startup;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,16 +25,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Calls runtime extensions in upstream's wire format. */
 @ApplicationScoped
+@Startup
 class ExtensionClient {
   private static final Kind KIND = Kinds.of(ExtensionConfig.class);
 
   private final ResourceStore store;
   private final WebhookCalls calls;
+  private final ServiceAddresses addresses;
 
-  ExtensionClient(ResourceStore store, Vertx vertx) {
+  ExtensionClient(
+      ResourceStore store,
+      Vertx vertx,
+      @ConfigProperty(name = ServiceAddresses.SETTING) Optional<List<String>> addresses) {
+    this.addresses = new ServiceAddresses(addresses.orElse(List.of()));
     this.store = store;
     this.calls = new WebhookCalls(vertx, "capi-cluster-svc");
   }
@@ -125,7 +133,12 @@ class ExtensionClient {
         .completionStage(
             () ->
                 calls
-                    .post(url, config.path("caBundle").asText(""), seconds, Mapper.toBytes(request))
+                    .post(
+                        url,
+                        addresses.find(config),
+                        config.path("caBundle").asText(""),
+                        seconds,
+                        Mapper.toBytes(request))
                     .toCompletionStage())
         .onFailure()
         .transform(ExtensionClient::describe)
