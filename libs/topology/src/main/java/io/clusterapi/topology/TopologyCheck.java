@@ -9,6 +9,8 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.extension.Hook;
+import io.clusterapi.topology.extension.PendingHooks;
 import io.clusterapi.topology.extension.UpgradeRoute;
 import io.clusterapi.topology.limit.Budget;
 import io.clusterapi.topology.plan.TopologyLabels;
@@ -68,10 +70,8 @@ public final class TopologyCheck {
       errors.add(
           FieldError.notSupported(
               PATH + "version", topology.path("version"), spec.kubernetesVersions));
-    } else if (!cluster
-        .path("metadata")
-        .path("annotations")
-        .has(TopologyLabels.SKIP_VERSION_CHECK)) {
+    }
+    if (!cluster.path("metadata").path("annotations").has(TopologyLabels.SKIP_VERSION_CHECK)) {
       Optional<String> problem =
           mayCorrectVersion(cluster, existing)
               ? checkCorrection(existing.orElseThrow(), version, controlPlaneMachines)
@@ -184,11 +184,24 @@ public final class TopologyCheck {
       return VersionCorrection.findDowngrade(wanted, machines)
           .or(() -> Optional.of("cannot go back from " + stored));
     }
+    String cause =
+        owesLastHook(existing)
+            ? ": the \"AfterClusterUpgrade\" hook is still blocking its end"
+            : "";
     return Optional.of(
-        "cannot change while the upgrade to " + stored + " is under way; wait until it ends");
+        "cannot change while the upgrade to %s is under way%s; wait until it ends"
+            .formatted(stored, cause));
+  }
+
+  private static boolean owesLastHook(ObjectNode cluster) {
+    return new PendingHooks(Mapper.fromTree(cluster, Cluster.class)).has(Hook.AfterClusterUpgrade);
   }
 
   private static boolean isUpgrading(ObjectNode cluster) {
+    // While a hook fails, the condition has the reason ReconcileFailed.
+    if (owesLastHook(cluster)) {
+      return true;
+    }
     for (JsonNode condition : cluster.at("/status/conditions")) {
       if (condition.path("type").asText().equals("TopologyReconciled")) {
         return Set.of(

@@ -2,9 +2,13 @@ package io.clusterapi.topology.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.topology.TopologyCheck;
+import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
 import io.clusterapi.topology.extension.PendingHooks;
 import java.io.IOException;
@@ -13,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UpgradeHooksTest {
   private final ExampleClass world;
@@ -79,6 +85,33 @@ class UpgradeHooksTest {
             {"apiVersion":"hooks.runtime.cluster.x-k8s.io/v1alpha1","kind":"BeforeClusterUpgradeRequest",\
             "fromKubernetesVersion":"v1.33.9","toKubernetesVersion":"v1.34.6",\
             "controlPlaneUpgrades":[{"version":"v1.34.6"}],"workersUpgrades":[{"version":"v1.34.6"}]}""");
+  }
+
+  /** A hook that fails gives the reason ReconcileFailed. The class does not list v1.36.0. */
+  @ParameterizedTest
+  @CsvSource({"ClusterUpgrading, v1.35.3", "ReconcileFailed, v1.35.3", "ClusterUpgrading, v1.36.0"})
+  void theVersionStaysUntilTheLastHookOfAnUpgradeHasPassed(String reason, String wanted) {
+    world.cluster.getSpec().topology.version = "v1.34.6";
+    new PendingHooks(world.cluster).add(Hook.AfterClusterUpgrade);
+    ObjectNode before = Mapper.toTree(world.cluster);
+    before
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "TopologyReconciled")
+        .put("reason", reason);
+    ObjectNode after = before.deepCopy();
+    after.withObject("/spec/topology").put("version", wanted);
+
+    List<FieldError> errors =
+        TopologyCheck.complete(
+            after,
+            Optional.of(before),
+            world.clusterClass.getSpec(),
+            List.of(ExampleClass.controlPlaneMachine("v1.34.6", true)));
+
+    assertThat(errors)
+        .anyMatch(
+            error -> error.detail().contains("\"AfterClusterUpgrade\" hook is still blocking"));
   }
 
   /** Lets each hook pass after a plan has been applied twice, and lets the Machines come up. */
