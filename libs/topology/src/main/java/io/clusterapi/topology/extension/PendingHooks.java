@@ -18,7 +18,7 @@ public final class PendingHooks {
   /** The version that the hooks have let the control plane take. */
   public static final String STEP = "topology.internal.cluster.x-k8s.io/upgrade-step";
 
-  /** The Cluster may be deleted without BeforeClusterDelete. */
+  /** BeforeClusterDelete has passed, or a user skips it. */
   public static final String OK_TO_DELETE = Groups.RUNTIME + "/ok-to-delete";
 
   private static final String HOLD = "before-upgrade.hook.cluster.cluster.x-k8s.io";
@@ -73,8 +73,15 @@ public final class PendingHooks {
       }
       case BeforeWorkersUpgrade -> add(Hook.AfterWorkersUpgrade);
       case AfterClusterUpgrade -> annotate(STEP, "");
+      case BeforeClusterDelete -> allowDeletion();
       default -> {}
     }
+  }
+
+  private void allowDeletion() {
+    Map<String, String> annotations = annotations();
+    annotations.put(OK_TO_DELETE, "");
+    cluster.getMetadata().setAnnotations(annotations);
   }
 
   private Set<String> names() {

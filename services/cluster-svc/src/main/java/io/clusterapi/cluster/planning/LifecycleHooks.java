@@ -88,7 +88,8 @@ final class LifecycleHooks {
     Hook hook = call.hook();
     Optional<String> obstacle =
         hook == Hook.BeforeClusterUpgrade && !pending.holds().isEmpty()
-            ? Optional.of("the annotation " + pending.holds().get(0) + " holds the upgrade")
+            ? Optional.of(
+                "the annotation " + pending.holds().get(0) + " is set; remove it to upgrade")
             : registry.unknown();
     if (obstacle.isPresent()) {
       rounds.stop();

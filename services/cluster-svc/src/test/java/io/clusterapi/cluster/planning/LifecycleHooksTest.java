@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.cluster.planning.ExtensionCall.Answer;
 import io.clusterapi.events.DeletionStage;
+import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
@@ -15,11 +16,13 @@ import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.topology.extension.Answers;
 import io.clusterapi.topology.extension.Hook;
+import io.clusterapi.topology.extension.HookCall;
 import io.clusterapi.topology.extension.PendingHooks;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +97,37 @@ class LifecycleHooksTest {
     world.reconcile();
 
     assertThat(ClusterDeletion.stage(world.cluster())).isEqualTo(DeletionStage.WORKERS);
+  }
+
+  @Test
+  void aClusterIsMarkedOnceItsDeletionHookHasPassed() {
+    register("a", "{}", "BeforeClusterDelete");
+    world.cluster.fail(create("").get(0), "TopologyFailed", "no templates");
+    world.cluster.delete(world.cluster());
+    String call = world.reconcile().begun().get(0);
+    assertThat(new PendingHooks(world.cluster()).allowsDeletion()).isFalse();
+
+    answer(call, PASS);
+    world.reconcile();
+
+    assertThat(world.cluster().getMetadata().getAnnotations())
+        .containsEntry(PendingHooks.OK_TO_DELETE, "");
+  }
+
+  @Test
+  void theAnnotationThatHoldsAnUpgradeIsNamed() {
+    String hold = "before-upgrade.hook.cluster.cluster.x-k8s.io/backup";
+    create("");
+    Cluster held = Mapper.copy(world.cluster(), Cluster.class);
+    held.getMetadata().setAnnotations(Map.of(hold, ""));
+
+    Optional<LifecycleHooks.Wait> wait =
+        new LifecycleHooks(held, world.cluster, ResourcePlan.of(held))
+            .awaitNext(Optional.of(HookCall.of(Hook.BeforeClusterUpgrade)));
+
+    assertThat(wait.orElseThrow().message())
+        .isEqualTo(
+            "BeforeClusterUpgrade: the annotation " + hold + " is set; remove it to upgrade");
   }
 
   @Test
