@@ -137,6 +137,28 @@ class OlderStatusTest {
     assertThat(set.path("metadata").has("annotations")).isFalse();
   }
 
+  @Test
+  void aSetThatFailsAPreflightCheckIsNotReady() {
+    JsonNode conditions =
+        conditions(
+            """
+            apiVersion: cluster.x-k8s.io/v1beta2
+            kind: MachineSet
+            metadata: {name: s}
+            status:
+              conditions:
+              - {type: MachinesReady, status: "True", reason: Ready, message: "", %1$s}
+              deprecated:
+                v1beta1:
+                  conditions:
+                  - {type: MachinesCreated, status: "False", severity: Error, reason: PreflightCheckFailed, %1$s}
+            """
+                .formatted(T));
+    assertThat(types(conditions))
+        .containsExactly("Ready=False", "MachinesCreated=False", "MachinesReady=True");
+    assertThat(find(conditions, "Ready").path("reason").asText()).isEqualTo("PreflightCheckFailed");
+  }
+
   static List<Kind> withOlderStatus() {
     return Kinds.all().stream()
         .filter(

@@ -126,6 +126,12 @@ final class OlderConditions {
     return this;
   }
 
+  /** Puts a stored condition in the place of the derived condition of its type. */
+  void replace(ObjectNode stored) {
+    conditions.removeIf(derived -> derived.path("type").equals(stored.path("type")));
+    conditions.add(stored);
+  }
+
   /**
    * Derives Ready from other v1beta1 conditions. The worst decides, in the order Error, Warning,
    * Info; unknown ones count only if there are no others.

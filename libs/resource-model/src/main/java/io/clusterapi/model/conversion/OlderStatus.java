@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.conversion.OlderConditions.Reason;
+import io.clusterapi.model.core.MachineSetStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -209,6 +210,11 @@ final class OlderStatus {
 
   private static void machineSet(OlderConditions conditions, ObjectNode set) {
     machinesOf(conditions);
+    for (JsonNode stored : set.at("/status/deprecated/v1beta1/conditions")) {
+      if (stored.path("reason").asText().equals(MachineSetStatus.PREFLIGHT_CHECK_FAILED)) {
+        conditions.replace((ObjectNode) stored);
+      }
+    }
     conditions.ready("MachinesCreated", "Resized", "MachinesReady");
   }
 

@@ -11,6 +11,9 @@ import java.util.List;
 /** Observed state of a MachineSet. */
 @MinProperties(1)
 public class MachineSetStatus {
+  /** The reason of v1beta1's condition MachinesCreated while a preflight check holds the set. */
+  public static final String PREFLIGHT_CHECK_FAILED = "PreflightCheckFailed";
+
   @JsonPropertyDescription("Conditions of the object, one for each type.")
   @Size(max = 32)
   @ListMap("type")

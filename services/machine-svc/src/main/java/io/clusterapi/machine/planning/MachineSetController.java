@@ -99,6 +99,8 @@ public final class MachineSetController implements Controller<MachineSet> {
       blocked = scale(machines, scope);
     }
     SetConditions.updateStatus(set, machines, blocked, scope.now());
+    PreflightCondition.update(
+        set, blocked.isEmpty() ? List.of() : PreflightChecks.failing(set, snapshot), scope.now());
     return scope.build();
   }
 

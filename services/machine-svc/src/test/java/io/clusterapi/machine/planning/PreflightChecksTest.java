@@ -84,6 +84,20 @@ class PreflightChecksTest {
     assertThat(world.machines()).hasSize(3);
   }
 
+  @Test
+  void aFailedCheckHasAReasonForPrograms() {
+    controlPlane("v1.34.0");
+    workers(null);
+    assertThat(world.sets().get(0).getStatus().deprecated).isNotNull();
+    assertThat(world.sets().get(0).getStatus().deprecated.v1beta1.conditions)
+        .extracting(one -> one.type + " " + one.status + " " + one.reason)
+        .containsExactly("MachinesCreated False PreflightCheckFailed");
+
+    react(member("v1.34.0"));
+
+    assertThat(world.sets().get(0).getStatus().deprecated).isNull();
+  }
+
   @ParameterizedTest
   @CsvSource({"All", "' ControlPlaneIsStable , Other'"})
   void aCheckCanBeSkipped(String annotation) {
