@@ -87,7 +87,7 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
                     .filter(owner -> !owner.getKind().equals("Cluster"))
                     .toList());
       }
-      Marks.addOwner(next, Marks.ownerOf(cluster, true));
+      Marks.addOwner(next, Marks.ownerOf(cluster, ClusterOwner.hasTopology(cluster)));
     }
     effects.add(
         new Effect.Update(
