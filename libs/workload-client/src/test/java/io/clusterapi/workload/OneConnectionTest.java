@@ -8,6 +8,7 @@ import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.etcd.EtcdIdentity;
 import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.NodeWatch;
+import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -86,7 +87,7 @@ class OneConnectionTest {
       HttpServerResponse first = watches.get("nodes");
       AtomicInteger outages = new AtomicInteger();
       connection.whenWatchResumes(outages::incrementAndGet);
-      first.reset();
+      first.reset(Http2Error.INTERNAL_ERROR.code());
       await().atMost(PATIENCE).until(() -> watches.get("nodes") != first);
       hearOf("n2");
       assertThat(watch.nodes()).extracting(NodeObservation::name).contains("n2");
@@ -102,8 +103,11 @@ class OneConnectionTest {
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server))) {
       AtomicInteger outages = new AtomicInteger();
       connection.whenWatchResumes(outages::incrementAndGet);
-      follow(connection).close();
-      watches.clear();
+      // The reset of a stream races with its cancellation, so one try seldom shows a fault.
+      for (int i = 0; i < (http2 ? 15 : 1); i++) {
+        follow(connection).close();
+        watches.clear();
+      }
       try (NodeWatch watch = follow(connection)) {
         watches.remove("nodes").end();
         await().atMost(PATIENCE).until(() -> watches.containsKey("nodes"));

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.vertx.core.http.StreamResetException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -36,11 +37,19 @@ final class WatchOutages implements Interceptor {
     body.done()
         .whenComplete(
             (done, failure) -> {
-              // A cancellation is no outage: the client ends each watch after some minutes.
-              if (failure != null && !(failure instanceof CancellationException)) {
+              if (failure != null && !isCancellation(failure)) {
                 broken.set(true);
               }
             });
+  }
+
+  /**
+   * The client ends each watch after some minutes, which is no outage. fabric8 first resets the
+   * stream without an error code, and that reset may arrive before the cancellation.
+   */
+  private static boolean isCancellation(Throwable failure) {
+    return failure instanceof CancellationException
+        || (failure instanceof StreamResetException reset && reset.getCode() == 0);
   }
 
   @Override
