@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationIntent;
+import io.clusterapi.loop.plan.Remains;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.Topics;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
@@ -60,7 +62,8 @@ public class ClusterRows {
       List<ObjectRow> objects,
       List<ViewRow> views,
       List<OperationIntent> operations,
-      List<GoneOwner> goneOwners) {
+      List<GoneOwner> goneOwners,
+      List<Remains<HasMetadata>> remains) {
 
     public Rows(
         ClusterKey key,
@@ -68,7 +71,7 @@ public class ClusterRows {
         List<ObjectRow> objects,
         List<ViewRow> views,
         List<OperationIntent> operations) {
-      this(key, revision, objects, views, operations, List.of());
+      this(key, revision, objects, views, operations, List.of(), List.of());
     }
   }
 
@@ -85,7 +88,7 @@ public class ClusterRows {
                                     operations -> rows(key, leftOut, objects, views, operations))));
   }
 
-  /** One statement reads revision, objects and gone owners, so that all are of one moment. */
+  /** One statement reads revision, objects, gone owners and remains, all of one moment. */
   private Uni<RowSet<Row>> readObjects(ClusterKey key, Set<String> leftOut) {
     Tuple values = Tuple.of(key.namespace(), key.cluster());
     if (!leftOut.isEmpty()) {
@@ -94,11 +97,13 @@ public class ClusterRows {
     return pool.preparedQuery(
             "select c.revision as newest, r.* from clock c left join ("
                 + "select uid, kind, namespace, name, cluster, revision, object, memory,"
-                + " null::timestamptz as gone_at"
+                + " null::timestamptz as gone_at, null::timestamptz as left_at"
                 + " from resource where namespace = $1 and cluster = $2"
                 + (leftOut.isEmpty() ? "" : " and kind <> all ($3)")
-                + " union all select uid, kind, namespace, null, cluster, null, null, null, gone_at"
-                + " from gone_owner where namespace = $1 and cluster = $2"
+                + " union all select uid, kind, namespace, null, cluster, null, null, null, gone_at,"
+                + " null from gone_owner where namespace = $1 and cluster = $2"
+                + " union all select uid, kind, namespace, name, cluster, revision, object, memory,"
+                + " null, left_at from remains where namespace = $1 and cluster = $2"
                 + ") r on true")
         .execute(values);
   }
@@ -128,6 +133,7 @@ public class ClusterRows {
       List<OperationIntent> operations) {
     List<ObjectRow> objectRows = new ArrayList<>();
     List<GoneOwner> goneOwners = new ArrayList<>();
+    List<Remains<HasMetadata>> remains = new ArrayList<>();
     long newest = 0;
     for (Row row : objects) {
       newest = row.getLong("newest");
@@ -138,12 +144,20 @@ public class ClusterRows {
                 ? GoneOwner.withoutDependants(row.getString("uid"))
                 : new GoneOwner(row.getString("uid"), goneAt.toInstant()));
       } else if (row.getString("uid") != null && Journal.isKnown(row.getString("kind"))) {
-        objectRows.add(object(row));
+        ObjectRow read = object(row);
+        OffsetDateTime leftAt = row.getOffsetDateTime("left_at");
+        if (leftAt == null) {
+          objectRows.add(read);
+        } else {
+          HasMetadata last =
+              Mapper.fromTree(read.resource().object(), read.resource().kind().type());
+          remains.add(new Remains<>(last, read.memory(), leftAt.toInstant()));
+        }
       }
     }
     List<ViewRow> viewRows = new ArrayList<>();
     views.forEach(row -> view(row, viewRows));
-    return new Rows(key, newest, objectRows, viewRows, operations, goneOwners);
+    return new Rows(key, newest, objectRows, viewRows, operations, goneOwners, remains);
   }
 
   /**

@@ -39,8 +39,8 @@ public class Commits {
 
   /** No row when another process leads. The lock on the row makes a new leader wait for us. */
   private static final String COMMIT =
-      "with written as materialized (select commit_transition($1::text::jsonb) as base"
-          + " from (select 1 from leadership where term = $2 for share) as led)"
+      "with written as materialized (select commit_transition(keep_remains($1::text::jsonb))"
+          + " as base from (select 1 from leadership where term = $2 for share) as led)"
           + " select base, forget_gone_owners($3::text::jsonb) is null from written";
 
   private final Pool pool;

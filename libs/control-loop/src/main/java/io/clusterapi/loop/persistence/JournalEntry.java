@@ -102,4 +102,11 @@ public record JournalEntry(
   public ClusterKey clusterKey() {
     return new ClusterKey(key.namespace(), key.cluster());
   }
+
+  /** Whether this entry removes an object whose memory the store keeps as its remains. */
+  public boolean leavesRemains() {
+    return isResource()
+        && isDeletion()
+        && ObjectShape.isForcedOut(resource.kind(), resource.object());
+  }
 }

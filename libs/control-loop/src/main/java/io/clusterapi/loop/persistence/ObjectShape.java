@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -305,5 +306,17 @@ public final class ObjectShape {
                 ? 0
                 : 1,
         other);
+  }
+
+  /**
+   * Whether a removed object is a provider's and went without its planner's consent. A planner that
+   * has cleaned up removes its finalizer and the object in one step, so the last state of that
+   * object still has the finalizer.
+   */
+  static boolean isForcedOut(Kind kind, ObjectNode last) {
+    boolean ofProvider =
+        kind.group().equals(Groups.INFRASTRUCTURE)
+            || (kind.group().equals(Groups.CONTROL_PLANE) && kind.owner() != Owner.CONTROLPLANE);
+    return ofProvider && last.path("metadata").path("finalizers").isEmpty();
   }
 }

@@ -24,7 +24,9 @@ import java.util.function.LongConsumer;
 public class ReplicaCommits {
   private static final String COMMIT =
       "select base, newest, forget_gone_owners($7::text::jsonb) is null"
-          + " from commit_as_replica($1::text::jsonb, $2, $3, $4, $5, $6)";
+          // A replica without its terms gets no row and no error, so nothing would undo the call.
+          + " from commit_as_replica(case when holds_terms($2, $3)"
+          + " then keep_remains($1::text::jsonb) else $1::text::jsonb end, $2, $3, $4, $5, $6)";
 
   private static final String ACCEPT =
       "select fresh, newest from accept_as_replica($1::text::jsonb, $2, $3)";

@@ -24,6 +24,7 @@ import org.apache.avro.specific.SpecificRecord;
  * @param end ids of operations to drop
  * @param inbox ids of the commands that this transition applies
  * @param collected gone owners whose dependants this transition deletes
+ * @param droppedRemains UIDs of the removed objects whose remains are dropped
  */
 public record Transition(
     List<ResourceWrite> resources,
@@ -33,7 +34,8 @@ public record Transition(
     List<Begun> begin,
     List<String> end,
     List<String> inbox,
-    List<Collected> collected) {
+    List<Collected> collected,
+    List<String> droppedRemains) {
 
   static final Transition EMPTY =
       new Transition(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
@@ -47,7 +49,7 @@ public record Transition(
       List<Begun> begin,
       List<String> end,
       List<String> inbox) {
-    this(resources, memories, records, commands, begin, end, inbox, List.of());
+    this(resources, memories, records, commands, begin, end, inbox, List.of(), List.of());
   }
 
   /**
@@ -61,7 +63,8 @@ public record Transition(
             .map(ResourceWrite::uid);
     List<Collected> all =
         Stream.concat(goneOwners.stream(), deleted).map(uid -> new Collected(key, uid)).toList();
-    return new Transition(resources, memories, records, commands, begin, end, inbox, all);
+    return new Transition(
+        resources, memories, records, commands, begin, end, inbox, all, droppedRemains);
   }
 
   /** A transition of one object only. */
@@ -78,7 +81,8 @@ public record Transition(
         && begin.isEmpty()
         && end.isEmpty()
         && inbox.isEmpty()
-        && collected.isEmpty();
+        && collected.isEmpty()
+        && droppedRemains.isEmpty();
   }
 
   /** The rows that it writes. Transitions of one statement must have none in common. */

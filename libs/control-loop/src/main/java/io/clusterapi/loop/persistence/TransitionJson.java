@@ -67,6 +67,7 @@ final class TransitionJson {
             });
     transition.end().forEach(end::add);
     transition.inbox().forEach(inbox::add);
+    transition.droppedRemains().forEach(uid -> argument.withArrayProperty("drop").add(uid));
     for (Transition.Collected owner : transition.collected()) {
       collected
           .addArray()
@@ -177,6 +178,11 @@ final class TransitionJson {
     row.put("notes", Mapper.json().valueToTree(acts(write.notes())).toString());
     row.put("aspects", write.aspects());
     row.put("former", formerCluster(write));
+    if (write.change() == ResourceChange.Type.DELETED
+        && write.notes().stream().noneMatch(note -> note.reason() == MoveReason.MovedAway)
+        && ObjectShape.isForcedOut(write.kind(), write.object())) {
+      argument.withArrayProperty("keep").add(write.uid());
+    }
   }
 
   private void published(RecordWrite write) {

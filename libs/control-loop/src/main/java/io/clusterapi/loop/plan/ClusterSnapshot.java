@@ -104,6 +104,11 @@ public interface ClusterSnapshot {
    */
   <M> Optional<M> memory(HasMetadata owner, Class<M> type);
 
+  /** The cluster's objects of this type that were removed by force, until a planner drops them. */
+  default <T extends HasMetadata> List<Remains<T>> remains(Class<T> type) {
+    return List.of();
+  }
+
   /** Operations begun for this object and not forgotten. */
   List<OperationState> operations(String ownerUid);
 

@@ -51,6 +51,9 @@ public sealed interface Effect {
   /** Keep a private value with an own object; null clears it. Serialized as JSON; no secrets. */
   record Remember(HasMetadata owner, Object memory) implements Effect {}
 
+  /** Drop the {@link Remains} of the object with this UID: they are adopted, or given up. */
+  record DropRemains(String uid) implements Effect {}
+
   /**
    * Keep observing something outside this process on behalf of an object until the next plan of
    * that object says otherwise. Not persisted: every object is planned after a restart. What it

@@ -10,6 +10,7 @@ import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.plan.Remains;
 import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
@@ -92,6 +93,9 @@ final class ClusterState {
   private final Map<Class<?>, Map<String, Object>> observations = new ConcurrentHashMap<>();
   private final Map<String, GoneOwner> goneOwners = new ConcurrentHashMap<>();
 
+  /** By kind and name: a later object replaces the remains of an earlier one, as in the table. */
+  private final Map<String, Remains<HasMetadata>> remains = new ConcurrentHashMap<>();
+
   private final long readAt;
   private final long tenure;
 
@@ -120,6 +124,7 @@ final class ClusterState {
               state.put(row.resource(), row.memory()).packed();
               row.resource().content().pack();
             });
+    rows.remains().forEach(state::keep);
     for (ClusterRows.ViewRow row : rows.views()) {
       state.put(
           new LoadedView(row.topic(), row.kind(), row.name(), row.sourceRevision(), row.state()));
@@ -177,6 +182,25 @@ final class ClusterState {
       named.remove(held.stored().name(), held);
     }
     return Optional.ofNullable(held);
+  }
+
+  /** Removes the object that a commit has deleted or given to another cluster. */
+  void remove(JournalEntry entry) {
+    remove(entry.resource().uid())
+        .filter(held -> held.remembered() != null && entry.leavesRemains())
+        .ifPresent(held -> keep(new Remains<>(held.typed(), held.memory(), entry.at())));
+  }
+
+  private void keep(Remains<HasMetadata> left) {
+    remains.put(left.object().getKind() + "/" + left.object().getMetadata().getName(), left);
+  }
+
+  Collection<Remains<HasMetadata>> remains() {
+    return remains.values();
+  }
+
+  void dropRemains(String uid) {
+    remains.values().removeIf(left -> left.uid().equals(uid));
   }
 
   Optional<LoadedObject> object(String uid) {

@@ -165,7 +165,7 @@ record ReconcileInputs(List<Object> changes, Set<String> uids, boolean everythin
       boolean cameBack =
           state.object(uid).map(held -> held.stored().revision() > entry.revision()).orElse(false);
       if (!cameBack) {
-        state.remove(uid);
+        state.remove(entry);
       }
     } else {
       ClusterState.LoadedObject held =

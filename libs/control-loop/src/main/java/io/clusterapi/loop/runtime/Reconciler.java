@@ -387,10 +387,9 @@ class Reconciler {
     state.forgetGoneOwners();
     for (JournalEntry entry : entries) {
       if (entry.isResource() && clusters.keeps(entry.resource().kind().type())) {
-        String uid = entry.resource().uid();
         if (entry.change() == JournalEntry.Change.DELETED
             || !entry.clusterKey().equals(state.key())) {
-          state.remove(uid);
+          state.remove(entry);
         } else {
           state.put(working.committed(entry.resource()));
         }
@@ -399,6 +398,7 @@ class Reconciler {
     entries.stream()
         .filter(JournalEntry::isResource)
         .forEach(entry -> ReconcileInputs.wakeReaders(state, entry, queue));
+    transition.droppedRemains().forEach(state::dropRemains);
     for (Transition.MemoryWrite write : transition.memories()) {
       state
           .object(write.uid())

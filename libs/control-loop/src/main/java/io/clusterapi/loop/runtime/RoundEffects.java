@@ -128,6 +128,8 @@ final class RoundEffects {
       if (snapshot.remember(uid, remember.memory()) && !uid.equals(cause)) {
         return List.of(new Change(remember.owner(), cause));
       }
+    } else if (effect instanceof Effect.DropRemains drop) {
+      snapshot.droppedRemains().add(drop.uid());
     } else if (effect instanceof Effect.Observe observe) {
       watchRequests
           .computeIfAbsent(observe.ownerUid(), uid -> new LinkedHashMap<>())

@@ -76,7 +76,9 @@ final class RoundWrites {
         List.copyOf(commands),
         begin,
         List.copyOf(snapshot.forgotten()),
-        inbox);
+        inbox,
+        List.of(),
+        List.copyOf(snapshot.droppedRemains()));
   }
 
   /** UIDs of the objects whose change waits, and {@link PlanningRound#ofCluster} for records. */

@@ -8,6 +8,7 @@ import io.clusterapi.loop.persistence.SystemMetadata;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.plan.Remains;
 import io.clusterapi.loop.runtime.ClusterState.LoadedObject;
 import io.clusterapi.loop.runtime.ClusterState.LoadedView;
 import io.clusterapi.model.Kind;
@@ -55,6 +56,7 @@ final class WorkingSnapshot implements ClusterSnapshot {
   private final Map<String, Optional<LoadedView>> publishedOver = new LinkedHashMap<>();
   private final Map<String, OperationState> begun = new LinkedHashMap<>();
   private final java.util.Set<String> forgotten = new java.util.LinkedHashSet<>();
+  private final java.util.Set<String> droppedRemains = new java.util.LinkedHashSet<>();
 
   WorkingSnapshot(
       ClusterState base,
@@ -248,6 +250,14 @@ final class WorkingSnapshot implements ClusterSnapshot {
         .map(LoadedObject::memory)
         .filter(memory -> !memory.isNull())
         .map(memory -> Mapper.value(memory, type));
+  }
+
+  @Override
+  public <T extends HasMetadata> List<Remains<T>> remains(Class<T> type) {
+    return base.remains().stream()
+        .filter(left -> type.isInstance(left.object()) && !droppedRemains.contains(left.uid()))
+        .map(left -> new Remains<>(type.cast(left.object()), left.memory(), left.leftAt()))
+        .toList();
   }
 
   @Override
@@ -460,6 +470,10 @@ final class WorkingSnapshot implements ClusterSnapshot {
 
   Map<String, OperationState> begun() {
     return begun;
+  }
+
+  java.util.Set<String> droppedRemains() {
+    return droppedRemains;
   }
 
   java.util.Set<String> forgotten() {
