@@ -101,13 +101,23 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
     if (obstacle.isPresent()) {
       return obstacle;
     }
+    Redeclaration start =
+        Redeclaration.ofMember(object, finalizer(), scope.snapshot(), scope.plan());
+    if (start.refusal().isPresent()) {
+      return Optional.of(new Obstacle(Redeclaration.REASON, start.refusal().get(), true));
+    }
+    if (start.parts().predecessor() != null) {
+      scope.remember(start.parts());
+    }
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       scope.because(
           Note.of(
               LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
-    PartPlan plan = graph(scope, cluster).plan(desired(object, cluster, scope.snapshot()));
+    PartPlan plan =
+        graph(scope, cluster)
+            .plan(desired(scope.memory().asMarked(object), cluster, scope.snapshot()));
     carryOut(plan, scope);
     return plan.problems().stream()
         .findFirst()

@@ -97,6 +97,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   protected abstract void report(
       C object, ClusterDesired cluster, PartPlan plan, ClusterSnapshot snapshot);
 
+  /** The first condition about its cloud resources; empty if it only looks parts up. */
+  protected abstract Optional<String> resourcesCondition();
+
   protected abstract void reportRefusal(C object, Refusal refusal, ClusterSnapshot snapshot);
 
   /** Sets the conditions that say what the deletion waits for. */
@@ -139,8 +142,16 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
 
   private ResourcePlan<C> build(
       C object, ClusterDesired cluster, ClusterSnapshot snapshot, ResourcePlan.Builder<C> plan) {
-    PartGraph graph = graph(object, snapshot);
-    Optional<Refusal> refusal = refusal(object, graph.parts(), snapshot);
+    Redeclaration start =
+        resourcesCondition().isPresent()
+            ? Redeclaration.ofCluster(object, finalizer(), snapshot, plan)
+            : Redeclaration.withoutResources(object, snapshot, plan);
+    PartGraph graph = graph(object, start.parts(), snapshot);
+    Optional<Refusal> refusal =
+        start
+            .refusal()
+            .map(why -> new Refusal(resourcesCondition().orElseThrow(), Redeclaration.REASON, why))
+            .or(() -> refusal(object, graph.parts(), snapshot));
     if (refusal.isPresent()) {
       reportRefusal(object, refusal.get(), snapshot);
       return plan.build();
@@ -159,7 +170,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
             .orElse(TemplateCapacities.Plan.NOTHING);
     plan.effects(capacities.updates());
     PartPlan parts =
-        graph.plan(desired(object, cluster, graph.parts(), snapshot), capacities.lookups());
+        graph.plan(
+            desired(start.parts().asMarked(object), cluster, graph.parts(), snapshot),
+            capacities.lookups());
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     nextRenewal(parts.parts(), snapshot.now()).ifPresent(plan::wakeAt);
@@ -194,15 +207,19 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
           snapshot);
       return plan.build();
     }
-    PartGraph graph = graph(object, snapshot);
+    Optional<Parts> remembered = snapshot.memory(object, Parts.class);
+    PartGraph graph = graph(object, remembered.orElse(Parts.NONE), snapshot);
     PartPlan parts =
-        whole(object, snapshot.memory(object, Parts.class).orElse(Parts.NONE))
+        whole(object, remembered.orElse(Parts.NONE))
             .map(graph::removeWith)
             .orElseGet(graph::remove);
     plan.effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     if (parts.parts().empty()) {
       plan.effect(new Effect.Remember(object, null));
+      if (remembered.filter(Redeclaration::hasMadeSomething).isPresent()) {
+        Redeclaration.dropAll(snapshot, plan);
+      }
       Marks.removeFinalizer(object, finalizer());
       plan.because(
           Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));
@@ -213,13 +230,13 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     return plan.build();
   }
 
-  private PartGraph graph(C object, ClusterSnapshot snapshot) {
+  private PartGraph graph(C object, Parts remembered, ClusterSnapshot snapshot) {
     String uid = object.getMetadata().getUid();
     return new PartGraph(
         new PartSituation(
             PartOwner.of(object, nameInCloud(object, snapshot)),
             account(object, snapshot),
-            snapshot.memory(object, Parts.class).orElse(Parts.NONE),
+            remembered,
             snapshot.operations(uid),
             key -> snapshot.observation(Sighting.class, Sighting.observationKey(uid, key)),
             snapshot.now()));

@@ -189,11 +189,14 @@ public abstract class InfraMachineController<
         reportWaiting(object, NOT_PERMITTED, forbidden.get(), snapshot);
         return plan.build();
       }
-      if (remembered.parts().isEmpty() && !InfraContract.providerId(object).isEmpty()) {
+      boolean isNew = remembered.parts().isEmpty();
+      if (isNew
+          && !InfraContract.providerId(object).isEmpty()
+          && !Redeclaration.hasRemains(object, snapshot)) {
         reportWaiting(
             object,
             HOST_NOT_TAKEN_OVER,
-            "spec.providerID names the host %s, which this provider has not made, so it makes no second one: take the cluster over with clusterctl move --from-upstream, or delete the Machine"
+            "spec.providerID names the host %s, of which this management plane has no record, so it makes no second one: restore a backup of clusterctl move, take the cluster over with clusterctl move --from-upstream, or delete the Machine"
                 .formatted(InfraContract.providerId(object)),
             snapshot);
         return plan.build();
@@ -206,6 +209,14 @@ public abstract class InfraMachineController<
             snapshot);
         return plan.build();
       }
+      Optional<Redeclaration> again =
+          isNew ? Redeclaration.byName(object, finalizer(), snapshot, plan) : Optional.empty();
+      Optional<String> notAdopted = again.flatMap(Redeclaration::refusal);
+      if (notAdopted.isPresent()) {
+        reportWaiting(object, Redeclaration.REASON, notAdopted.get(), snapshot);
+        return plan.build();
+      }
+      remembered = again.map(Redeclaration::parts).orElse(remembered);
     }
     return infrastructure.isEmpty()
         ? plan.build()
@@ -240,7 +251,7 @@ public abstract class InfraMachineController<
             .map(watch -> watch.plan(graph.parts(), request.joined(), snapshot.now()))
             .orElse(BootWatch.Plan.NOTHING);
     boot.wakeAt().ifPresent(plan::wakeAt);
-    DesiredParts desired = desired(object, context, graph.parts(), snapshot);
+    DesiredParts desired = desired(remembered.asMarked(object), context, graph.parts(), snapshot);
     PartPlan parts = graph.plan(boot.reading().map(desired::with).orElse(desired));
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);

@@ -157,6 +157,13 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
             snapshot.memory(cluster.get(), Parts.class).orElse(Parts.NONE),
             request,
             snapshot.cluster());
+    Redeclaration start = Redeclaration.ofMember(object, finalizer(), snapshot, scope.plan());
+    if (start.refusal().isPresent()) {
+      return Optional.of(new Obstacle(Redeclaration.REASON, start.refusal().get(), true));
+    }
+    if (start.parts().predecessor() != null) {
+      scope.remember(start.parts());
+    }
     Optional<String> refusal = refusal(object, context, scope.memory(), snapshot);
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
@@ -168,7 +175,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
               LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
     PartGraph graph = graph(scope, cluster.get());
-    PartPlan plan = graph.plan(desired(object, context, graph.parts()));
+    P marked = scope.memory().asMarked(object);
+    PartPlan plan = graph.plan(desired(marked, context, graph.parts()));
     carryOut(plan, scope);
     return plan.problems().stream()
         .findFirst()
@@ -180,7 +188,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                     true))
         .or(
             () ->
-                problem(object, context, plan.parts())
+                problem(marked, context, plan.parts())
                     .map(message -> new Obstacle("ScalingFailed", message, true)))
         .or(
             () ->
@@ -223,7 +231,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   }
 
   private void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
-    scope.remember(prune(plan.parts()));
+    scope.remember(plan.parts().with(prune(plan.parts()).parts()));
     plan.effects().forEach(scope::effect);
     plan.wakeAt().ifPresent(scope::wakeAt);
   }

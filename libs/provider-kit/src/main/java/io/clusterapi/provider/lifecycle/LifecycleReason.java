@@ -10,6 +10,7 @@ public enum LifecycleReason implements Reason {
   InstancesListed,
   TemplateOwned,
   FinalizerAdded,
+  RemainsAdopted,
   FinalizerRemoved,
   ClusterDeletesInfrastructure,
   ClusterDeleted,

@@ -33,6 +33,7 @@ public final class PartGraph {
   public static final String OPERATION_TYPE = "part";
 
   private final PartSituation situation;
+  private final PartOwner owner;
   private final TreeMap<String, PartState> parts;
   private final List<Effect> effects = new ArrayList<>();
   private final Map<String, OperationState> operations;
@@ -41,6 +42,7 @@ public final class PartGraph {
 
   public PartGraph(PartSituation situation) {
     this.situation = situation;
+    this.owner = situation.owner().owning(situation.remembered());
     this.parts = new TreeMap<>(situation.remembered().parts());
     this.operations =
         situation.operations().stream()
@@ -52,7 +54,7 @@ public final class PartGraph {
 
   /** The parts, with the latest outcomes and sightings. */
   public Parts parts() {
-    return new Parts(parts);
+    return situation.remembered().with(parts);
   }
 
   /** Plans the steps from the current parts to the desired ones. */
@@ -265,7 +267,9 @@ public final class PartGraph {
     if (spec.adopted()) {
       return false;
     }
-    if (!part.parameters().equals(spec.parameters()) || part.failures() > 0 || part.unclaimed()) {
+    if (!part.parameters().equals(spec.parameters())
+        || part.failures() > 0
+        || part.awaitsUpdate()) {
       return true;
     }
     // While a dependency is created again its identifier is unknown. The part is updated once it is
@@ -391,7 +395,7 @@ public final class PartGraph {
     PartRequest request =
         new PartRequest(
             verb,
-            situation.owner(),
+            owner,
             situation.account(),
             part.key(),
             part.kind(),
@@ -406,19 +410,19 @@ public final class PartGraph {
         new Effect.Begin(
             new OperationIntent(
                 part.operation(),
-                situation.owner().uid(),
+                owner.uid(),
                 OPERATION_TYPE + ":" + verb.name().toLowerCase(java.util.Locale.ROOT),
-                token(situation.owner().uid(), part),
+                token(owner.mark(), part),
                 json(request)),
             because));
   }
 
-  static String token(String ownerUid, PartState part) {
-    return ChildNames.token(ownerUid, part.key(), Integer.toString(part.incarnation()));
+  static String token(String mark, PartState part) {
+    return ChildNames.token(mark, part.key(), Integer.toString(part.incarnation()));
   }
 
   private String operationId(Verb verb, PartState part) {
-    return situation.owner().uid()
+    return owner.uid()
         + ":"
         + verb.name().toLowerCase(java.util.Locale.ROOT)
         + ":"
@@ -443,26 +447,29 @@ public final class PartGraph {
       // A driver may take a resource without its mark for lost.
       boolean recognizable = !part.unclaimed() || part.leaving();
       if (observe && recognizable && part.trace() != null && seen.add(part.key())) {
-        effects.add(
-            new Effect.Observe(situation.owner().uid(), "part/" + part.key(), watchRequest(part)));
+        effects.add(new Effect.Observe(owner.uid(), "part/" + part.key(), watchRequest(part)));
       }
     }
     return new PartPlan(
-        new Parts(parts), List.copyOf(effects), complete, Optional.ofNullable(wakeAt));
+        situation.remembered().with(parts),
+        List.copyOf(effects),
+        complete,
+        Optional.ofNullable(wakeAt));
   }
 
   private PartWatchRequest watchRequest(PartState part) {
     return new PartWatchRequest(
         situation.account(),
         part.kind(),
-        situation.owner().uid(),
+        owner.uid(),
         part.key(),
         part.trace(),
         part.phase(),
         part.attributes(),
         part.parameters(),
         part.inputs(),
-        part.asOf());
+        part.asOf(),
+        owner.mark());
   }
 
   private void wake(long millis) {

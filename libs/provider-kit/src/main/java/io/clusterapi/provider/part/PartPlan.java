@@ -22,7 +22,7 @@ public record PartPlan(
   public PartPlan without(String kind) {
     Map<String, PartState> others = new TreeMap<>(parts.parts());
     others.values().removeIf(part -> part.kind().equals(kind));
-    return new PartPlan(new Parts(others), effects, complete, wakeAt);
+    return new PartPlan(parts.with(others), effects, complete, wakeAt);
   }
 
   /** The parts with problems, sorted by key. */

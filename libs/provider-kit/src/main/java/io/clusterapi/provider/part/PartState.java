@@ -55,6 +55,9 @@ public record PartState(
   /** Attribute of an inherited part until an operation on it has succeeded. */
   private static final String UNCLAIMED = "unclaimed";
 
+  /** Attribute of a predecessor's part until an operation on it has succeeded. */
+  private static final String UNCONFIRMED = "unconfirmed";
+
   public PartState {
     attributes = attributes == null ? Map.of() : new TreeMap<>(attributes);
     inputs = inputs == null ? Map.of() : new TreeMap<>(inputs);
@@ -80,6 +83,15 @@ public record PartState(
   /** Whether the resource still lacks its owner's mark. */
   boolean unclaimed() {
     return attributes.containsKey(UNCLAIMED);
+  }
+
+  PartState unconfirmed() {
+    return edit().attributes(Map.of(UNCONFIRMED, "true")).state();
+  }
+
+  /** Whether its owner has taken it over, and has not applied it yet. */
+  boolean awaitsUpdate() {
+    return unclaimed() || attributes.containsKey(UNCONFIRMED);
   }
 
   static PartState absent(PartSpec spec) {
@@ -180,6 +192,7 @@ public record PartState(
     Cause cause = outcome.complete() ? Cause.COMPLETED : Cause.CREATED;
     return edit()
         .without(UNCLAIMED)
+        .without(UNCONFIRMED)
         .phase(phase.on(cause))
         .operation(null)
         .id(outcome.id())

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param parameters the applied parameters, to detect drift
  * @param inputs identifiers of the parts it depends on
  * @param asOf {@link PartState#asOf} of the known state
+ * @param mark {@link PartOwner#mark} of the owner
  */
 public record PartWatchRequest(
     Account account,
@@ -28,7 +29,23 @@ public record PartWatchRequest(
     Map<String, String> attributes,
     String parameters,
     Map<String, String> inputs,
-    long asOf) {
+    long asOf,
+    String mark) {
+
+  /** For an owner that has made the part itself. */
+  public PartWatchRequest(
+      Account account,
+      String kind,
+      String ownerUid,
+      String key,
+      String id,
+      PartPhase phase,
+      Map<String, String> attributes,
+      String parameters,
+      Map<String, String> inputs,
+      long asOf) {
+    this(account, kind, ownerUid, key, id, phase, attributes, parameters, inputs, asOf, ownerUid);
+  }
 
   /**
    * An equal request that takes less memory, since a part may be in use for years. Texts read from
@@ -49,7 +66,8 @@ public record PartWatchRequest(
         shared(attributes),
         parameters == null ? null : parameters.intern(),
         shared(inputs),
-        asOf);
+        asOf,
+        mark.intern());
   }
 
   private static Map<String, String> shared(Map<String, String> texts) {

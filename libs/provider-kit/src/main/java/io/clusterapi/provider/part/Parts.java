@@ -1,17 +1,68 @@
 package io.clusterapi.provider.part;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.clusterapi.model.Mapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The stored states of an owner's parts, by key. */
-public record Parts(Map<String, PartState> parts) {
+/**
+ * The stored states of an owner's parts.
+ *
+ * @param parts by key
+ * @param predecessor null unless the owner has adopted the parts of a removed object
+ */
+public record Parts(
+    Map<String, PartState> parts,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Predecessor predecessor) {
   public static final Parts NONE = new Parts(Map.of());
 
   public Parts {
     parts = parts == null ? new TreeMap<>() : new TreeMap<>(parts);
+  }
+
+  /** The parts of an owner that has made them itself. */
+  public Parts(Map<String, PartState> parts) {
+    this(parts, null);
+  }
+
+  /** Other states of the same owner's parts. */
+  public Parts with(Map<String, PartState> states) {
+    return new Parts(states, predecessor);
+  }
+
+  /** These parts of a removed object, for its successor. */
+  public Parts leftBy(HasMetadata removed) {
+    return predecessor != null
+        ? this
+        : new Parts(
+            parts,
+            new Predecessor(removed.getMetadata().getUid(), removed.getMetadata().getName()));
+  }
+
+  /** The same parts, each of which is applied once more. */
+  public Parts unconfirmed() {
+    Map<String, PartState> states = new TreeMap<>(parts);
+    states.replaceAll((key, part) -> part.ready() && !part.adopted() ? part.unconfirmed() : part);
+    return with(states);
+  }
+
+  /**
+   * The owner as the cloud knows it, for deriving marks and names. A successor gets a copy with its
+   * predecessor's UID and name, which must not be stored.
+   */
+  @SuppressWarnings("unchecked")
+  public <T extends HasMetadata> T asMarked(T owner) {
+    if (predecessor == null) {
+      return owner;
+    }
+    T copy = Mapper.copy(owner, (Class<T>) owner.getClass());
+    copy.getMetadata().setUid(predecessor.uid());
+    copy.getMetadata().setName(predecessor.name());
+    return copy;
   }
 
   public Optional<PartState> part(String key) {

@@ -11,6 +11,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.Owner;
 import io.clusterapi.events.ProvisionMachine;
 import io.clusterapi.events.Reference;
+import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Kinds;
@@ -84,6 +85,19 @@ final class Declaring {
         .setApiGroup(Kinds.of(type).group())
         .setKind(Kinds.of(type).kind())
         .setName(name)
+        .build();
+  }
+
+  /** The state of the cluster's Namespace, as controlplane-svc sends it. */
+  static ResourceChanged namespace(Instant createdAt) {
+    return ResourceChanged.newBuilder()
+        .setMeta(
+            Meta.newBuilder(meta("Namespace", NAMESPACE))
+                .setApiVersion("v1")
+                .setNamespace("")
+                .setCluster("")
+                .setCreatedAt(createdAt)
+                .build())
         .build();
   }
 

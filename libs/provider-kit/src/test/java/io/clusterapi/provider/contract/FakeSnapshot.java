@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.ClusterPlanner;
@@ -8,6 +9,7 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.plan.Remains;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Kinds;
@@ -49,6 +51,7 @@ public final class FakeSnapshot implements ClusterSnapshot {
   /** When to plan each object again, by UID. */
   public final Map<String, Instant> wakes = new HashMap<>();
 
+  private final List<Remains<HasMetadata>> remains = new ArrayList<>();
   private final ClusterKey clusterKey;
   private final Clock clock;
   private final Set<Flaw> flaws;
@@ -157,6 +160,8 @@ public final class FakeSnapshot implements ClusterSnapshot {
       memories.put(
           remember.owner().getMetadata().getUid(),
           remember.memory() == null ? null : Mapper.valueToTree(remember.memory()).toString());
+    } else if (effect instanceof Effect.DropRemains drop) {
+      remains.removeIf(left -> left.uid().equals(drop.uid()));
     } else if (effect instanceof Effect.Publish publish) {
       Meta meta = (Meta) publish.state().get(0);
       view(meta.getKind(), meta.getName(), publish.state());
@@ -188,6 +193,28 @@ public final class FakeSnapshot implements ClusterSnapshot {
   void remove(HasMetadata object) {
     stirred = true;
     objects.remove(key(object));
+  }
+
+  /**
+   * Removes an object as a user does who takes its finalizers away. The store keeps its remains.
+   */
+  void removeByForce(HasMetadata object) {
+    String uid = object.getMetadata().getUid();
+    memory(object, JsonNode.class)
+        .ifPresent(memory -> remains.add(new Remains<>(copy(object), memory, now())));
+    remove(object);
+    memories.remove(uid);
+    watchRequests.remove(uid);
+    wakes.remove(uid);
+    operations(uid).forEach(operation -> operations.remove(operation.id()));
+  }
+
+  @Override
+  public <T extends HasMetadata> List<Remains<T>> remains(Class<T> type) {
+    return remains.stream()
+        .filter(left -> type.isInstance(left.object()))
+        .map(left -> new Remains<>(type.cast(left.object()), left.memory(), left.leftAt()))
+        .toList();
   }
 
   private String uid(HasMetadata object) {

@@ -18,6 +18,14 @@ public abstract class PoolContract<F extends PoolFixture> extends PoolCases<F> {
   }
 
   @Test
+  void aPoolThatIsDeclaredAgainAdoptsItsGroup() {
+    ProviderRun run = cluster();
+    PoolRun pool = new PoolRun(run, fixture.declarePool("again"));
+    RedeclarationCases.aPoolAdoptsItsGroup(run, pool, fixture.declarePool("again"));
+    run.delete();
+  }
+
+  @Test
   void aLostAnswerOfACreationMakesNothingTwice() {
     each(
         fixture.creatingCalls(),

@@ -85,6 +85,32 @@ public abstract class ProviderContract {
     run.delete();
   }
 
+  @Test
+  void objectsThatAreDeclaredAgainAdoptTheirResourcesAndDeleteThem() {
+    RedeclarationCases.successorsAdoptAndDeleteEverything(cases.run(fixture.declared()));
+  }
+
+  @Tag("ci")
+  @Test
+  void anInfrastructureClusterOfAnotherNameAdoptsItsClustersResources() {
+    RedeclarationCases.theClustersNameDecides(cases.run(fixture.declared()));
+  }
+
+  @Tag("ci")
+  @Test
+  void aClusterThatIsRestoredOnAnotherPlaneStopsBeforeAnythingIsMade() {
+    RedeclarationCases.anotherPlaneStops(fixture);
+  }
+
+  @Tag("ci")
+  @Test
+  void aLaterNamespaceOfTheSameNameAdoptsNothing() {
+    try (SimulatedCloud cloud = new SimulatedCloud(fixture)) {
+      RedeclarationCases.aLaterNamespaceOfTheSameNameAdoptsNothing(
+          ProviderRun.of(fixture, cloud, fixture.declared()));
+    }
+  }
+
   private static List<DynamicContainer> families(Function<Family, List<DynamicTest>> tests) {
     return Arrays.stream(Family.values())
         .map(family -> DynamicContainer.dynamicContainer(family.title(), tests.apply(family)))

@@ -17,14 +17,18 @@ import io.clusterapi.events.Reference;
 import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Reason;
+import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.schemas.ClusterPartitioner;
 import io.clusterapi.schemas.EventCodec;
+import io.clusterapi.schemas.RecordKey;
+import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +53,8 @@ public final class ServiceLife {
   }
 
   public static final Duration PATIENCE = Duration.ofSeconds(40);
+
+  private static final List<Note> BECAUSE = List.of(new Note(TestReason.Test, "test"));
 
   private final ResourceStore store;
   private final String provider;
@@ -85,10 +91,7 @@ public final class ServiceLife {
     ObjectNode given = (ObjectNode) Mapper.json().readTree(json);
     ObjectNode admitted =
         Admission.admit(Kinds.of(type), given, Optional.empty(), FieldValidation.STRICT).object();
-    store
-        .create(Kinds.of(type), admitted, List.of(new Note(TestReason.Test, "test")))
-        .await()
-        .atMost(PATIENCE);
+    store.create(Kinds.of(type), admitted, BECAUSE).await().atMost(PATIENCE);
   }
 
   /**
@@ -116,6 +119,58 @@ public final class ServiceLife {
     assertThat(live(host)).isEqualTo(1);
     ObjectNode machine = all(machineType).get(0).object();
     assertThat(machine.at("/spec/providerID").asText()).matches(providerId);
+  }
+
+  /**
+   * Removes the cluster and its machine by force, and declares both again.
+   *
+   * @param inBetween runs while both are gone
+   */
+  public void bothAreDeclaredAgain(String host, Runnable inBetween) throws Exception {
+    try (KafkaProducer<String, byte[]> producer = producer()) {
+      byte[] namespace = new EventCodec().encode(Declaring.namespace(Instant.EPOCH));
+      String key = new RecordKey("", "", "Namespace", "default").toString();
+      producer
+          .send(new ProducerRecord<>(Topics.RESOURCE_CHANGED.name(), key, namespace))
+          .get(10, TimeUnit.SECONDS);
+    }
+    List<ObjectNode> backup = List.of(removeByForce(machineType), removeByForce(clusterType));
+    int resources = SimulatedSurroundings.simulator().ledger().live().size();
+    inBetween.run();
+    for (ObjectNode object : backup) {
+      Kind kind = Kinds.findByArgument(object.path("kind").asText()).orElseThrow();
+      store.create(kind, object, BECAUSE).await().atMost(PATIENCE);
+    }
+    await().atMost(PATIENCE).until(() -> is(machineType, "cp-0", ready));
+    assertThat(live(host)).isEqualTo(1);
+    assertThat(SimulatedSurroundings.simulator().ledger().live()).hasSize(resources);
+  }
+
+  /**
+   * Pauses the only object of a type, removes it in spite of its finalizer, and returns a backup.
+   */
+  private ObjectNode removeByForce(Class<? extends HasMetadata> type) {
+    StoredResource stored = all(type).get(0);
+    ObjectNode backup =
+        Mapper.toTree(RedeclarationCases.restored(Mapper.fromTree(stored.object(), type)));
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
+        .until(
+            () -> {
+              StoredResource now = all(type).get(0);
+              ObjectNode next = now.object().deepCopy();
+              ObjectNode metadata = next.withObjectProperty("metadata");
+              metadata.remove("finalizers");
+              metadata.withObjectProperty("annotations").put(Marks.PAUSED, "");
+              store
+                  .replace(now, next, BECAUSE)
+                  .chain(paused -> store.delete(paused, BECAUSE))
+                  .await()
+                  .atMost(PATIENCE);
+              return all(type).isEmpty();
+            });
+    return backup;
   }
 
   /** Waits until the machine template reports this many CPUs. */
@@ -169,7 +224,7 @@ public final class ServiceLife {
   public void delete(Class<? extends HasMetadata> type, String name) {
     StoredResource found =
         all(type).stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
-    store.delete(found, List.of(new Note(TestReason.Test, "test"))).await().atMost(PATIENCE);
+    store.delete(found, BECAUSE).await().atMost(PATIENCE);
   }
 
   /** All stored objects of a type, namespaced or not. */

@@ -277,7 +277,7 @@ public final class AwsCalls {
   /** Filters that find what this owner made for this part. */
   static List<Filter> mine(PartTry attempt) {
     return List.of(
-        filter("tag:" + AwsTags.OWNER_UID, attempt.owner().uid()),
+        filter("tag:" + AwsTags.OWNER_UID, attempt.owner().mark()),
         filter("tag:" + AwsTags.PART, attempt.key()));
   }
 

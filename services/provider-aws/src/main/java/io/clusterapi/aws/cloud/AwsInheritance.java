@@ -289,7 +289,7 @@ public final class AwsInheritance implements Inheritance {
             attempt.account(),
             id,
             List.of(),
-            Map.of(AwsTags.OWNER_UID, attempt.owner().uid(), AwsTags.PART, attempt.key()))
+            Map.of(AwsTags.OWNER_UID, attempt.owner().mark(), AwsTags.PART, attempt.key()))
         : Uni.createFrom().voidItem();
   }
 

@@ -38,7 +38,7 @@ abstract class Ec2Driver extends DescribedDriver {
                 ec2.describeVpcs(
                     r ->
                         r.filters(
-                            AwsCalls.filter("tag:" + AwsTags.OWNER_UID, attempt.owner().uid()))))
+                            AwsCalls.filter("tag:" + AwsTags.OWNER_UID, attempt.owner().mark()))))
         .invoke(
             answer -> {
               if (answer.vpcs().isEmpty()) {

@@ -71,7 +71,7 @@ abstract class EksDriver implements PartDriver {
 
   /** Whether the owner of the part has made the resource with these tags. */
   static boolean isMine(Map<String, String> tags, PartTry attempt) {
-    return attempt.owner().uid().equals(tags.get(AwsTags.OWNER_UID));
+    return attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID));
   }
 
   /** Adds tags that are missing or differ. */

@@ -246,7 +246,7 @@ final class LaunchTemplateDriver implements PartDriver {
             List.of(
                 AwsCalls.filter(
                     "tag:" + AwsTags.OWNER_UID,
-                    parts.stream().map(PartWatchRequest::ownerUid).toArray(String[]::new))))
+                    parts.stream().map(PartWatchRequest::mark).toArray(String[]::new))))
         .map(
             found ->
                 parts.stream()

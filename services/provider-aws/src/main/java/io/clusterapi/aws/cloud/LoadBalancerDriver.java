@@ -84,7 +84,7 @@ final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                       .anyMatch(
                           tag ->
                               tag.key().equals(AwsTags.OWNER_UID)
-                                  && tag.value().equals(attempt.owner().uid()));
+                                  && tag.value().equals(attempt.owner().mark()));
               return mine ? Optional.of(arn) : Optional.<String>empty();
             });
   }

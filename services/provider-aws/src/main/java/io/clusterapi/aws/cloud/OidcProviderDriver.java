@@ -66,7 +66,7 @@ final class OidcProviderDriver implements PartDriver {
                                                 .contains(
                                                     tag(
                                                         AwsTags.OWNER_UID,
-                                                        attempt.owner().uid())))));
+                                                        attempt.owner().mark())))));
   }
 
   @Override

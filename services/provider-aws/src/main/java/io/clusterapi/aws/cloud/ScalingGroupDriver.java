@@ -70,7 +70,7 @@ final class ScalingGroupDriver implements PartDriver {
             found ->
                 found.stream()
                     .filter(
-                        group -> attempt.owner().uid().equals(tags(group).get(AwsTags.OWNER_UID)))
+                        group -> attempt.owner().mark().equals(tags(group).get(AwsTags.OWNER_UID)))
                     .map(AutoScalingGroup::autoScalingGroupName)
                     .findFirst());
   }

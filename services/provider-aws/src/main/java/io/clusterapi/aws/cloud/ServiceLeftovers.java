@@ -101,7 +101,7 @@ final class ServiceLeftovers {
   }
 
   private static String tag(PartTry attempt) {
-    return new AwsTags(attempt.owner().cluster(), attempt.owner().uid(), null)
+    return new AwsTags(attempt.owner().cluster(), attempt.owner().mark(), null)
         .kubernetesCluster()
         .keySet()
         .iterator()

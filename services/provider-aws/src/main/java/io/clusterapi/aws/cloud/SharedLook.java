@@ -73,7 +73,7 @@ final class SharedLook {
   }
 
   private synchronized Uni<Map<String, String>> join(PartTry attempt) {
-    Key key = new Key(attempt.account(), attempt.owner().uid());
+    Key key = new Key(attempt.account(), attempt.owner().mark());
     Asked asked = gathering.computeIfAbsent(key, this::begin);
     asked.parts.add(attempt.key());
     return asked.answer;

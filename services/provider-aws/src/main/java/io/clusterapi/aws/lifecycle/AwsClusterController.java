@@ -95,6 +95,11 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   }
 
   @Override
+  protected Optional<String> resourcesCondition() {
+    return Optional.of(AwsConditions.VPC);
+  }
+
+  @Override
   protected void reportRefusal(AWSCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     new ClusterReporting(object, Parts.NONE, snapshot.now())
         .refused(refusal.condition(), refusal.reason(), refusal.message());

@@ -88,6 +88,11 @@ public final class EksClusterController extends InfraClusterController<AWSManage
   }
 
   @Override
+  protected Optional<String> resourcesCondition() {
+    return Optional.empty();
+  }
+
+  @Override
   protected void reportRefusal(
       AWSManagedCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     setNotReady(object, Severity.Error, refusal.reason(), refusal.message(), snapshot);

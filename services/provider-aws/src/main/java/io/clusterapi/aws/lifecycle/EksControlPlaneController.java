@@ -117,6 +117,11 @@ public final class EksControlPlaneController
   }
 
   @Override
+  protected Optional<String> resourcesCondition() {
+    return networks.resourcesCondition();
+  }
+
+  @Override
   protected void reportRefusal(
       AWSManagedControlPlane plane, Refusal refusal, ClusterSnapshot snapshot) {
     new EksReporting(plane, snapshot.now())

@@ -92,7 +92,7 @@ abstract class ArmDriver implements PartDriver {
   }
 
   protected boolean ours(PartTry attempt, ObjectNode found) {
-    return attempt.owner().uid().equals(found.path("tags").path(AzureTags.OWNER_UID).asText());
+    return attempt.owner().mark().equals(found.path("tags").path(AzureTags.OWNER_UID).asText());
   }
 
   @Override

@@ -133,7 +133,7 @@ final class CloudConfigDriver implements PartDriver {
   }
 
   private static boolean ours(PartTry attempt, Secret secret) {
-    return Marks.annotation(secret, OWNER).map(attempt.owner().uid()::equals).orElse(false);
+    return Marks.annotation(secret, OWNER).map(attempt.owner().mark()::equals).orElse(false);
   }
 
   private Uni<Optional<Secret>> read(PartTry attempt) {
@@ -178,7 +178,7 @@ final class CloudConfigDriver implements PartDriver {
             .withNamespace(config.namespace())
             .withName(config.name())
             .addToLabels(Marks.CLUSTER_NAME, config.owner())
-            .addToAnnotations(OWNER, attempt.owner().uid())
+            .addToAnnotations(OWNER, attempt.owner().mark())
             .build());
     secret.setType("Opaque");
     // Older templates read the last key.

@@ -20,7 +20,7 @@ final class DnsRecordDriver extends DocumentDriver {
 
   @Override
   protected boolean ours(PartTry attempt, ObjectNode found) {
-    return owner(found).equals(attempt.owner().uid());
+    return owner(found).equals(attempt.owner().mark());
   }
 
   /** A record that people or upstream made serves if it has the right address. */

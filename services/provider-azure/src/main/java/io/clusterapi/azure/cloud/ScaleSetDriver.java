@@ -60,7 +60,7 @@ final class ScaleSetDriver implements PartDriver {
               if (found != null && attempt.request().verb() != Verb.DELETE) {
                 requireOwned(found, attempt, id);
               }
-              return found != null && isOwned(found, attempt.owner().uid())
+              return found != null && isOwned(found, attempt.owner().mark())
                   ? Optional.of(id)
                   : Optional.empty();
             });
@@ -71,7 +71,7 @@ final class ScaleSetDriver implements PartDriver {
   }
 
   private static void requireOwned(ObjectNode found, PartTry attempt, String id) {
-    if (!isOwned(found, attempt.owner().uid())) {
+    if (!isOwned(found, attempt.owner().mark())) {
       throw AzureFailures.exception(
           Category.INVALID,
           "",
@@ -145,7 +145,7 @@ final class ScaleSetDriver implements PartDriver {
         .find(attempt.account(), TYPE, id)
         .flatMap(
             found ->
-                found != null && !isOwned(found, attempt.owner().uid())
+                found != null && !isOwned(found, attempt.owner().mark())
                     ? Uni.createFrom().item(PartOutcome.gone())
                     : calls
                         .delete(attempt.account(), TYPE, id)
@@ -174,7 +174,7 @@ final class ScaleSetDriver implements PartDriver {
         .find(account, TYPE, part.id())
         .flatMap(
             document ->
-                document == null || !isOwned(document, part.ownerUid())
+                document == null || !isOwned(document, part.mark())
                     ? Uni.createFrom().item(unknown)
                     : withInstances(account, part.id(), document).map(found -> judge(part, found)))
         .onFailure(CloudException.class)

@@ -214,6 +214,11 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
   }
 
   @Override
+  protected Optional<String> resourcesCondition() {
+    return Optional.of(AzureConditions.NETWORK);
+  }
+
+  @Override
   protected void reportRefusal(AzureCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     new ClusterReporting(object, Parts.NONE, snapshot.now())
         .refused(refusal.condition(), refusal.reason(), refusal.message());

@@ -85,7 +85,7 @@ public final class AzureTags {
             .anyMatch(tag -> !tag.getKey().equalsIgnoreCase(CLUSTER + cluster.cluster()));
     boolean otherBalancer =
         resource.path("type").asText().equalsIgnoreCase("Microsoft.Network/loadBalancers")
-            && !tags.path(OWNER_UID).asText(cluster.uid()).equals(cluster.uid());
+            && !tags.path(OWNER_UID).asText(cluster.mark()).equals(cluster.mark());
     return otherName || otherBalancer;
   }
 }

@@ -23,7 +23,7 @@ final class Labels {
 
   static Map<String, String> of(PartTry attempt) {
     Map<String, String> labels = new TreeMap<>();
-    labels.put(OWNER, attempt.owner().uid());
+    labels.put(OWNER, attempt.owner().mark());
     labels.put("io.clusterapi.namespace", attempt.owner().namespace());
     labels.put("io.clusterapi.cluster", attempt.owner().cluster());
     labels.put("io.clusterapi.owner", attempt.owner().name());
@@ -35,7 +35,7 @@ final class Labels {
 
   /** Tells the instances of a pool apart, as the UID does for machines. */
   static String hostId(PartTry attempt) {
-    return attempt.owner().uid() + (instance(attempt).isEmpty() ? "" : "-" + instance(attempt));
+    return attempt.owner().mark() + (instance(attempt).isEmpty() ? "" : "-" + instance(attempt));
   }
 
   private static String instance(PartTry attempt) {
@@ -44,11 +44,11 @@ final class Labels {
 
   /** The filter for the resources of the part's owner. */
   static String ownedBy(PartTry attempt) {
-    return OWNER + "=" + attempt.owner().uid();
+    return OWNER + "=" + attempt.owner().mark();
   }
 
   static boolean isOwned(JsonNode resource, PartTry attempt) {
-    return read(resource, OWNER).equals(attempt.owner().uid())
+    return read(resource, OWNER).equals(attempt.owner().mark())
         && read(resource, INSTANCE).equals(instance(attempt));
   }
 

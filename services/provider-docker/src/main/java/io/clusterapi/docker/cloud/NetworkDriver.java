@@ -87,7 +87,7 @@ final class NetworkDriver implements PartDriver {
   private Subnet chooseSubnet(List<JsonNode> networks, PartTry attempt) {
     List<Subnet> taken = networks.stream().flatMap(NetworkDriver::subnets).toList();
     return addresses
-        .networksFor(attempt.owner().uid())
+        .networksFor(attempt.owner().mark())
         .filter(subnet -> taken.stream().noneMatch(subnet::overlaps))
         .findFirst()
         .orElseThrow(

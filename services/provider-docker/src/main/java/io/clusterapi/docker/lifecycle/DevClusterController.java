@@ -143,6 +143,11 @@ public final class DevClusterController extends InfraClusterController<DevCluste
   }
 
   @Override
+  protected Optional<String> resourcesCondition() {
+    return Optional.of(DevConditions.LOAD_BALANCER);
+  }
+
+  @Override
   protected void reportRefusal(DevCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     set(object, snapshot, false, refusal.reason(), refusal.message());
   }

@@ -103,7 +103,7 @@ public final class DevMachineController
                         address("ExternalIP", address)));
     if (parts.id(PartKinds.BOOT).isPresent()) {
       if (object.getSpec().providerID == null) {
-        object.getSpec().providerID = DockerNames.providerId(object);
+        object.getSpec().providerID = DockerNames.providerId(parts.asMarked(object));
       }
       status.initialization = new DevMachineStatus.Initialization();
       status.initialization.provisioned = true;

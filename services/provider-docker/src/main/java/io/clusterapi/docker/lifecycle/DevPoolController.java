@@ -152,7 +152,7 @@ public final class DevPoolController extends InfraPoolController<DevMachinePool,
         pool.setSpec(new DevMachinePoolSpec());
       }
       List<String> ids = listed(parts).stream().map(PoolMember::providerId).toList();
-      pool.getSpec().providerID = DockerNames.providerId(pool);
+      pool.getSpec().providerID = DockerNames.providerId(parts.asMarked(pool));
       pool.getSpec().providerIDList = ids.isEmpty() ? null : ids;
       status.ready = true;
       status.replicas = ids.size();

@@ -73,7 +73,7 @@ final class DnsNameDriver extends DescribedDriver {
                 return Optional.empty();
               }
               JsonNode found = answer.get(0);
-              if (!owners(found).contains(attempt.owner().uid())) {
+              if (!owners(found).contains(attempt.owner().mark())) {
                 if (removes(attempt)) {
                   return Optional.empty();
                 }
@@ -185,7 +185,7 @@ final class DnsNameDriver extends DescribedDriver {
   @Override
   protected Sighting judge(PartWatchRequest part, Sighting seen) {
     Map<String, String> attributes = new HashMap<>(seen.attributes());
-    if (!List.of(attributes.remove(OWNER).split(" ")).contains(part.ownerUid())) {
+    if (!List.of(attributes.remove(OWNER).split(" ")).contains(part.mark())) {
       return Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
     }
     String wanted = String.join(",", wanted(part).addresses());
@@ -220,7 +220,9 @@ final class DnsNameDriver extends DescribedDriver {
 
   /** The TXT record that marks a name as the owner's. */
   static Form mark(String fqdn, PartTry attempt) {
-    return Form.of("fqdn", fqdn).with("rrtype", "TXT").with("rrdata", MARK + attempt.owner().uid());
+    return Form.of("fqdn", fqdn)
+        .with("rrtype", "TXT")
+        .with("rrdata", MARK + attempt.owner().mark());
   }
 
   /**

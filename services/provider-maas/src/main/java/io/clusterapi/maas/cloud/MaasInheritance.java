@@ -88,7 +88,7 @@ public final class MaasInheritance implements Inheritance {
   private Uni<Void> claimHost(PartTry attempt, String id) {
     Params.Host host = attempt.parameters(Params.Host.class);
     Form marks =
-        Form.of(HostView.OWNER_UID, attempt.owner().uid())
+        Form.of(HostView.OWNER_UID, attempt.owner().mark())
             .with("capi-cluster", host.cluster())
             .with("capi-machine", host.namespace() + "/" + host.machine());
     return read(attempt.account(), id)
@@ -110,7 +110,7 @@ public final class MaasInheritance implements Inheritance {
             attempt.account(), "Reading the name " + fqdn, "dnsresources/" + id + "/", Form.NONE)
         .flatMap(
             found ->
-                DnsNameDriver.owners(found).contains(attempt.owner().uid())
+                DnsNameDriver.owners(found).contains(attempt.owner().mark())
                     ? Uni.createFrom().voidItem()
                     : maas.post(
                             attempt.account(),

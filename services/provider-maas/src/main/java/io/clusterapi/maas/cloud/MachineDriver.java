@@ -78,7 +78,7 @@ final class MachineDriver extends DescribedDriver {
             attempt.account(),
             "Searching the machine of " + attempt.owner().name(),
             "machines/",
-            Form.of("agent_name", attempt.owner().uid()))
+            Form.of("agent_name", attempt.owner().mark()))
         .map(
             answer -> {
               List<HostView> found = new java.util.ArrayList<>();
@@ -91,7 +91,7 @@ final class MachineDriver extends DescribedDriver {
   public Uni<String> create(PartTry attempt) {
     Params.Host host = attempt.parameters(Params.Host.class);
     Form form =
-        Form.of("agent_name", attempt.owner().uid())
+        Form.of("agent_name", attempt.owner().mark())
             .with("cpu_count", host.cpu())
             .with("mem", host.memory())
             .withIf(host.disk() != null && host.disk() > 0, "storage", "root:" + host.disk())
@@ -130,7 +130,7 @@ final class MachineDriver extends DescribedDriver {
   // Not reported as ended: an answer from before the allocation looks the same, so the provider
   // asks several times before it believes this one.
   private static void ours(PartTry attempt, HostView found) {
-    if (!found.owner().equals(attempt.owner().uid())) {
+    if (!found.owner().equals(attempt.owner().mark())) {
       throw released(found.id());
     }
   }
@@ -157,7 +157,7 @@ final class MachineDriver extends DescribedDriver {
                     attempt.account(),
                     "Marking machine " + id,
                     "machines/" + id + "/?op=set_owner_data",
-                    Form.of(HostView.OWNER_UID, attempt.owner().uid())
+                    Form.of(HostView.OWNER_UID, attempt.owner().mark())
                         .with("capi-cluster", host.cluster())
                         .with("capi-machine", host.namespace() + "/" + host.machine())))
         .flatMap(marked -> withoutSwap(attempt, id))
@@ -268,7 +268,7 @@ final class MachineDriver extends DescribedDriver {
                 return nothingAllocated(attempt, id);
               }
               absences.found(id);
-              unlisted.found(attempt.owner().uid());
+              unlisted.found(attempt.owner().mark());
               return Multi.createFrom()
                   .iterable(all)
                   .onItem()
@@ -285,7 +285,7 @@ final class MachineDriver extends DescribedDriver {
             left -> {
               if (left != null
                   && !HostView.free(left.state())
-                  && left.owner().equals(attempt.owner().uid())) {
+                  && left.owner().equals(attempt.owner().mark())) {
                 absences.found(id);
                 return left.leaving()
                     ? Uni.createFrom().item(PartOutcome.going(id))
@@ -308,7 +308,7 @@ final class MachineDriver extends DescribedDriver {
   private Uni<PartOutcome> releasedInVain(PartTry attempt, HostView left) {
     // An answer from before the release looks the same, and the machine may belong to somebody else
     // by now.
-    if (!unlisted.believed(attempt.owner().uid())) {
+    if (!unlisted.believed(attempt.owner().mark())) {
       throw lookingAgain(
           "Machine %s was released, but MAAS still shows it as %s"
               .formatted(left.id(), left.state()));
@@ -410,7 +410,7 @@ final class MachineDriver extends DescribedDriver {
     boolean givenBack =
         part.phase() == PartPhase.TERMINATING
             && HostView.free(attributes.getOrDefault("state", ""));
-    if (part.ownerUid().equals(attributes.remove(OWNER)) && !givenBack) {
+    if (part.mark().equals(attributes.remove(OWNER)) && !givenBack) {
       doubted.remove(part.id());
       return new Sighting(
           seen.id(), seen.presence(), attributes, seen.drifted(), seen.reason(), seen.message());

@@ -164,6 +164,11 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
   }
 
   @Override
+  protected Optional<String> resourcesCondition() {
+    return Optional.of(MaasConditions.LOAD_BALANCER);
+  }
+
+  @Override
   protected void reportRefusal(MaasCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     MaasClusterStatus status = status(object);
     status.conditions =

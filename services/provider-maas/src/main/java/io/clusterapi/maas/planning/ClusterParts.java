@@ -57,7 +57,7 @@ public final class ClusterParts {
         .filter(part -> part.id() != null || part.incarnation() > 0)
         .filter(part -> !part.parameters().isEmpty())
         .map(part -> Params.DnsName.of(part).fqdn())
-        .orElseGet(() -> MaasNames.apiServer(cluster, object));
+        .orElseGet(() -> MaasNames.apiServer(cluster, known.asMarked(object)));
   }
 
   // If all control-plane machines are off for a moment, the name keeps its addresses. Upstream

@@ -16,6 +16,7 @@ import io.clusterapi.model.ipam.IPAddressSpec;
 import io.clusterapi.model.ipam.PoolReference;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.part.Parts;
 import io.clusterapi.vsphere.planning.PoolAddresses;
 import io.clusterapi.vsphere.planning.ipam.IpamReason;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The IPAddressClaims of one VSphereMachine: one for each entry of {@code addressesFromPools}. They
@@ -151,10 +153,20 @@ final class AddressClaims {
     return snapshot.sharedNamed(IPAddressClaim.class, name);
   }
 
+  /** A machine that has adopted a virtual machine also owns the claims of its predecessor. */
   private boolean isOwn(IPAddressClaim claim) {
     return Marks.owner(claim, machine.getKind())
-        .filter(owner -> owner.getUid().equals(machine.getMetadata().getUid()))
+        .filter(owner -> owner.getName().equals(machine.getMetadata().getName()))
+        .filter(owner -> uids().anyMatch(owner.getUid()::equals))
         .isPresent();
+  }
+
+  private Stream<String> uids() {
+    VSphereMachine stored =
+        snapshot.named(VSphereMachine.class, machine.getMetadata().getName()).orElse(machine);
+    Parts parts = snapshot.memory(stored, Parts.class).orElse(Parts.NONE);
+    return Stream.of(machine, stored, parts.asMarked(stored))
+        .map(one -> one.getMetadata().getUid());
   }
 
   private Optional<IPAddressSpec> address(Wanted wanted) {

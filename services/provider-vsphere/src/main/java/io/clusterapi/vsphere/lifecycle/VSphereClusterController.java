@@ -110,6 +110,11 @@ public final class VSphereClusterController extends InfraClusterController<VSphe
   }
 
   @Override
+  protected Optional<String> resourcesCondition() {
+    return Optional.empty();
+  }
+
+  @Override
   protected void reportRefusal(VSphereCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     status(object).conditions =
         conditions(object, snapshot)
