@@ -44,7 +44,7 @@ class AwsIgnitionTest extends OnSimulator<AwsIgnitionFixture> {
   private List<String> configs() {
     return live().stream()
         .map(LedgerEntry::id)
-        .filter(id -> id.startsWith(BUCKET + "/node/"))
+        .filter(id -> id.startsWith(BUCKET + "/") && id.contains("/node/"))
         .toList();
   }
 

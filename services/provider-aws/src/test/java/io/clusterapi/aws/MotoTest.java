@@ -227,7 +227,11 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
                 || run.machineParts("w-0").values().stream().anyMatch(part -> part.failures() > 0));
     assertThat(run.complaints()).isEmpty();
     String key =
-        s3.listObjectsV2(r -> r.bucket(bucket).prefix("node/")).join().contents().get(0).key();
+        s3.listObjectsV2(r -> r.bucket(bucket).prefix("namespaces/default/node/"))
+            .join()
+            .contents()
+            .get(0)
+            .key();
     assertThat(
             s3.getObject(r -> r.bucket(bucket).key(key), AsyncResponseTransformer.toBytes())
                 .join()
@@ -236,7 +240,11 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     run.joined("w-0");
     run.until(
         "the config is gone",
-        () -> s3.listObjectsV2(r -> r.bucket(bucket).prefix("node/")).join().contents().isEmpty());
+        () ->
+            s3.listObjectsV2(r -> r.bucket(bucket).prefix("namespaces/default/node/"))
+                .join()
+                .contents()
+                .isEmpty());
 
     run.object(AWSCluster.class, AwsFixture.NAME).getSpec().s3Bucket.nodesIAMInstanceProfiles =
         List.of("others");

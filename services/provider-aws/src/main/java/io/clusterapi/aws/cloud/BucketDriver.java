@@ -1,8 +1,5 @@
 package io.clusterapi.aws.cloud;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.aws.planning.BucketParts;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
@@ -13,18 +10,22 @@ import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
+import io.clusterapi.provider.part.PartRequest.Verb;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import software.amazon.awssdk.core.async.AsyncRequestBody;
+import software.amazon.awssdk.core.async.AsyncResponseTransformer;
 import software.amazon.awssdk.services.s3.model.CreateBucketRequest;
+import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /**
- * Creates and deletes a cluster's bucket. Each cluster keeps an empty object in the bucket as its
- * mark. S3 deletes only empty buckets, so a shared bucket stays until its last cluster is gone. The
- * identifier is the path of that mark.
+ * Creates and deletes a cluster's bucket. Each cluster keeps an object in the bucket as its mark.
+ * Only clusters of the same namespace may join the owners. S3 deletes only empty buckets, so a
+ * shared bucket stays until its last cluster is gone. The identifier is the path of that mark.
  */
 final class BucketDriver implements PartDriver {
   /** The one region that CreateBucket must not name. */
@@ -61,7 +62,7 @@ final class BucketDriver implements PartDriver {
   public Uni<String> create(PartTry attempt) {
     Params.Bucket bucket = attempt.parameters(Params.Bucket.class);
     return Uni.createFrom()
-        .item(bucket.name() + "/" + marks(bucket.role()) + attempt.owner().uid());
+        .item(bucket.name() + "/" + marks(bucket.role()) + attempt.owner().mark());
   }
 
   @Override
@@ -72,12 +73,15 @@ final class BucketDriver implements PartDriver {
     Uni<?> steps =
         isOwned(mark)
             ? createBucket(account, bucket.name())
-                .chain(() -> writeMark(account, mark))
-                .chain(() -> writeTags(account, bucket))
-                .chain(() -> writePolicy(account, bucket))
-            : writeMark(account, mark);
+                .chain(() -> join(attempt, bucket, mark))
+                .call(() -> writeTags(account, bucket))
+                .chain(marks -> writePolicy(account, bucket.name(), marks))
+            : writeMark(account, mark, "");
     return steps
-        .replaceWith(PartOutcome.ready(id, Map.of()))
+        .replaceWith(
+            PartOutcome.ready(
+                id,
+                bucket.prefix() == null ? Map.of() : Map.of(BucketParts.PREFIX, bucket.prefix())))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(
             failure ->
@@ -102,12 +106,99 @@ final class BucketDriver implements PartDriver {
         .recoverWithNull();
   }
 
-  private Uni<?> writeMark(Account account, ObjectPath mark) {
+  /**
+   * Writes the cluster's mark, and returns all marks by key. A newcomer looks at the others before
+   * and after it writes, so that two namespaces that come at the same time do not both stay.
+   */
+  private Uni<Map<String, BucketMark>> join(
+      PartTry attempt, Params.Bucket bucket, ObjectPath path) {
+    Account account = attempt.account();
+    String namespace = attempt.owner().namespace();
+    return readMarks(account, bucket.name())
+        .chain(
+            before -> {
+              BucketMark earlier = before.get(path.key());
+              boolean flat = earlier != null && earlier.flat();
+              boolean member = flat || (earlier != null && attempt.request().verb() == Verb.UPDATE);
+              BucketMark mark = new BucketMark(namespace, bucket.readers(), flat);
+              return refuseStrangers(attempt, path, member ? Map.of() : before)
+                  .chain(() -> writeMark(account, path, mark.content()))
+                  .chain(() -> readMarks(account, bucket.name()))
+                  .call(after -> refuseStrangers(attempt, path, member ? Map.of() : after));
+            });
+  }
+
+  /** The message names no other tenant. */
+  private Uni<?> refuseStrangers(PartTry attempt, ObjectPath own, Map<String, BucketMark> marks) {
+    List<BucketMark> strangers =
+        marks.values().stream()
+            .filter(mark -> !mark.namespace().equals(attempt.owner().namespace()))
+            .toList();
+    if (strangers.isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
+    CloudException refusal =
+        AwsFailures.exception(
+            Category.ALREADY_EXISTS,
+            (strangers.stream().allMatch(BucketMark::namesNoNamespace)
+                    ? "spec.s3Bucket.name: the bucket %s has another cluster's mark that names no namespace: upgrade and unpause that cluster, or choose another name"
+                    : "spec.s3Bucket.name: the bucket %s belongs to a cluster of another namespace: choose another name")
+                .formatted(own.bucket()));
+    Uni<?> withdrawal =
+        marks.containsKey(own.key())
+            ? deleteMark(attempt.account(), own)
+            : Uni.createFrom().voidItem();
+    return withdrawal.chain(() -> Uni.createFrom().failure(refusal));
+  }
+
+  private Uni<Map<String, BucketMark>> readMarks(Account account, String bucket) {
+    return calls
+        .s3(
+            account,
+            AwsCalls.READ,
+            "ListObjectsV2 of the bucket " + bucket,
+            s3 -> s3.listObjectsV2(r -> r.bucket(bucket).prefix(marks(BucketParts.OWNER))))
+        .onItem()
+        .transformToMulti(listed -> Multi.createFrom().iterable(listed.contents()))
+        .onItem()
+        .transformToUniAndConcatenate(object -> readMark(account, bucket, object))
+        .collect()
+        .asMap(Map.Entry::getKey, Map.Entry::getValue);
+  }
+
+  /** Null for a mark that was deleted after the listing. */
+  private Uni<Map.Entry<String, BucketMark>> readMark(
+      Account account, String bucket, S3Object object) {
+    return calls
+        .s3(
+            account,
+            AwsCalls.READ,
+            "GetObject in the bucket " + bucket,
+            s3 ->
+                s3.getObject(
+                    r -> r.bucket(bucket).key(object.key()), AsyncResponseTransformer.toBytes()))
+        .map(content -> Map.entry(object.key(), BucketMark.parse(content.asUtf8String())))
+        .onFailure(failure -> hasCode(failure, "NoSuchKey"))
+        .recoverWithNull();
+  }
+
+  private Uni<?> writeMark(Account account, ObjectPath mark, String content) {
     return calls.s3(
         account,
         AwsCalls.WRITE,
         "PutObject in the bucket " + mark.bucket(),
-        s3 -> s3.putObject(r -> r.bucket(mark.bucket()).key(mark.key()), AsyncRequestBody.empty()));
+        s3 ->
+            s3.putObject(
+                r -> r.bucket(mark.bucket()).key(mark.key()),
+                AsyncRequestBody.fromString(content)));
+  }
+
+  private Uni<?> deleteMark(Account account, ObjectPath mark) {
+    return calls.s3(
+        account,
+        AwsCalls.WRITE,
+        "DeleteObject in the bucket " + mark.bucket(),
+        s3 -> s3.deleteObject(r -> r.bucket(mark.bucket()).key(mark.key())));
   }
 
   private Uni<?> writeTags(Account account, Params.Bucket bucket) {
@@ -122,72 +213,69 @@ final class BucketDriver implements PartDriver {
         s3 -> s3.putBucketTagging(r -> r.bucket(bucket.name()).tagging(all -> all.tagSet(tags))));
   }
 
-  private Uni<?> writePolicy(Account account, Params.Bucket bucket) {
+  /** S3 has no conditional write of a policy. So the try is repeated if a mark has changed. */
+  private Uni<?> writePolicy(Account account, String bucket, Map<String, BucketMark> marks) {
     return calls
         .accountId(account)
-        .map(id -> policy(bucket, Regions.partition(account.scope()), id))
+        .map(
+            id -> BucketMark.policy(bucket, marks.values(), Regions.partition(account.scope()), id))
         .chain(
             policy ->
                 calls.s3(
                     account,
                     AwsCalls.WRITE,
-                    "PutBucketPolicy of " + bucket.name(),
-                    s3 -> s3.putBucketPolicy(r -> r.bucket(bucket.name()).policy(policy))));
-  }
-
-  /** Demands TLS, and lets each role read its own folder. A profile's role has its name. */
-  private static String policy(Params.Bucket bucket, String partition, String accountId) {
-    String arn = "arn:%s:s3:::%s/".formatted(partition, bucket.name());
-    ObjectNode policy = JsonNodeFactory.instance.objectNode().put("Version", "2012-10-17");
-    ArrayNode statements = policy.putArray("Statement");
-    statements
-        .addObject()
-        .put("Effect", "Deny")
-        .put("Principal", "*")
-        .put("Action", "s3:*")
-        .put("Resource", arn + "*")
-        .withObject("/Condition/Bool")
-        .put("aws:SecureTransport", "false");
-    bucket
-        .readers()
-        .forEach(
-            (folder, profiles) -> {
-              for (String profile : profiles) {
-                statements
-                    .addObject()
-                    .put("Effect", "Allow")
-                    .put("Action", "s3:GetObject")
-                    .put("Resource", arn + folder + "/*")
-                    .putObject("Principal")
-                    .put("AWS", "arn:%s:iam::%s:role/%s".formatted(partition, accountId, profile));
+                    "PutBucketPolicy of " + bucket,
+                    s3 -> s3.putBucketPolicy(r -> r.bucket(bucket).policy(policy))))
+        .chain(() -> readMarks(account, bucket))
+        .invoke(
+            now -> {
+              if (!now.equals(marks)) {
+                throw AwsFailures.exception(
+                    Category.NOT_YET,
+                    "Another cluster has just changed the bucket %s; the provider writes its policy again"
+                        .formatted(bucket));
               }
             });
-    return policy.toString();
   }
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     ObjectPath mark = ObjectPath.parse(id);
-    Uni<?> steps =
-        calls.s3(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "DeleteObject in the bucket " + mark.bucket(),
-            s3 -> s3.deleteObject(r -> r.bucket(mark.bucket()).key(mark.key())));
+    Account account = attempt.account();
+    Uni<?> steps = deleteMark(account, mark);
     if (isOwned(mark)) {
-      steps =
-          steps.chain(
-              () ->
-                  calls.s3(
-                      attempt.account(),
-                      AwsCalls.WRITE,
-                      "DeleteBucket " + mark.bucket(),
-                      s3 -> s3.deleteBucket(r -> r.bucket(mark.bucket()))));
+      steps = steps.chain(() -> deleteBucket(account, mark.bucket()));
     }
-    return steps
-        .replaceWith(PartOutcome.gone())
+    return steps.replaceWith(PartOutcome.gone());
+  }
+
+  private Uni<Void> deleteBucket(Account account, String bucket) {
+    return calls
+        .s3(
+            account,
+            AwsCalls.WRITE,
+            "DeleteBucket " + bucket,
+            s3 -> s3.deleteBucket(r -> r.bucket(bucket)))
+        .replaceWithVoid()
         .onFailure(failure -> hasCode(failure, "BucketNotEmpty"))
-        .recoverWithItem(PartOutcome.gone());
+        .recoverWithUni(() -> revoke(account, bucket));
+  }
+
+  /**
+   * Takes the roles of a cluster that has left out of the policy. A mark of release 0.3 names no
+   * roles, so the policy stays as it is while one exists. A deleted role of another cluster makes
+   * S3 refuse the policy, and must not hold up this deletion.
+   */
+  private Uni<Void> revoke(Account account, String bucket) {
+    return readMarks(account, bucket)
+        .call(
+            marks ->
+                marks.values().stream().anyMatch(BucketMark::namesNoNamespace)
+                    ? Uni.createFrom().voidItem()
+                    : writePolicy(account, bucket, marks))
+        .replaceWithVoid()
+        .onFailure(failure -> hasCode(failure, "MalformedPolicy"))
+        .recoverWithNull();
   }
 
   private static boolean hasCode(Throwable failure, String code) {

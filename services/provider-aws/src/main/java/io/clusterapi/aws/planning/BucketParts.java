@@ -4,6 +4,7 @@ import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec.S3Bucket;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
+import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
@@ -21,7 +22,15 @@ public final class BucketParts {
   /** The survey's result for a bucket that the user created. */
   public static final String GUEST = "guests";
 
+  /** Attribute of a bucket whose policy lets the cluster's roles read below this prefix. */
+  public static final String PREFIX = "prefix";
+
   private BucketParts() {}
+
+  /** The folders of a namespace are outside those that the policies of release 0.3 grant. */
+  public static String prefix(String namespace) {
+    return "namespaces/" + namespace + "/";
+  }
 
   /**
    * Adds the cluster's bucket. The survey is stored before the bucket is created, so that no
@@ -41,7 +50,7 @@ public final class BucketParts {
     if (role.isEmpty()) {
       return DesiredParts.soFar(surveyed.parts());
     }
-    String key = "bucket-" + bucket.name;
+    String key = key(bucket);
     boolean byUrl = urlSeconds(bucket) != null;
     Map<String, List<String>> readers =
         byUrl
@@ -59,24 +68,46 @@ public final class BucketParts {
                 bucket.name,
                 role.get(),
                 new TreeMap<>(readers),
-                tags.of(key, "node", bucket.name))));
+                tags.of(key, "node", bucket.name),
+                role.get().equals(OWNER) ? prefix(cluster.getMetadata().getNamespace()) : null)));
   }
 
-  /** The UID is in the key because machines of two namespaces may have one name and one bucket. */
-  static PartSpec object(S3Bucket bucket, AWSMachine machine, boolean controlPlane, String secret) {
-    String key =
-        "%s/%s-%s"
-            .formatted(
-                folder(controlPlane),
-                machine.getMetadata().getName(),
-                machine.getMetadata().getUid());
+  private static String key(S3Bucket bucket) {
+    return "bucket-" + bucket.name;
+  }
+
+  /**
+   * The UID is in the key because machines of two namespaces may have one name and one bucket. An
+   * object keeps its key, since the instance's user data points to it.
+   */
+  static PartSpec object(
+      S3Bucket bucket, AWSMachine machine, HostRequest request, Parts clusterParts, Parts known) {
+    String path =
+        known
+            .part(PartKinds.KEY_IGNITION)
+            .filter(PartState::exists)
+            .flatMap(part -> PoolParams.read(part.parameters(), Params.IgnitionObject.class))
+            .map(Params.IgnitionObject::path)
+            .filter(earlier -> earlier.startsWith(bucket.name + "/"))
+            .orElseGet(
+                () ->
+                    "%s/%s%s/%s-%s"
+                        .formatted(
+                            bucket.name,
+                            clusterParts
+                                .part(key(bucket))
+                                .map(part -> part.attribute(PREFIX))
+                                .orElse(""),
+                            folder(request.controlPlane()),
+                            machine.getMetadata().getName(),
+                            machine.getMetadata().getUid()));
     return PartSpec.of(
         PartKinds.KEY_IGNITION,
         PartKinds.IGNITION_OBJECT,
         new Params.IgnitionObject(
             machine.getMetadata().getNamespace(),
-            secret,
-            bucket.name + "/" + key,
+            request.dataSecret(),
+            path,
             urlSeconds(bucket),
             Boolean.TRUE.equals(bucket.bestEffortDeleteObjects)));
   }

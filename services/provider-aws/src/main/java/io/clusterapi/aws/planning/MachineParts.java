@@ -69,7 +69,10 @@ public final class MachineParts {
     }
     // The secrets contain the cluster's keys, so they are deleted once the node has joined or never
     // will.
-    List<PartSpec> secrets = request.joined() || failed ? List.of() : storedData();
+    List<PartSpec> secrets =
+        request.joined() || failed
+            ? List.of()
+            : storedData().stream().filter(place -> !(made && isDeleted(place))).toList();
     specs.addAll(secrets);
     PartSpec host = wanted;
     if (!made) {
@@ -97,6 +100,11 @@ public final class MachineParts {
         : instance.phase() == PartPhase.ABSENT && instance.incarnation() > 0;
   }
 
+  /** An instance boots once. A Machine that was declared again must not store the keys again. */
+  private boolean isDeleted(PartSpec place) {
+    return known.part(place.key()).filter(part -> !part.exists()).isPresent();
+  }
+
   /** The places for the bootstrap data. Each stores it only if it has the right format. */
   private List<PartSpec> storedData() {
     List<PartSpec> places = new ArrayList<>();
@@ -105,8 +113,7 @@ public final class MachineParts {
     }
     if (cluster.getSpec().s3Bucket != null && !unencryptedIgnition()) {
       places.add(
-          BucketParts.object(
-              cluster.getSpec().s3Bucket, machine, request.controlPlane(), request.dataSecret()));
+          BucketParts.object(cluster.getSpec().s3Bucket, machine, request, clusterParts, known));
     }
     return places;
   }

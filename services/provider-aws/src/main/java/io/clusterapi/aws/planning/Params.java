@@ -11,6 +11,11 @@ public final class Params {
   public record Zones(int limit) {}
 
   /**
+   * @param kind of the part that will need the name
+   */
+  public record FreeName(String kind, String name) {}
+
+  /**
    * @param closedDefaultGroup whether the VPC's default security group is emptied; null for no
    * @param ipv6 whether it gets an IPv6 range of AWS; null for no
    */
@@ -169,9 +174,14 @@ public final class Params {
   /**
    * @param role the result of the survey
    * @param readers the instance profiles that may read each folder
+   * @param prefix of the namespace's folders; null in a bucket that the user created
    */
   public record Bucket(
-      String name, String role, Map<String, List<String>> readers, Map<String, String> tags) {}
+      String name,
+      String role,
+      Map<String, List<String>> readers,
+      Map<String, String> tags,
+      String prefix) {}
 
   /**
    * @param path bucket and key
