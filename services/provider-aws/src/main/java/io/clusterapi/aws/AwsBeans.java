@@ -67,6 +67,7 @@ public class AwsBeans {
       RateLimiter limiter,
       BootstrapData bootstrap,
       ServiceClient secrets,
+      ResourceStore store,
       Vertx vertx,
       @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
     AwsCalls calls = new AwsCalls(clients, limiter);
@@ -80,7 +81,13 @@ public class AwsBeans {
         new ArrayList<>(
             AwsDrivers.all(calls, bootstrap, blocking, new SteadyClock(Clock.systemUTC())));
     all.addAll(
-        EksDrivers.all(calls, SecretStore.of(secrets), workloads, blocking, Clock.systemUTC()));
+        EksDrivers.all(
+            calls,
+            new StoredNamesakes(store),
+            SecretStore.of(secrets),
+            workloads,
+            blocking,
+            Clock.systemUTC()));
     return new PartDrivers(all, new AwsInheritance(calls));
   }
 }

@@ -20,6 +20,7 @@ import io.clusterapi.simulator.workload.WorkloadClusters;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,12 +38,16 @@ class EksFixture extends AwsFixture {
   /** Shared, because each has an event loop. Its threads are daemons. */
   static final WorkloadClients WORKLOADS = WorkloadClients.create(WorkloadSettings.defaults());
 
+  /** The regions in which other namespaces declare the same eksClusterName. */
+  volatile Set<String> regionsOfNamesakes = Set.of();
+
   @Override
   public List<PartDriver> drivers(Surroundings around) {
     List<PartDriver> all = new ArrayList<>(super.drivers(around));
     all.addAll(
         EksDrivers.all(
             new AwsCalls(clients(around.simulator()), around.limiter()),
+            (name, namespace) -> Uni.createFrom().item(regionsOfNamesakes),
             around.secrets(),
             WORKLOADS,
             around.blocking(),

@@ -17,6 +17,7 @@ public final class AwsDrivers {
   public static List<PartDriver> all(
       AwsCalls calls, BootstrapData bootstrap, Executor blocking, SteadyClock clock) {
     return List.of(
+        new FreeNameDriver(calls),
         new ZonesDriver(calls),
         new VpcDriver(calls),
         new SubnetDriver(calls),

@@ -46,7 +46,7 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
         .map(
             found ->
                 found
-                    .filter(tags -> attempt.owner().uid().equals(tags.get(AwsTags.OWNER_UID)))
+                    .filter(tags -> attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
                     .map(mine -> name));
   }
 
@@ -115,7 +115,17 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.ClassicLoadBalancer wanted = attempt.parameters(Params.ClassicLoadBalancer.class);
-    return known(attempt.account(), List.of(id))
+    return isAnothers(attempt, id)
+        .invoke(
+            anothers -> {
+              if (anothers) {
+                throw AwsFailures.exception(
+                    Category.ENDED,
+                    "Classic load balancer %s lacks the tag %s of this cluster"
+                        .formatted(id, AwsTags.OWNER_UID));
+              }
+            })
+        .chain(() -> known(attempt.account(), List.of(id)))
         .map(
             found -> {
               if (!found.containsKey(id)) {
@@ -129,6 +139,21 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
                 place(attempt, wanted, found)
                     .flatMap(done -> settle(attempt, wanted, found))
                     .map(done -> PartOutcome.ready(id, attributes(found))));
+  }
+
+  /**
+   * Whether somebody else has taken the name since the cluster's load balancer was deleted. A
+   * creation has just checked the tag, and upstream's load balancer gets it with its first update.
+   */
+  private Uni<Boolean> isAnothers(PartTry attempt, String name) {
+    return attempt.request().verb() == Verb.ENSURE || attempt.request().unclaimed()
+        ? Uni.createFrom().item(false)
+        : tags(attempt.account(), name)
+            .map(
+                found ->
+                    found
+                        .filter(tags -> !attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
+                        .isPresent());
   }
 
   /** Sets subnets, security groups and listener as declared. */
@@ -270,13 +295,17 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
-    return calls
-        .classic(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "DeleteLoadBalancer " + id,
-            elb -> elb.deleteLoadBalancer(r -> r.loadBalancerName(id)))
-        .map(done -> PartOutcome.gone());
+    return isAnothers(attempt, id)
+        .call(
+            anothers ->
+                anothers
+                    ? Uni.createFrom().voidItem()
+                    : calls.classic(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "DeleteLoadBalancer " + id,
+                        elb -> elb.deleteLoadBalancer(r -> r.loadBalancerName(id))))
+        .replaceWith(PartOutcome.gone());
   }
 
   @Override

@@ -117,15 +117,24 @@ final class EksAddonDriver extends EksDriver {
         PoolParams.read(attempt.request().parameters(), EksParams.Addon.class)
             .map(applied -> applied.declared().preserveOnDelete)
             .orElse(null);
-    return calls
-        .eks(
-            attempt.account(),
-            AwsCalls.WRITE,
-            "DeleteAddon " + names[1],
-            eks ->
-                eks.deleteAddon(
-                    r -> r.clusterName(names[0]).addonName(names[1]).preserve(preserve)))
-        .replaceWith(PartOutcome.going(id));
+    // Another owner may have created a cluster of the same name since.
+    return describeCluster(attempt.account(), names[0])
+        .chain(
+            cluster ->
+                isMine(cluster.tags(), attempt)
+                    ? calls
+                        .eks(
+                            attempt.account(),
+                            AwsCalls.WRITE,
+                            "DeleteAddon " + names[1],
+                            eks ->
+                                eks.deleteAddon(
+                                    r ->
+                                        r.clusterName(names[0])
+                                            .addonName(names[1])
+                                            .preserve(preserve)))
+                        .replaceWith(PartOutcome.going(id))
+                    : Uni.createFrom().item(PartOutcome.gone()));
   }
 
   /** An add-on whose update has failed still runs, so it is shown and not replaced. */

@@ -9,6 +9,7 @@ import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
+import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
@@ -26,8 +27,11 @@ import software.amazon.awssdk.services.eks.model.OIDC;
 
 /** An EKS cluster. {@link EksSettingsDriver} makes its updates. */
 final class EksClusterDriver extends EksDriver {
-  EksClusterDriver(AwsCalls calls) {
+  private final EksNameDriver names;
+
+  EksClusterDriver(AwsCalls calls, EksNameDriver names) {
     super(calls);
+    this.names = names;
   }
 
   @Override
@@ -82,25 +86,29 @@ final class EksClusterDriver extends EksDriver {
     if (settings.supportType() != null) {
       request.upgradePolicy(policy -> policy.supportType(settings.supportType()));
     }
-    return calls
-        .eks(
-            attempt.account(),
-            AwsCalls.CREATE_WITH_TOKEN,
-            "CreateCluster " + wanted.name(),
-            eks -> eks.createCluster(request.build()))
+    return names
+        .refuseNamesakes(attempt, wanted.name())
+        .chain(
+            () ->
+                calls.eks(
+                    attempt.account(),
+                    AwsCalls.CREATE_WITH_TOKEN,
+                    "CreateCluster " + wanted.name(),
+                    eks -> eks.createCluster(request.build())))
         .map(answer -> answer.cluster().name())
         .onFailure(failure -> CloudException.is(failure, Category.IN_USE))
-        .transform(
-            failure ->
-                AwsFailures.exception(
-                    Category.ALREADY_EXISTS,
-                    "spec.eksClusterName: EKS already has a cluster %s, and the provider adopts none: create the AWSManagedControlPlane with another name"
-                        .formatted(wanted.name())));
+        .transform(failure -> EksNameDriver.taken(wanted.name()));
   }
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
-    return describeOwn(attempt, name)
+    // Of two clusters that were created at the same time, at least one stops here, without a token.
+    Uni<Void> alone =
+        attempt.request().verb() == Verb.ENSURE
+            ? names.refuseNamesakes(attempt, name)
+            : Uni.createFrom().voidItem();
+    return alone
+        .chain(() -> describeOwn(attempt, name))
         .call(
             cluster ->
                 tag(
@@ -148,7 +156,7 @@ final class EksClusterDriver extends EksDriver {
     return describeCluster(account, part.id())
         .map(
             cluster -> {
-              if (!part.ownerUid().equals(cluster.tags().get(AwsTags.OWNER_UID))) {
+              if (!part.mark().equals(cluster.tags().get(AwsTags.OWNER_UID))) {
                 return Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
               }
               return cluster.status() == ClusterStatus.FAILED

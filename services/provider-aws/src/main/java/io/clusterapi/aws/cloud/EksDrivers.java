@@ -17,14 +17,17 @@ public final class EksDrivers {
    */
   public static List<PartDriver> all(
       AwsCalls calls,
+      EksNamesakes namesakes,
       SecretStore secrets,
       WorkloadClients workloads,
       Executor blocking,
       Clock clock) {
     KubeSystem system = new KubeSystem(secrets, workloads, blocking);
+    EksNameDriver names = new EksNameDriver(calls, namesakes);
     return List.of(
+        names,
         new RoleDriver(calls),
-        new EksClusterDriver(calls),
+        new EksClusterDriver(calls, names),
         new EksSettingsDriver(calls),
         new EksKubeconfigDriver(calls, secrets, clock),
         new EksAddonDriver(calls),

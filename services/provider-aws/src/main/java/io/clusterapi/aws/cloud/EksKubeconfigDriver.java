@@ -5,11 +5,16 @@ import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksParams;
 import io.clusterapi.aws.planning.NodeadmData;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.driver.CloudFailure.Category;
+import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.driver.Recent;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.secret.SecretDriver;
 import io.clusterapi.provider.secret.SecretStore;
 import io.smallrye.mutiny.Uni;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -17,9 +22,13 @@ import java.util.function.Consumer;
 /** A kubeconfig of an EKS cluster: with a token for the services, or with a program for users. */
 final class EksKubeconfigDriver extends SecretDriver {
   private static final String TOKEN_FILE = "token-file";
+  private static final int OWNERS = 10_000;
 
   private final AwsCalls calls;
   private final Clock clock;
+
+  /** The account in which each owner's cluster was seen, by the owner's mark. */
+  private final Map<String, Account> seenIn = Collections.synchronizedMap(new Recent<>(OWNERS));
 
   EksKubeconfigDriver(AwsCalls calls, SecretStore secrets, Clock clock) {
     super(secrets);
@@ -49,8 +58,8 @@ final class EksKubeconfigDriver extends SecretDriver {
                       render(wanted, user -> addProgram(user, wanted, attempt.account().scope()))),
                   Map.of()));
     }
-    return calls
-        .signEksToken(attempt.account(), wanted.cluster())
+    return requireOwnCluster(attempt, wanted.cluster())
+        .chain(() -> calls.signEksToken(attempt.account(), wanted.cluster()))
         .map(
             token ->
                 new Contents(
@@ -64,6 +73,33 @@ final class EksKubeconfigDriver extends SecretDriver {
                     Map.of(
                         EksParams.RENEW_AT,
                         Long.toString(clock.instant().plus(token.renewAfter()).toEpochMilli()))));
+  }
+
+  /**
+   * A token opens every cluster of that name that knows its signer. So an identity signs only for
+   * an owner whose cluster it can see.
+   */
+  private Uni<Void> requireOwnCluster(PartTry attempt, String name) {
+    if (attempt.account().equals(seenIn.get(attempt.owner().mark()))) {
+      return Uni.createFrom().voidItem();
+    }
+    return LimitedCalls.absentIfUnknown(
+            calls.eks(
+                attempt.account(),
+                AwsCalls.READ,
+                "DescribeCluster " + name,
+                eks -> eks.describeCluster(r -> r.name(name))))
+        .invoke(
+            found -> {
+              if (found == null || !EksDriver.isMine(found.cluster().tags(), attempt)) {
+                throw AwsFailures.exception(
+                    Category.NOT_YET,
+                    "spec.identityRef: its account has no EKS cluster %s of this object, so no token is signed: name an identity of the cluster's account"
+                        .formatted(name));
+              }
+              seenIn.put(attempt.owner().mark(), attempt.account());
+            })
+        .replaceWithVoid();
   }
 
   private static void addProgram(ObjectNode user, EksParams.Kubeconfig wanted, String region) {

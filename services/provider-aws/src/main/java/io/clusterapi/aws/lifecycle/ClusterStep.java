@@ -1,11 +1,19 @@
 package io.clusterapi.aws.lifecycle;
 
+import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.PartKinds;
 import java.util.List;
 
 /** A step of building a cluster's network, with its condition and the kinds of parts it makes. */
 enum ClusterStep {
-  VPC(AwsConditions.VPC, "VpcCreationStarted", "VpcReconciliationFailed", "the VPC", PartKinds.VPC),
+  VPC(
+      AwsConditions.VPC,
+      "VpcCreationStarted",
+      "VpcReconciliationFailed",
+      "the VPC",
+      PartKinds.FREE_NAME,
+      EksKinds.FREE_NAME,
+      PartKinds.VPC),
   SUBNETS(
       AwsConditions.SUBNETS,
       "Provisioning",

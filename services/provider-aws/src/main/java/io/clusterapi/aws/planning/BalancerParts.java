@@ -40,6 +40,18 @@ final class BalancerParts {
     return LoadBalancerType.of(object).equals(LoadBalancerType.CLASSIC);
   }
 
+  /** Checks that no other owner has the name of the API servers' load balancer or EKS cluster. */
+  PartSpec freeName() {
+    String key = PartKinds.FREE_NAME;
+    if (object instanceof EksNetwork eks) {
+      return PartSpec.of(
+              key, EksKinds.FREE_NAME, new Params.FreeName(EksKinds.CLUSTER, eks.eksName()))
+          .lookedUp();
+    }
+    String kind = classic() ? PartKinds.CLASSIC_LOAD_BALANCER : PartKinds.LOAD_BALANCER;
+    return PartSpec.of(key, PartKinds.FREE_NAME, new Params.FreeName(kind, name())).lookedUp();
+  }
+
   /** The parts that depend on the VPC only. */
   List<PartSpec> inVpc() {
     return classic() ? List.of() : List.of(targetGroup());

@@ -60,6 +60,13 @@ public final class ClusterParts {
   }
 
   public DesiredParts desired() {
+    // A cluster whose name is taken can never become ready, so it gets no network.
+    PartSpec name = balancer.freeName();
+    if (known.part(KEY_VPC).isEmpty()
+        && !ExistingNetwork.isUsed(object, known)
+        && known.ready(name.key()).isEmpty()) {
+      return DesiredParts.soFar(List.of(name));
+    }
     return BucketParts.addTo(networkParts(), object, known, tags);
   }
 

@@ -3,6 +3,10 @@ package io.clusterapi.aws.planning;
 /** The kinds of parts of an EKS cluster, and the keys of those that it has once. */
 public final class EksKinds {
   public static final String ROLE = "aws/iam-role";
+
+  /** The check that the cluster's name in EKS is free. */
+  public static final String FREE_NAME = "free-eks-name";
+
   public static final String CLUSTER = "aws/eks-cluster";
   public static final String SETTINGS = "aws/eks-settings";
   public static final String KUBECONFIG = "aws/eks-kubeconfig";

@@ -2,6 +2,9 @@ package io.clusterapi.aws.planning;
 
 /** The kinds of parts on AWS, and the keys of those parts that a cluster has once. */
 public final class PartKinds {
+  /** The check that no other load balancer has the cluster's name. */
+  public static final String FREE_NAME = "free-name";
+
   public static final String ZONES = "aws/zones";
   public static final String VPC = "aws/vpc";
   public static final String SUBNET = "aws/subnet";

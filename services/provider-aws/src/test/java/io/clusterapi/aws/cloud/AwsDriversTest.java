@@ -15,6 +15,7 @@ class AwsDriversTest {
   /** Kinds that are not observed. */
   private static final Set<String> UNSEEN =
       Set.of(
+          PartKinds.FREE_NAME,
           PartKinds.ZONES,
           PartKinds.SERVICES,
           PartKinds.DNS,
