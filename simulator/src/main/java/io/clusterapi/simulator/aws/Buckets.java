@@ -135,7 +135,10 @@ final class Buckets {
       answer.put("NextContinuationToken", keys.get(count - 1));
     }
     ArrayNode entries = answer.putArray("Entries");
-    keys.subList(0, count).forEach(key -> entries.add(object("Key", key)));
+    for (String key : keys.subList(0, count)) {
+      Resource stored = call.find(ResourceType.OBJECT, bucket(call).id() + "/" + key).orElseThrow();
+      entries.add(object("Key", key, "ETag", etag(stored.secret("body"))));
+    }
     return answer;
   }
 

@@ -16,6 +16,7 @@ import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.core.async.AsyncRequestBody;
 import software.amazon.awssdk.core.async.AsyncResponseTransformer;
 import software.amazon.awssdk.services.s3.model.CreateBucketRequest;
@@ -107,24 +108,34 @@ final class BucketDriver implements PartDriver {
   }
 
   /**
-   * Writes the cluster's mark, and returns all marks by key. A newcomer looks at the others before
-   * and after it writes, so that two namespaces that come at the same time do not both stay.
+   * The owners' marks in a bucket.
+   *
+   * @param versions the ETag of each mark, by key
+   * @param contents by key
    */
-  private Uni<Map<String, BucketMark>> join(
-      PartTry attempt, Params.Bucket bucket, ObjectPath path) {
+  private record OwnerMarks(Map<String, String> versions, Map<String, BucketMark> contents) {}
+
+  /**
+   * Writes the cluster's mark, and returns all marks. A newcomer looks at the others before and
+   * after it writes, so that two namespaces that come at the same time do not both stay.
+   */
+  private Uni<OwnerMarks> join(PartTry attempt, Params.Bucket bucket, ObjectPath path) {
     Account account = attempt.account();
-    String namespace = attempt.owner().namespace();
     return readMarks(account, bucket.name())
         .chain(
             before -> {
-              BucketMark earlier = before.get(path.key());
+              BucketMark earlier = before.contents().get(path.key());
               boolean flat = earlier != null && earlier.flat();
               boolean member = flat || (earlier != null && attempt.request().verb() == Verb.UPDATE);
-              BucketMark mark = new BucketMark(namespace, bucket.readers(), flat);
-              return refuseStrangers(attempt, path, member ? Map.of() : before)
-                  .chain(() -> writeMark(account, path, mark.content()))
-                  .chain(() -> readMarks(account, bucket.name()))
-                  .call(after -> refuseStrangers(attempt, path, member ? Map.of() : after));
+              BucketMark mark = new BucketMark(attempt.owner().namespace(), bucket.readers(), flat);
+              return refuseStrangers(attempt, path, member ? Map.of() : before.contents())
+                  .chain(
+                      () ->
+                          mark.equals(earlier)
+                              ? Uni.createFrom().item(before)
+                              : writeMark(account, path, mark.content())
+                                  .chain(() -> readMarks(account, bucket.name())))
+                  .call(all -> refuseStrangers(attempt, path, member ? Map.of() : all.contents()));
             });
   }
 
@@ -151,33 +162,41 @@ final class BucketDriver implements PartDriver {
     return withdrawal.chain(() -> Uni.createFrom().failure(refusal));
   }
 
-  private Uni<Map<String, BucketMark>> readMarks(Account account, String bucket) {
+  private Uni<Map<String, String>> listMarks(Account account, String bucket) {
     return calls
         .s3(
             account,
             AwsCalls.READ,
             "ListObjectsV2 of the bucket " + bucket,
             s3 -> s3.listObjectsV2(r -> r.bucket(bucket).prefix(marks(BucketParts.OWNER))))
-        .onItem()
-        .transformToMulti(listed -> Multi.createFrom().iterable(listed.contents()))
-        .onItem()
-        .transformToUniAndConcatenate(object -> readMark(account, bucket, object))
-        .collect()
-        .asMap(Map.Entry::getKey, Map.Entry::getValue);
+        .map(
+            listed ->
+                listed.contents().stream()
+                    .collect(Collectors.toMap(S3Object::key, S3Object::eTag)));
+  }
+
+  private Uni<OwnerMarks> readMarks(Account account, String bucket) {
+    return listMarks(account, bucket)
+        .chain(
+            versions ->
+                Multi.createFrom()
+                    .iterable(versions.keySet())
+                    .onItem()
+                    .transformToUniAndConcatenate(key -> readMark(account, bucket, key))
+                    .collect()
+                    .asMap(Map.Entry::getKey, Map.Entry::getValue)
+                    .map(contents -> new OwnerMarks(versions, contents)));
   }
 
   /** Null for a mark that was deleted after the listing. */
-  private Uni<Map.Entry<String, BucketMark>> readMark(
-      Account account, String bucket, S3Object object) {
+  private Uni<Map.Entry<String, BucketMark>> readMark(Account account, String bucket, String key) {
     return calls
         .s3(
             account,
             AwsCalls.READ,
             "GetObject in the bucket " + bucket,
-            s3 ->
-                s3.getObject(
-                    r -> r.bucket(bucket).key(object.key()), AsyncResponseTransformer.toBytes()))
-        .map(content -> Map.entry(object.key(), BucketMark.parse(content.asUtf8String())))
+            s3 -> s3.getObject(r -> r.bucket(bucket).key(key), AsyncResponseTransformer.toBytes()))
+        .map(content -> Map.entry(key, BucketMark.parse(content.asUtf8String())))
         .onFailure(failure -> hasCode(failure, "NoSuchKey"))
         .recoverWithNull();
   }
@@ -214,11 +233,13 @@ final class BucketDriver implements PartDriver {
   }
 
   /** S3 has no conditional write of a policy. So the try is repeated if a mark has changed. */
-  private Uni<?> writePolicy(Account account, String bucket, Map<String, BucketMark> marks) {
+  private Uni<?> writePolicy(Account account, String bucket, OwnerMarks marks) {
     return calls
         .accountId(account)
         .map(
-            id -> BucketMark.policy(bucket, marks.values(), Regions.partition(account.scope()), id))
+            id ->
+                BucketMark.policy(
+                    bucket, marks.contents().values(), Regions.partition(account.scope()), id))
         .chain(
             policy ->
                 calls.s3(
@@ -226,10 +247,10 @@ final class BucketDriver implements PartDriver {
                     AwsCalls.WRITE,
                     "PutBucketPolicy of " + bucket,
                     s3 -> s3.putBucketPolicy(r -> r.bucket(bucket).policy(policy))))
-        .chain(() -> readMarks(account, bucket))
+        .chain(() -> listMarks(account, bucket))
         .invoke(
             now -> {
-              if (!now.equals(marks)) {
+              if (!now.equals(marks.versions())) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
                     "Another cluster has just changed the bucket %s; the provider writes its policy again"
@@ -270,7 +291,7 @@ final class BucketDriver implements PartDriver {
     return readMarks(account, bucket)
         .call(
             marks ->
-                marks.values().stream().anyMatch(BucketMark::namesNoNamespace)
+                marks.contents().values().stream().anyMatch(BucketMark::namesNoNamespace)
                     ? Uni.createFrom().voidItem()
                     : writePolicy(account, bucket, marks))
         .replaceWithVoid()
