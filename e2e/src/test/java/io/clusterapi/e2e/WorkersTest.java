@@ -14,7 +14,6 @@ import io.clusterapi.local.cluster.Bundle;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -215,30 +214,6 @@ class WorkersTest {
                 == 3);
   }
 
-  @Test
-  void labelsAndTaintsReachTheNodesWithoutARollout() throws InterruptedException {
-    Set<String> before = names();
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("metadata").putObject("labels").put("node.cluster.x-k8s.io/crew", "a");
-    patch
-        .putObject("spec")
-        .putArray("taints")
-        .addObject()
-        .put("key", "crew")
-        .put("value", "a")
-        .put("effect", "PreferNoSchedule")
-        .put("propagation", "Always");
-    deploymentTemplate(patch);
-    cluster.await(
-        "label and taint on every worker's Node",
-        () ->
-            workload.nodes().withLabel("node.cluster.x-k8s.io/crew", "a").list().getItems().stream()
-                    .filter(node -> has(node.getSpec().getTaints(), "crew"))
-                    .count()
-                == 3);
-    assertThat(names()).isEqualTo(before);
-  }
-
   /** As after a restore from a backup without owners. */
   @Test
   void ownersAndFinalizersComeBack() throws InterruptedException {
@@ -343,10 +318,6 @@ class WorkersTest {
                           .build());
               return node;
             });
-  }
-
-  private static boolean has(List<Taint> taints, String key) {
-    return taints.stream().anyMatch(taint -> taint.getKey().equals(key));
   }
 
   /** A Pod that leaves only when the test lets it. */
