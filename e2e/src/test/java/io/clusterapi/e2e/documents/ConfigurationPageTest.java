@@ -33,7 +33,7 @@ class ConfigurationPageTest {
   private static final Pattern PREFIX = Pattern.compile("String PREFIX = \"(capi\\.[a-z.]+\\.)\"");
   private static final Pattern CONSTANT =
       Pattern.compile(
-          "static final String \\w+ = \"(capi\\.(?:simulator|mirror)\\.[a-z.-]*[a-z])\"");
+          "static final String \\w+ = \"(capi\\.(?:simulator|mirror|extensions)\\.[a-z.-]*[a-z])\"");
   private static final Pattern PREFIXED =
       Pattern.compile("(?:PREFIX \\+ |properties, )\"([a-z][a-z.-]*)\"");
   private static final Pattern COMPONENT =

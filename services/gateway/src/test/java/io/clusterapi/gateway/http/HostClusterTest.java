@@ -201,10 +201,9 @@ class HostClusterTest {
         {"apiVersion": "v1", "kind": "Secret", "type": "cluster.x-k8s.io/secret",
          "metadata": {"name": "demo-kubeconfig", "labels": {"cluster.x-k8s.io/cluster-name": "demo"},
            "ownerReferences": [{"apiVersion": "cluster.x-k8s.io/v1beta2",
-             "kind": "MachineDeployment", "name": "md", "uid": "%s"}]},
+             "kind": "Cluster", "name": "demo", "uid": "uid-of-demo"}]},
          "data": {"value": "YQ=="}}
-        """
-            .formatted(kubectl.ok("get", "md", "md", "-o", "jsonpath={.metadata.uid}")));
+        """);
     await()
         .atMost(Duration.ofSeconds(20))
         .untilAsserted(
