@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Applies or deletes the objects of a submission with the same admission as over HTTP. */
 final class ManifestApplier {
@@ -134,7 +135,11 @@ final class ManifestApplier {
     if (result.getOutcome() != Outcome.REFUSED) {
       return result;
     }
-    String json = submitted.tree().toString();
+    // Admission puts a "v" before a version that lacks it, and then quotes the result.
+    String json =
+        submitted.tree().findValuesAsText("version").stream()
+            .map(version -> "\"v" + version + "\"")
+            .collect(Collectors.joining("", submitted.tree().toString(), ""));
     return ManifestResult.newBuilder(result)
         .setMessage(TextRedaction.redactAnswer(result.getMessage(), json))
         .setProblems(
