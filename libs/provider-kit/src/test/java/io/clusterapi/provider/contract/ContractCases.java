@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.simulator.cloud.Fault;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -342,7 +343,9 @@ final class ContractCases {
               "the quota of " + type + " is reached half-way",
               run -> {
                 Trouble trouble = Trouble.in(run).quota(type, calls().most(type) - 1);
-                run.until("something is said", () -> quotaTold(run));
+                // The first messages only say what the cluster waits for.
+                Instant reached = run.now().plusSeconds(60);
+                run.until("something is said", () -> quotaTold(run) && run.now().isAfter(reached));
                 trouble.over();
                 if (run.cluster().getProvisioned()) {
                   run.until(
