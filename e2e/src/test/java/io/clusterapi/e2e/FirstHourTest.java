@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -175,7 +176,10 @@ class FirstHourTest {
     Path all = Files.createDirectory(temporary.resolve("tools"));
     Files.createSymbolicLink(
         all.resolve("java"), Path.of(System.getProperty("java.home"), "bin", "java"));
-    WorkloadCluster.kubectl().ifPresent(kubectl -> link(all.resolve("kubectl"), kubectl));
+    // A copy, since the test's user may not enter the folder of the original.
+    for (Path kubectl : WorkloadCluster.kubectl().stream().toList()) {
+      Files.copy(kubectl, all.resolve("kubectl"), StandardCopyOption.COPY_ATTRIBUTES);
+    }
     for (String tool : TOOLS) {
       Stream.of("/usr/bin", "/bin", "/usr/sbin")
           .map(part -> Path.of(part, tool))
