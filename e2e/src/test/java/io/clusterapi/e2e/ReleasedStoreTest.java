@@ -205,8 +205,10 @@ class ReleasedStoreTest {
         .toList();
   }
 
+  /** A pool's join token is renewed each hour, and its Secret goes with the old token. */
   private static void assertSameObjects(ApiClient api, List<Stored> stored) {
     assertThat(stored)
+        .filteredOn(row -> !(row.kind().equals("Secret") && row.name().startsWith("demo-mp-0-")))
         .allSatisfy(
             row -> {
               Kind kind =
