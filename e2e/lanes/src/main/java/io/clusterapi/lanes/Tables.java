@@ -19,6 +19,9 @@ record Tables(Map<String, Row> rows, Map<String, String> allowedSkips) {
   static final String LONG_TESTS = ".ci/long-tests.txt";
   static final String ALLOWED_SKIPS = ".ci/allowed-skips.txt";
 
+  /** Stands for "?": longer than any CI run. */
+  private static final int UNMEASURED = 999_999;
+
   /**
    * @param seconds how long the part takes at its small size
    * @param folders the code that the part tests, beside its own module
@@ -28,12 +31,13 @@ record Tables(Map<String, Row> rows, Map<String, String> allowedSkips) {
   static Tables read(Path root) throws IOException {
     Map<String, Row> rows = new LinkedHashMap<>();
     for (List<String> cells : cells(root.resolve(LONG_TESTS))) {
-      if (cells.size() < 2 || !cells.get(1).matches("\\d{1,6}")) {
+      if (cells.size() < 2 || !cells.get(1).matches("\\d{1,6}|\\?")) {
         throw new IOException(
             "%s: wanted a name, seconds and folders, found %s".formatted(LONG_TESTS, cells));
       }
       String name = cells.get(0);
-      rows.put(name, new Row(name, Integer.parseInt(cells.get(1)), cells.subList(2, cells.size())));
+      int seconds = cells.get(1).equals("?") ? UNMEASURED : Integer.parseInt(cells.get(1));
+      rows.put(name, new Row(name, seconds, cells.subList(2, cells.size())));
     }
     Map<String, String> skips = new HashMap<>();
     for (List<String> cells : cells(root.resolve(ALLOWED_SKIPS))) {
