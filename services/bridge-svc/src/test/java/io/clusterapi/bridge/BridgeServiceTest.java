@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The service beside a host that fails. ForeignProviderTest in e2e has a real host. */
+/** The service beside a host that fails. RealHostTest in e2e has a real host. */
 @Tag("long")
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
