@@ -120,7 +120,10 @@ class SeveralApiServersTest {
     try (WorkloadConnection connection = connect(NAME);
         NodeWatch watch = connection.watchNodes(new Deaf())) {
       await().atMost(Duration.ofSeconds(20)).until(() -> nodeWatches.size() == 1);
-      assertThat(connection.ping().toCompletableFuture().get()).isFalse();
+      // Many, since an answer can overtake the thread that sent the ping.
+      for (int i = 0; i < 2_000; i++) {
+        assertThat(connection.ping().toCompletableFuture().get()).isFalse();
+      }
 
       powerless.remove(THIRD);
       powerless.add(SECOND);

@@ -17,6 +17,7 @@ import io.vertx.core.impl.VertxInternal;
 import io.vertx.core.impl.VertxWrapper;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -217,8 +218,14 @@ final class EndpointClient {
   }
 
   private CompletableFuture<Boolean> ping(HttpConnection connection, Duration timeout) {
-    return connection
-        .ping(Buffer.buffer(new byte[8]))
+    // Vert.x registers for the answer after the write. From another thread it may be too late.
+    Promise<Buffer> answer = Promise.promise();
+    ((ConnectionBase) connection)
+        .channel()
+        .eventLoop()
+        .execute(() -> connection.ping(Buffer.buffer(new byte[8])).onComplete(answer));
+    return answer
+        .future()
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
