@@ -4,7 +4,6 @@ import io.clusterapi.simulator.aws.AwsCloud;
 import io.clusterapi.simulator.azure.AzureCloud;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.Ledger;
-import io.clusterapi.simulator.cloud.Scheduler;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.docker.EngineApi;
 import io.clusterapi.simulator.http.CloudApi;
@@ -35,6 +34,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -65,6 +65,7 @@ public final class Simulator implements AutoCloseable {
   private final ThreadPoolExecutor boots;
   private final Ledger ledger;
   private final Faults faults = new Faults();
+  private final Timers scheduler;
   private final World world;
   private final MachineRegistry machines;
   private final Kubeadm kubeadm;
@@ -83,14 +84,7 @@ public final class Simulator implements AutoCloseable {
     vertx = Vertx.vertx(options());
     boots = executor();
     machines = new MachineRegistry(data.resolve("machines"), boots, clock);
-    Scheduler scheduler =
-        (delay, act) -> {
-          if (delay.isZero()) {
-            vertx.getOrCreateContext().runOnContext(v -> act.run());
-          } else {
-            vertx.setTimer(delay.toMillis(), timer -> act.run());
-          }
-        };
+    scheduler = new Timers(vertx);
     MaasCloud maas =
         new MaasCloud(
             world, faults, settings.maas(), scheduler, settings.loadBalancerAddresses(), machines);
@@ -129,6 +123,11 @@ public final class Simulator implements AutoCloseable {
    */
   public static Simulator start(SimulatorSettings settings, KubernetesFactory kubernetes) {
     return new Simulator(settings, kubernetes);
+  }
+
+  /** Ends at once the clouds' running work that takes at most this long, such as a clone. */
+  public void skip(Duration length) {
+    scheduler.skip(length);
   }
 
   private static FileChannel lock(Path data) {

@@ -1,17 +1,27 @@
 package io.clusterapi.vsphere;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import java.time.Duration;
-import org.awaitility.Awaitility;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Clones that last longer than the provider searches for their virtual machine. */
 class LongClonesTest extends OnSimulator<VSphereFixture> {
-  private static final Duration CLONE = Duration.ofMillis(700);
+  /** Real time, longer than any test: a clone ends only when the test ends it. */
+  private static final Duration CLONE = Duration.ofMinutes(9);
+
+  /** Simulated time. */
+  private static final Duration SEARCH = Duration.ofMinutes(10);
+
+  /** So often the provider asks for the running clone before it ends. */
+  private static final int READS = 3;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(25);
 
   LongClonesTest() {
     super(new VSphereFixture(CLONE));
@@ -22,6 +32,8 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
     ProviderRun run = provisioned(VSphereFixture.cluster(), VSphereFixture.template());
     beginClone(run);
     run.deprovision("w-0");
+    run.during(SEARCH);
+    cloud.simulator().skip(CLONE);
     run.until("the machine is gone", () -> run.machines().isEmpty());
     nothingTurnsUp();
   }
@@ -32,6 +44,7 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
     beginClone(run);
     run.restart();
     run.deprovision("w-0");
+    endCloneDuring(() -> run.during(SEARCH));
     run.until("the machine is gone", () -> run.machines().isEmpty());
     nothingTurnsUp();
   }
@@ -40,12 +53,12 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
   void aCloneWithALostAnswerIsNotRepeated() {
     ProviderRun run = provisioned(VSphereFixture.cluster(), VSphereFixture.template());
     beginClone(run);
+    endCloneDuring(() -> run.during(SEARCH));
     run.until("the machine is provisioned", () -> run.provisioned("w-0"));
     assertThat(made("virtual-machine")).isEqualTo(1);
     run.delete();
   }
 
-  /** When every third call failed, the clone was restarted each time. */
   @Test
   void aTaskThatIsNotVisibleAtOnceDoesNotRestartItsClone() {
     ProviderRun run = provisioned(VSphereFixture.cluster(), VSphereFixture.template());
@@ -62,7 +75,7 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
             null,
             null));
     run.provision("w-0", false, "");
-    run.until("the clone has ended", () -> !live().isEmpty());
+    endCloneDuring(() -> run.until("the clone has ended", () -> !live().isEmpty()));
     assertThat(cloud.simulator().faults().calls()).containsEntry("vsphere:CloneVM_Task", 1);
     faults();
     run.until("the machine is provisioned", () -> run.provisioned("w-0"));
@@ -78,10 +91,28 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
     assertThat(live()).as("clones take a while").isEmpty();
   }
 
+  /** An operation that follows the clone blocks the run, so another thread ends the clone. */
+  private void endCloneDuring(Runnable steps) {
+    CompletableFuture<Void> ended =
+        CompletableFuture.runAsync(
+            () -> {
+              await().atMost(PATIENCE).until(() -> countCalls("CloneVM_Task") > 0);
+              int before = countCalls("RetrievePropertiesEx");
+              await()
+                  .atMost(PATIENCE)
+                  .until(() -> countCalls("RetrievePropertiesEx") >= before + READS);
+              cloud.simulator().skip(CLONE);
+            });
+    steps.run();
+    ended.join();
+  }
+
+  private int countCalls(String method) {
+    return cloud.simulator().faults().calls().getOrDefault("vsphere:" + method, 0);
+  }
+
   private void nothingTurnsUp() {
-    Awaitility.await()
-        .during(CLONE.plus(CLONE))
-        .atMost(CLONE.multipliedBy(4))
-        .until(() -> live().isEmpty());
+    cloud.simulator().skip(CLONE);
+    assertThat(live()).isEmpty();
   }
 }
