@@ -6,6 +6,8 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartRequest;
+import java.util.List;
+import java.util.Map;
 
 /**
  * One try of an operation on a part.
@@ -37,6 +39,20 @@ public record PartTry(ClusterKey clusterKey, PartRequest request, String token, 
       throw new IllegalStateException(
           "parameters of part " + key() + " do not fit " + type.getSimpleName(), e);
     }
+  }
+
+  /**
+   * The keys that have left the map {@code tags} of the parameters and may still be on the
+   * resource. They are forgotten when this operation succeeds. Remove them before adding tags,
+   * since a resource takes only so many.
+   */
+  public List<String> removedTags() {
+    return request.removedTags();
+  }
+
+  /** The removed keys that are among the tags found on the resource. */
+  public List<String> removedTags(Map<String, String> found) {
+    return removedTags().stream().filter(found::containsKey).toList();
   }
 
   /** Identifier of a part it depends on. */

@@ -405,7 +405,8 @@ public final class PartGraph {
             part.adopted(),
             part.serial(),
             part.uncertain(),
-            part.unclaimed());
+            part.unclaimed(),
+            part.removedTags());
     effects.add(
         new Effect.Begin(
             new OperationIntent(

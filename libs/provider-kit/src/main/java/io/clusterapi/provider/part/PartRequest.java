@@ -1,5 +1,7 @@
 package io.clusterapi.provider.part;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -19,6 +21,7 @@ import java.util.Map;
  * @param uncertain whether the part may appear late: an earlier attempt to create it was abandoned,
  *     or it was created just before its deletion
  * @param unclaimed whether upstream has made the resource, which may still lack the owner's mark
+ * @param removedTags keys that have left the map {@code tags} of the parameters
  */
 public record PartRequest(
     Verb verb,
@@ -32,9 +35,10 @@ public record PartRequest(
     boolean adopted,
     int serial,
     boolean uncertain,
-    boolean unclaimed) {
+    boolean unclaimed,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags) {
 
-  /** A request for a part that is not inherited. */
+  /** A request for a part that is not inherited and has lost no tags. */
   public PartRequest(
       Verb verb,
       PartOwner owner,
@@ -48,7 +52,19 @@ public record PartRequest(
       int serial,
       boolean uncertain) {
     this(
-        verb, owner, account, key, kind, id, parameters, inputs, adopted, serial, uncertain, false);
+        verb,
+        owner,
+        account,
+        key,
+        kind,
+        id,
+        parameters,
+        inputs,
+        adopted,
+        serial,
+        uncertain,
+        false,
+        List.of());
   }
 
   /** The kinds of operations. */
@@ -67,5 +83,6 @@ public record PartRequest(
 
   public PartRequest {
     inputs = inputs == null ? Map.of() : Map.copyOf(inputs);
+    removedTags = removedTags == null ? List.of() : List.copyOf(removedTags);
   }
 }

@@ -1,6 +1,8 @@
 package io.clusterapi.provider.part;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.provider.part.PartPhase.Cause;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,6 +30,7 @@ import java.util.TreeMap;
  * @param failures number of consecutive refused attempts
  * @param reason code of its problem, in CamelCase; null if there is none
  * @param message description of its problem; null if there is none
+ * @param removedTags keys that have left the parameters' tags since an operation last succeeded
  */
 public record PartState(
     String key,
@@ -47,7 +50,8 @@ public record PartState(
     long retryAt,
     int failures,
     String reason,
-    String message) {
+    String message,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> removedTags) {
 
   /** Attribute of an absent part: the identifier of the resource that was last seen. */
   private static final String LOST = "lost";
@@ -61,6 +65,7 @@ public record PartState(
   public PartState {
     attributes = attributes == null ? Map.of() : new TreeMap<>(attributes);
     inputs = inputs == null ? Map.of() : new TreeMap<>(inputs);
+    removedTags = removedTags == null ? List.of() : List.copyOf(removedTags);
   }
 
   /** A part that upstream has made. Unless it is only looked up, its first operation claims it. */
@@ -113,7 +118,8 @@ public record PartState(
         0,
         0,
         null,
-        null);
+        null,
+        List.of());
   }
 
   /** One attribute, or empty text. */
@@ -193,6 +199,7 @@ public record PartState(
     return edit()
         .without(UNCLAIMED)
         .without(UNCONFIRMED)
+        .noRemovedTags()
         .phase(phase.on(cause))
         .operation(null)
         .id(outcome.id())
@@ -270,6 +277,7 @@ public record PartState(
   PartState removed(long now) {
     return edit()
         .phase(phase.on(Cause.REMOVED))
+        .noRemovedTags()
         .operation(null)
         .id(null)
         .replaceAttributes(Map.of())
@@ -322,9 +330,7 @@ public record PartState(
     return new Edit(this);
   }
 
-  /**
-   * Names the changed components; a constructor call with eighteen arguments would be unreadable.
-   */
+  /** Names the changed components; a call of the constructor would be unreadable. */
   private static final class Edit {
     private final PartState old;
     private PartPhase phase;
@@ -342,6 +348,7 @@ public record PartState(
     private int failures;
     private String reason;
     private String message;
+    private List<String> removedTags;
 
     Edit(PartState old) {
       this.old = old;
@@ -360,6 +367,7 @@ public record PartState(
       failures = old.failures;
       reason = old.reason;
       message = old.message;
+      removedTags = old.removedTags;
     }
 
     Edit phase(PartPhase value) {
@@ -390,8 +398,16 @@ public record PartState(
     }
 
     Edit applying(String newParameters, Map<String, String> newInputs) {
+      if (old.exists() || old.uncertain) {
+        removedTags = RemovedTags.after(removedTags, parameters, newParameters);
+      }
       parameters = newParameters;
       inputs = newInputs;
+      return this;
+    }
+
+    Edit noRemovedTags() {
+      removedTags = List.of();
       return this;
     }
 
@@ -452,7 +468,8 @@ public record PartState(
           retryAt,
           failures,
           reason,
-          message);
+          message,
+          removedTags);
     }
   }
 }

@@ -23,7 +23,7 @@ class BootWatchTest {
             "host",
             new PartState(
                 "host", "host", phase, false, "i-1", Map.of(), "{}", Map.of(), null, 1, 1, false, 0,
-                0, 0, 0, null, null)));
+                0, 0, 0, null, null, null)));
   }
 
   @Test
