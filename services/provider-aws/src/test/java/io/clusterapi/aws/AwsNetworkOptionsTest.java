@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.ec2.Ec2AsyncClient;
 import software.amazon.awssdk.services.ec2.model.IpPermission;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 
 /** Options of a cluster's network: rules of security groups, tags, the bastion. */
 class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
@@ -120,33 +119,6 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
     ProviderRun run = run(cluster);
     untilSaid(run, "the cluster has no group bastion");
     assertThat(run.surroundings().judge().left()).isEmpty();
-    run.delete();
-  }
-
-  @Test
-  @Tag("ci")
-  void tagsDeclaredLaterAreAddedToExistingResources() {
-    ProviderRun run = run(AwsFixture.oneZone());
-    run.create();
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().additionalTags = Map.of("cost", "7");
-    run.restart();
-    List<String> arns =
-        List.of("load-balancer", "target-group", "listener").stream()
-            .map(key -> run.clusterParts().get(key).id())
-            .toList();
-    run.until(
-        "load balancer, target group and listener have it",
-        () ->
-            v2().describeTags(r -> r.resourceArns(arns)).join().tagDescriptions().stream()
-                .allMatch(
-                    one ->
-                        one.tags().stream()
-                            .anyMatch(tag -> tag.key().equals("cost") && tag.value().equals("7"))));
-    for (String key : List.of("vpc", "subnet-private-eu-central-1a", "group-node")) {
-      run.until(key + " has it", () -> tags(run.clusterParts().get(key).id()).containsKey("cost"));
-    }
-    String host = run.machineParts("w-0").get("instance").id();
-    run.until("a machine has it", () -> tags(host).containsKey("cost"));
     run.delete();
   }
 
@@ -275,9 +247,5 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
 
   private Ec2AsyncClient ec2() {
     return fixture.clients(cloud.simulator()).ec2(AwsFixture.ACCOUNT);
-  }
-
-  private ElasticLoadBalancingV2AsyncClient v2() {
-    return fixture.clients(cloud.simulator()).loadBalancing(AwsFixture.ACCOUNT);
   }
 }

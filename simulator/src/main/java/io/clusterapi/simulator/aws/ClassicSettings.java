@@ -32,6 +32,7 @@ final class ClassicSettings {
         .write("AttachLoadBalancerToSubnets", this::attach)
         .write("DetachLoadBalancerFromSubnets", this::detach)
         .write("AddTags", this::addTags)
+        .write("RemoveTags", this::removeTags)
         .read("DescribeTags", this::describeTags);
   }
 
@@ -197,6 +198,19 @@ final class ClassicSettings {
       Map<String, String> tags = Tags.of(balancer.hidden().path("tags"));
       tags.putAll(added);
       Tags.check(tags, "ValidationError");
+      call.transaction().put(balancer.withHidden(hidden -> hidden.set("tags", Tags.set(tags))));
+    }
+    return object();
+  }
+
+  private ObjectNode removeTags(Call call) {
+    List<Parameters> removed = call.parameters().groups("Tags");
+    if (removed.isEmpty()) {
+      throw AwsError.missing("Tags");
+    }
+    for (Resource balancer : meant(call)) {
+      Map<String, String> tags = Tags.of(balancer.hidden().path("tags"));
+      removed.forEach(tag -> tags.remove(tag.require("Key")));
       call.transaction().put(balancer.withHidden(hidden -> hidden.set("tags", Tags.set(tags))));
     }
     return object();

@@ -301,16 +301,4 @@ public final class AwsCalls {
     found.forEach(tag -> all.put(tag.key(), tag.value()));
     return all.entrySet().containsAll(wanted.entrySet());
   }
-
-  /** Adds tags that are missing or differ. */
-  Uni<Void> tag(Account account, String id, List<Tag> found, Map<String, String> wanted) {
-    return tagged(found, wanted)
-        ? Uni.createFrom().voidItem()
-        : ec2(
-                account,
-                WRITE,
-                "CreateTags of " + id,
-                ec2 -> ec2.createTags(r -> r.resources(id).tags(tags(wanted))))
-            .replaceWithVoid();
-  }
 }

@@ -39,14 +39,6 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 public final class AwsInheritance implements Inheritance {
   private static final Set<String> ALIVE = Set.of("pending", "running", "stopping", "stopped");
 
-  /** The drivers of the other kinds add their tags when they update a part. */
-  private static final Set<String> MARKED_HERE =
-      Set.of(
-          PartKinds.INTERNET_GATEWAY,
-          PartKinds.ELASTIC_IP,
-          PartKinds.NAT_GATEWAY,
-          PartKinds.ROUTE_TABLE);
-
   private final AwsCalls calls;
   private final UpstreamBalancer balancer;
 
@@ -282,15 +274,10 @@ public final class AwsInheritance implements Inheritance {
         .toList();
   }
 
+  /** Each driver sets the owner's mark with the other tags when it updates a part. */
   @Override
   public Uni<Void> claim(PartTry attempt, String id) {
-    return MARKED_HERE.contains(attempt.request().kind())
-        ? calls.tag(
-            attempt.account(),
-            id,
-            List.of(),
-            Map.of(AwsTags.OWNER_UID, attempt.owner().mark(), AwsTags.PART, attempt.key()))
-        : Uni.createFrom().voidItem();
+    return Uni.createFrom().voidItem();
   }
 
   private <R> R read(

@@ -106,7 +106,7 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
         .build();
   }
 
-  private static List<Tag> tags(Map<String, String> tags) {
+  static List<Tag> tags(Map<String, String> tags) {
     return tags.entrySet().stream()
         .map(entry -> Tag.builder().key(entry.getKey()).value(entry.getValue()).build())
         .toList();
@@ -258,18 +258,7 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
                                                     c -> c.enabled(wanted.crossZone()))
                                                 .connectionSettings(
                                                     c -> c.idleTimeout(IDLE_SECONDS))))))
-        .flatMap(
-            done ->
-                when(
-                    attempt.request().verb() == Verb.UPDATE,
-                    () ->
-                        calls.classic(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "AddTags to " + name,
-                            elb ->
-                                elb.addTags(
-                                    r -> r.loadBalancerNames(name).tags(tags(wanted.tags()))))));
+        .flatMap(done -> Retagging.classic(calls, attempt, name, wanted.tags()));
   }
 
   private static List<String> without(List<String> all, List<String> others) {

@@ -5,7 +5,6 @@ import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
-import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.Sighting;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -62,13 +61,7 @@ final class EgressGatewayDriver extends Ec2Driver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Map<String, String> tags = attempt.parameters(Params.InternetGateway.class).tags();
-    return calls
-        .tag(
-            attempt.account(),
-            id,
-            List.of(),
-            attempt.request().verb() == Verb.UPDATE ? tags : Map.of())
-        .map(done -> PartOutcome.ready(id, Map.of()));
+    return Retagging.ec2(calls, attempt, id, tags).map(done -> PartOutcome.ready(id, Map.of()));
   }
 
   @Override

@@ -91,7 +91,11 @@ final class ElasticIpDriver extends Ec2Driver {
               }
               String ip = answer.addresses().get(0).publicIp();
               return PartOutcome.ready(id, Map.of("publicIp", ip));
-            });
+            })
+        .call(
+            () ->
+                Retagging.ec2(
+                    calls, attempt, id, attempt.parameters(Params.ElasticIp.class).tags()));
   }
 
   @Override

@@ -181,7 +181,7 @@ final class InstanceDriver extends Ec2Driver {
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
-    if (attempt.request().verb() != Verb.UPDATE) {
+    if (attempt.request().verb() != Verb.UPDATE && attempt.removedTags().isEmpty()) {
       // The observer sees when it runs, for many instances in one call.
       return Uni.createFrom().item(PartOutcome.pending(id, Map.of()));
     }
@@ -209,8 +209,31 @@ final class InstanceDriver extends Ec2Driver {
         .flatMap(
             found ->
                 groups(attempt.account(), found, wanted)
-                    .flatMap(done -> calls.tag(attempt.account(), id, found.tags(), wanted.tags()))
+                    .flatMap(done -> retag(attempt, found, wanted.tags()))
                     .map(done -> outcome(found)));
+  }
+
+  /**
+   * The launch gave the same tags to the instance's own disks and interface. Those that the cluster
+   * has attached since then belong to others.
+   */
+  private Uni<Void> retag(PartTry attempt, Instance found, Map<String, String> wanted) {
+    if (attempt.number() == 1
+        && attempt.removedTags().isEmpty()
+        && AwsCalls.tagged(found.tags(), wanted)) {
+      return Uni.createFrom().voidItem();
+    }
+    List<String> ids = new ArrayList<>(List.of(found.instanceId()));
+    found.blockDeviceMappings().stream()
+        .filter(disk -> disk.ebs() != null && Boolean.TRUE.equals(disk.ebs().deleteOnTermination()))
+        .forEach(disk -> ids.add(disk.ebs().volumeId()));
+    found.networkInterfaces().stream()
+        .filter(
+            one ->
+                one.attachment() != null
+                    && Integer.valueOf(0).equals(one.attachment().deviceIndex()))
+        .forEach(one -> ids.add(one.networkInterfaceId()));
+    return Retagging.ec2(calls, attempt, ids, wanted);
   }
 
   private Uni<Void> groups(Account account, Instance found, Params.Instance wanted) {

@@ -70,6 +70,10 @@ final class InternetGatewayDriver extends Ec2Driver {
                 AwsCalls.WRITE,
                 "AttachInternetGateway %s to %s".formatted(id, vpc),
                 ec2 -> ec2.attachInternetGateway(r -> r.internetGatewayId(id).vpcId(vpc))))
+        .flatMap(
+            done ->
+                Retagging.ec2(
+                    calls, attempt, id, attempt.parameters(Params.InternetGateway.class).tags()))
         .map(done -> PartOutcome.ready(id, Map.of()));
   }
 

@@ -88,10 +88,11 @@ final class ListenerDriver implements PartDriver {
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
-    if (attempt.request().verb() != Verb.UPDATE) {
-      return Uni.createFrom().item(PartOutcome.ready(id, Map.of()));
-    }
     Params.Listener listener = attempt.parameters(Params.Listener.class);
+    if (attempt.request().verb() != Verb.UPDATE) {
+      return Retagging.elb(calls, attempt, id, listener.tags())
+          .replaceWith(PartOutcome.ready(id, Map.of()));
+    }
     String group = attempt.input(PartKinds.KEY_TARGET_GROUP);
     // Upstream's IAM policy does not allow ModifyListener, so it is called only if necessary.
     return described(attempt.account(), List.of(id))
@@ -99,7 +100,7 @@ final class ListenerDriver implements PartDriver {
         .flatMap(
             right ->
                 right ? Uni.createFrom().voidItem() : modify(attempt, id, listener.port(), group))
-        .flatMap(done -> LoadBalancerDriver.tag(calls, attempt, id, listener.tags()))
+        .flatMap(done -> Retagging.elb(calls, attempt, id, listener.tags()))
         .map(done -> PartOutcome.ready(id, Map.of()));
   }
 

@@ -134,7 +134,7 @@ final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
         .flatMap(
             found ->
                 place(attempt, balancer, found)
-                    .flatMap(done -> tag(calls, attempt, id, balancer.tags()))
+                    .flatMap(done -> Retagging.elb(calls, attempt, id, balancer.tags()))
                     .map(
                         done ->
                             active(found)
@@ -207,18 +207,6 @@ final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
     return balancer.availabilityZones().stream()
         .map(zone -> zone.subnetId())
         .collect(Collectors.toSet());
-  }
-
-  /** Adds tags that were declared after the creation. */
-  static Uni<Void> tag(AwsCalls calls, PartTry attempt, String arn, Map<String, String> tags) {
-    return when(
-        attempt.request().verb() == Verb.UPDATE,
-        () ->
-            calls.elb(
-                attempt.account(),
-                AwsCalls.WRITE,
-                "AddTags to " + arn,
-                elb -> elb.addTags(r -> r.resourceArns(arn).tags(tags(tags)))));
   }
 
   private static boolean active(LoadBalancer balancer) {

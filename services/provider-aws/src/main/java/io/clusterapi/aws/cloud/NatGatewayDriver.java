@@ -70,7 +70,8 @@ final class NatGatewayDriver extends Ec2Driver {
     Map<String, String> attributes =
         Map.of("publicIp", attempt.inputAttribute(nat.address(), "publicIp"));
     // The observer sees when it is available; right after the creation it never is.
-    return Uni.createFrom().item(PartOutcome.pending(id, attributes));
+    return Retagging.ec2(calls, attempt, id, nat.tags())
+        .replaceWith(PartOutcome.pending(id, attributes));
   }
 
   @Override

@@ -89,6 +89,7 @@ final class RouteTableDriver extends Ec2Driver {
                     .onItem()
                     .ignoreAsUni()
                     .flatMap(done -> associate(attempt, id, subnet, found)))
+        .flatMap(done -> Retagging.ec2(calls, attempt, id, table.tags()))
         .map(done -> PartOutcome.ready(id, Map.of("subnet", subnet)));
   }
 

@@ -5,7 +5,6 @@ import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
-import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.Sighting;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -72,11 +71,8 @@ final class SecurityGroupDriver extends Ec2Driver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.SecurityGroup group = attempt.parameters(Params.SecurityGroup.class);
-    Uni<Void> tags =
-        attempt.request().verb() == Verb.UPDATE
-            ? calls.tag(attempt.account(), id, List.of(), group.tags())
-            : Uni.createFrom().voidItem();
-    return tags.map(done -> PartOutcome.ready(id, Map.of("name", group.name())));
+    return Retagging.ec2(calls, attempt, id, group.tags())
+        .map(done -> PartOutcome.ready(id, Map.of("name", group.name())));
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
-import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.Sighting;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -102,11 +101,7 @@ final class SubnetDriver extends Ec2Driver {
                     ec2 -> ec2.modifySubnetAttribute(r -> setting.accept(r.subnetId(id)))))
         .onItem()
         .ignoreAsUni()
-        .flatMap(
-            done ->
-                attempt.request().verb() == Verb.UPDATE
-                    ? calls.tag(attempt.account(), id, List.of(), subnet.tags())
-                    : Uni.createFrom().voidItem())
+        .flatMap(done -> Retagging.ec2(calls, attempt, id, subnet.tags()))
         .map(done -> PartOutcome.ready(id, attributes));
   }
 

@@ -89,6 +89,7 @@ final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
             attribute("target_health_state.unhealthy.connection_termination.enabled", "false"),
             attribute("target_health_state.unhealthy.draining_interval_seconds", "300"));
     return check(attempt, id, group)
+        .call(() -> Retagging.elb(calls, attempt, id, group.tags()))
         .flatMap(
             checked ->
                 calls.elb(
@@ -108,8 +109,7 @@ final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
     // Upstream's IAM policy does not allow ModifyTargetGroup, so it is called only if necessary.
     return described(attempt.account(), List.of(id))
         .map(found -> found.containsKey(id) && checkOf(found.get(id)).equals(checkOf(group)))
-        .flatMap(same -> when(!same, () -> modify(attempt, id, group)))
-        .flatMap(done -> LoadBalancerDriver.tag(calls, attempt, id, group.tags()));
+        .flatMap(same -> when(!same, () -> modify(attempt, id, group)));
   }
 
   private Uni<ModifyTargetGroupResponse> modify(

@@ -80,7 +80,7 @@ final class VpcDriver extends Ec2Driver {
                 Boolean.TRUE.equals(vpc.closedDefaultGroup())
                     ? closeDefaultGroup(account, id)
                     : nothing())
-        .flatMap(done -> again ? calls.tag(account, id, List.of(), vpc.tags()) : nothing())
+        .flatMap(done -> Retagging.ec2(calls, attempt, id, vpc.tags()))
         .flatMap(
             done ->
                 vpc.ipv6() == null
