@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.elasticloadbalancing.model.HealthCheck;
 import software.amazon.awssdk.services.elasticloadbalancing.model.Listener;
 import software.amazon.awssdk.services.elasticloadbalancing.model.LoadBalancerDescription;
@@ -91,19 +92,23 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
                                   .scheme(balancer.scheme())
                                   .subnets(subnets)
                                   .securityGroups(groups)
-                                  .listeners(listener(balancer))
+                                  .listeners(listeners(balancer))
                                   .tags(tags(balancer.tags()))));
             })
         .map(done -> balancer.name());
   }
 
-  private static Listener listener(Params.ClassicLoadBalancer balancer) {
-    return Listener.builder()
-        .protocol("TCP")
-        .loadBalancerPort(balancer.port())
-        .instanceProtocol("TCP")
-        .instancePort(balancer.port())
-        .build();
+  private static List<Listener> listeners(Params.ClassicLoadBalancer balancer) {
+    return Stream.concat(Stream.of(balancer.port()), Stream.ofNullable(balancer.endpointPort()))
+        .map(
+            port ->
+                Listener.builder()
+                    .protocol("TCP")
+                    .loadBalancerPort(port)
+                    .instanceProtocol("TCP")
+                    .instancePort(balancer.port())
+                    .build())
+        .toList();
   }
 
   static List<Tag> tags(Map<String, String> tags) {
@@ -201,7 +206,7 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
         .flatMap(
             done ->
                 when(
-                    !listens(found, wanted.port()),
+                    !missingListeners(wanted, found).isEmpty(),
                     () ->
                         calls.classic(
                             attempt.account(),
@@ -209,14 +214,22 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
                             "CreateLoadBalancerListeners of " + name,
                             elb ->
                                 elb.createLoadBalancerListeners(
-                                    r -> r.loadBalancerName(name).listeners(listener(wanted))))));
+                                    r ->
+                                        r.loadBalancerName(name)
+                                            .listeners(missingListeners(wanted, found))))));
   }
 
-  private static boolean listens(LoadBalancerDescription found, int port) {
+  private static List<Listener> missingListeners(
+      Params.ClassicLoadBalancer wanted, LoadBalancerDescription found) {
+    return listeners(wanted).stream().filter(listener -> !has(found, listener)).toList();
+  }
+
+  private static boolean has(LoadBalancerDescription found, Listener wanted) {
     return found.listenerDescriptions().stream()
         .anyMatch(
             one ->
-                one.listener().loadBalancerPort() == port && one.listener().instancePort() == port);
+                one.listener().loadBalancerPort().equals(wanted.loadBalancerPort())
+                    && one.listener().instancePort().equals(wanted.instancePort()));
   }
 
   /** Sets health check, attributes and tags as declared. */
@@ -335,7 +348,7 @@ final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalancerDescri
       LoadBalancerDescription found) {
     Set<String> subnets = new HashSet<>();
     wanted.subnets().forEach(key -> subnets.add(inputs.apply(key)));
-    return listens(found, wanted.port())
+    return missingListeners(wanted, found).isEmpty()
         && same(wanted.check(), found.healthCheck())
         && subnets.equals(new HashSet<>(found.subnets()))
         && new HashSet<>(AwsCalls.groups(wanted.groups(), inputs))

@@ -3,6 +3,7 @@ package io.clusterapi.aws.lifecycle;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
+import io.clusterapi.aws.planning.LoadBalancerType;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
@@ -147,7 +148,7 @@ final class ClusterReporting {
     if (spec.controlPlaneEndpoint.host == null || spec.controlPlaneEndpoint.host.isEmpty()) {
       spec.controlPlaneEndpoint.host =
           parts.part(PartKinds.KEY_LOAD_BALANCER).map(part -> part.attribute("dnsName")).orElse("");
-      spec.controlPlaneEndpoint.port = apiPort;
+      spec.controlPlaneEndpoint.port = LoadBalancerType.port(object, apiPort);
     }
   }
 }

@@ -108,7 +108,8 @@ final class BalancerParts {
                   KEY_LISTENER,
                   PartKinds.LISTENER,
                   new Params.Listener(
-                      apiPort, tags.of(KEY_LISTENER, "apiserver", name() + "-listener")))
+                      LoadBalancerType.port(object, apiPort),
+                      tags.of(KEY_LISTENER, "apiserver", name() + "-listener")))
               .dependsOn(KEY_LOAD_BALANCER, KEY_TARGET_GROUP)
               .watched());
     }
@@ -137,6 +138,7 @@ final class BalancerParts {
   private PartSpec classic(List<String> subnets, String group) {
     HealthCheck check = declared.healthCheck == null ? new HealthCheck() : declared.healthCheck;
     String protocol = checkProtocol();
+    int endpointPort = LoadBalancerType.port(object, apiPort);
     String target = protocol + ":" + apiPort + (WITH_PATH.contains(protocol) ? "/readyz" : "");
     return PartSpec.of(
         KEY_LOAD_BALANCER,
@@ -154,7 +156,8 @@ final class BalancerParts {
                 number(check.unhealthyThresholdCount, 3)),
             subnets,
             groups(group),
-            tags.of(KEY_LOAD_BALANCER, "apiserver", name())));
+            tags.of(KEY_LOAD_BALANCER, "apiserver", name()),
+            endpointPort == apiPort ? null : endpointPort));
   }
 
   /**

@@ -22,6 +22,14 @@ public final class LoadBalancerType {
     return balancer == null ? new AWSLoadBalancerSpec() : balancer;
   }
 
+  /** The port at which the load balancer takes calls: the endpoint's, else the API servers'. */
+  public static int port(AWSCluster cluster, int apiPort) {
+    var endpoint = cluster.getSpec().controlPlaneEndpoint;
+    return endpoint == null || endpoint.port == null || endpoint.port == 0
+        ? apiPort
+        : endpoint.port;
+  }
+
   public static boolean internal(AWSCluster cluster) {
     return "internal".equals(declared(cluster).scheme);
   }

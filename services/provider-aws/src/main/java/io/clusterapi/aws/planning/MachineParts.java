@@ -14,6 +14,7 @@ import io.clusterapi.model.infrastructure.aws.AWSResourceReference;
 import io.clusterapi.model.infrastructure.aws.InstanceMetadataOptions;
 import io.clusterapi.model.infrastructure.aws.Volume;
 import io.clusterapi.provider.lifecycle.HostRequest;
+import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartPhase;
@@ -81,7 +82,10 @@ public final class MachineParts {
     }
     specs.add(host.watched().irreplaceable());
     if (request.controlPlane()) {
-      clusterParts.id(KEY_TARGET_GROUP).ifPresent(arn -> specs.add(target(arn)));
+      clusterParts
+          .part(KEY_TARGET_GROUP)
+          .filter(group -> group.id() != null)
+          .ifPresent(group -> specs.add(target(group)));
       clusterParts
           .ofKind(PartKinds.CLASSIC_LOAD_BALANCER)
           .filter(part -> part.id() != null)
@@ -232,13 +236,19 @@ public final class MachineParts {
     return new Params.Spot(spec.spotMarketOptions == null ? null : spec.spotMarketOptions.maxPrice);
   }
 
-  private PartSpec target(String targetGroup) {
+  /** The target has the group's port, which may differ from the endpoint's. */
+  private PartSpec target(PartState group) {
     int port =
-        cluster.getSpec().controlPlaneEndpoint == null
-                || cluster.getSpec().controlPlaneEndpoint.port == null
-            ? 6443
-            : cluster.getSpec().controlPlaneEndpoint.port;
-    return PartSpec.of(KEY_TARGET, PartKinds.TARGET, new Params.Target(targetGroup, port))
+        PoolParams.read(group.parameters(), Params.TargetGroup.class)
+            .map(Params.TargetGroup::port)
+            .or(
+                () ->
+                    known
+                        .part(KEY_TARGET)
+                        .flatMap(own -> PoolParams.read(own.parameters(), Params.Target.class))
+                        .map(Params.Target::port))
+            .orElse(InfraContract.DEFAULT_PORT);
+    return PartSpec.of(KEY_TARGET, PartKinds.TARGET, new Params.Target(group.id(), port))
         .dependsOn(KEY_INSTANCE)
         .watched();
   }

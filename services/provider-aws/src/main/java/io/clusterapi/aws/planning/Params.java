@@ -107,6 +107,7 @@ public final class Params {
    * @param port of the load balancer and of the API servers
    * @param subnets keys of the subnets' parts
    * @param groups keys of the security groups' parts, or identifiers of groups
+   * @param endpointPort a second port that leads to the API servers; null for none
    */
   public record ClassicLoadBalancer(
       String name,
@@ -116,7 +117,8 @@ public final class Params {
       ClassicCheck check,
       List<String> subnets,
       List<String> groups,
-      Map<String, String> tags) {}
+      Map<String, String> tags,
+      Integer endpointPort) {}
 
   /**
    * @param target protocol:port, with a path for HTTP and HTTPS

@@ -104,22 +104,33 @@ public final class SecurityRules {
   }
 
   private List<Rule> apiLoadBalancer() {
-    List<IngressRule> own = LoadBalancerType.declared(cluster).ingressRules;
-    if (own == null || own.isEmpty()) {
-      return List.of(from("Kubernetes API", apiPort, apiPort, anywhere));
+    List<Rule> rules = new ArrayList<>();
+    int port = LoadBalancerType.port(cluster, apiPort);
+    // A classic load balancer listens at the API servers' own port too.
+    if (port != apiPort && LoadBalancerType.of(cluster).equals(LoadBalancerType.CLASSIC)) {
+      rules.addAll(apiListener(apiPort));
+    }
+    rules.addAll(apiListener(port));
+    declared(LoadBalancerType.declared(cluster).ingressRules).forEach(rules::add);
+    return rules;
+  }
+
+  private List<Rule> apiListener(int port) {
+    if (!given(LoadBalancerType.declared(cluster).ingressRules)) {
+      return List.of(from("Kubernetes API", port, port, anywhere));
+    }
+    if (LoadBalancerType.internal(cluster)) {
+      return List.of(from("Kubernetes API from the VPC", port, port, vpcRanges));
     }
     List<Rule> rules = new ArrayList<>();
-    if (LoadBalancerType.internal(cluster)) {
-      rules.add(from("Kubernetes API from the VPC", apiPort, apiPort, vpcRanges));
-    } else if (!natIps.isEmpty()) {
+    if (!natIps.isEmpty()) {
       // Nodes in private subnets reach the public address of the load balancer through the NATs.
-      rules.add(from("Kubernetes API from the NAT gateways", apiPort, apiPort, nats()));
+      rules.add(from("Kubernetes API from the NAT gateways", port, port, nats()));
     }
-    if (!LoadBalancerType.internal(cluster) && vpcRanges.size() > 1) {
+    if (vpcRanges.size() > 1) {
       // Nothing translates IPv6 addresses: nodes come with their own.
-      rules.add(from("Kubernetes API from the VPC", apiPort, apiPort, vpcRanges.subList(1, 2)));
+      rules.add(from("Kubernetes API from the VPC", port, port, vpcRanges.subList(1, 2)));
     }
-    own.forEach(rule -> rules.add(declared(rule)));
     return rules;
   }
 
