@@ -181,7 +181,7 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
           spec.cpuOptions = new CPUOptions();
           spec.cpuOptions.nestedVirtualization = "enabled";
         },
-        "spec.cpuOptions.nestedVirtualization enabled is not supported");
+        "spec.cpuOptions.nestedVirtualization: enabled is not supported");
   }
 
   @Test

@@ -68,6 +68,7 @@ class InfrastructureRulesTest {
     stored = with(stored, "spec.network.vpc.id", "vpc-1");
 
     assertThat(refusals(stored, with(stored, "spec." + field, value)))
+        .filteredOn(error -> !error.contains("ipv6 needs"))
         .singleElement()
         .asString()
         .startsWith("spec." + field + ": Invalid value: ")
@@ -144,8 +145,10 @@ class InfrastructureRulesTest {
 
   @Test
   void aSecondLoadBalancerIsInternalByDefault() {
+    ObjectNode managed =
+        with("AWSCluster", "metadata.annotations", "{cluster.x-k8s.io/managed-by: ''}");
     ObjectNode admitted =
-        create(with("AWSCluster", "spec.secondaryControlPlaneLoadBalancer", "{name: s}")).object();
+        create(with(managed, "spec.secondaryControlPlaneLoadBalancer", "{name: s}")).object();
 
     assertThat(admitted.at("/spec/secondaryControlPlaneLoadBalancer/scheme").asText())
         .isEqualTo("internal");

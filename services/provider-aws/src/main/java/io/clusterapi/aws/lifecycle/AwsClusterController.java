@@ -1,9 +1,7 @@
 package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.aws.planning.AwsIdentity;
-import io.clusterapi.aws.planning.Cidr;
 import io.clusterapi.aws.planning.ClusterParts;
-import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
@@ -50,22 +48,7 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
 
   @Override
   protected Optional<Refusal> refusal(AWSCluster object, Parts parts, ClusterSnapshot snapshot) {
-    return Unsupported.in(object, parts)
-        .or(() -> PrincipalUsage.refusal(object, snapshot))
-        .or(() -> ExistingNetwork.isUsed(object, parts) ? Optional.empty() : tooSmall(object));
-  }
-
-  private static Optional<Refusal> tooSmall(AWSCluster object) {
-    try {
-      Cidr.parse(ClusterParts.vpcCidr(object)).split(4).get(0).split(3);
-      return Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.of(
-          new Refusal(
-              AwsConditions.SUBNETS,
-              "InvalidRange",
-              "spec.network.vpc.cidrBlock: " + e.getMessage()));
-    }
+    return Unsupported.in(object, parts).or(() -> PrincipalUsage.refusal(object, snapshot));
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class AwsMachineController
 
   @Override
   protected Optional<String> refusal(AWSMachine object) {
-    return UnsupportedMachine.in(object.getSpec());
+    return Unsupported.in(object);
   }
 
   @Override

@@ -1,19 +1,16 @@
 package io.clusterapi.aws.lifecycle;
 
-import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
-import io.clusterapi.aws.planning.LoadBalancerType;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
-import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import java.util.Optional;
 
-/** Refuses IPv6 settings that the provider does not support, or that do not fit the network. */
+/** Refuses IPv6 settings that do not fit the network. */
 final class UnsupportedIpv6 {
   private UnsupportedIpv6() {}
 
@@ -26,24 +23,7 @@ final class UnsupportedIpv6 {
           "spec.network.vpc.ipv6: the cluster was made %s IPv6, and a change is not supported: %s"
               .formatted(enabled ? "without" : "with", enabled ? "leave it out" : "set it again"));
     }
-    boolean targets = "ipv6".equals(LoadBalancerType.declared(cluster).targetGroupIPType);
-    if (targets && !(enabled && LoadBalancerType.of(cluster).equals(LoadBalancerType.NETWORK))) {
-      return Unsupported.refuse(
-          AwsConditions.LOAD_BALANCER,
-          "spec.controlPlaneLoadBalancer.targetGroupIPType: ipv6 needs spec.network.vpc.ipv6 and"
-              + " loadBalancerType nlb: set both in a new AWSCluster");
-    }
-    // The provider writes the range that it finds. An existing network has its range already.
-    if (!enabled || !parts.parts().isEmpty() || ExistingNetwork.isUsed(cluster, parts)) {
-      return Optional.empty();
-    }
-    NetworkSpec.IPv6 ipv6 = cluster.getSpec().network.vpc.ipv6;
-    return given(ipv6.cidrBlock) || given(ipv6.poolId) || ipv6.ipamPool != null
-        ? Unsupported.refuse(
-            AwsConditions.VPC,
-            "spec.network.vpc.ipv6: cidrBlock, poolId and ipamPool are not supported: leave them out,"
-                + " and AWS chooses the range")
-        : Optional.empty();
+    return Optional.empty();
   }
 
   static Optional<String> in(AWSMachineSpec machine, AWSClusterSpec cluster) {
@@ -52,9 +32,5 @@ final class UnsupportedIpv6 {
             "spec.assignPrimaryIPv6: enabled is not supported in a cluster without"
                 + " spec.network.vpc.ipv6: leave it out in a new template")
         : Optional.empty();
-  }
-
-  private static boolean given(String value) {
-    return value != null && !value.isEmpty();
   }
 }

@@ -10,6 +10,7 @@ import static io.clusterapi.aws.planning.PartKinds.KEY_VPC;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec.HealthCheck;
+import io.clusterapi.model.infrastructure.aws.Partitions;
 import io.clusterapi.provider.part.PartSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +171,7 @@ final class BalancerParts {
   }
 
   private List<String> groups(String own) {
-    if (!classic() && !Regions.networkBalancersTakeGroups(object.getSpec().region)) {
+    if (!classic() && !Partitions.networkBalancersTakeGroups(object.getSpec().region)) {
       return List.of();
     }
     List<String> groups = new ArrayList<>(List.of(own));

@@ -5,6 +5,7 @@ import static io.clusterapi.aws.planning.PartKinds.KEY_VPC;
 import static io.clusterapi.aws.planning.PartKinds.KEY_ZONES;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.Cidr;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec.VPCSpec;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;

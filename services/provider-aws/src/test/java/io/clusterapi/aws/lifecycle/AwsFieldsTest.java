@@ -60,7 +60,7 @@ class AwsFieldsTest extends FieldsContract {
       return Optional.empty();
     }
     return object instanceof AWSMachine machine
-        ? UnsupportedMachine.in(machine.getSpec())
+        ? Unsupported.in(machine)
         : Unsupported.in((AWSCluster) object, Parts.NONE).map(Refusal::message);
   }
 

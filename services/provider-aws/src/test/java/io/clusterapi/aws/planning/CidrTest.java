@@ -3,6 +3,7 @@ package io.clusterapi.aws.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.model.infrastructure.aws.Cidr;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -24,6 +24,7 @@ final class AWSClusterRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSClusterSpecRules.check(object.path("spec"), "spec", problems);
+    AWSClusterLimits.check(object, existing, false, problems);
     if (existing.isPresent()) {
       gcTasks(object, problems);
       update(object, existing.get(), problems);
@@ -76,6 +77,13 @@ final class AWSClusterRules implements Rules {
     if (disabledBefore != disabledAfter) {
       problems.forbidden(
           path + ".loadBalancerType", "cannot change between disabled and another type");
+    }
+    String made = Trees.text(old, "status.networkStatus.apiServerElb.loadBalancerType");
+    String type = after.path("loadBalancerType").asText("classic");
+    if (!made.isEmpty() && !type.equals(made) && !type.equals(typeBefore)) {
+      problems.forbidden(
+          path + ".loadBalancerType",
+          "the load balancer exists and cannot become %s: keep %s".formatted(type, made));
     }
     ChangedPaths.refuse(object, old, path + ".scheme", problems);
     ChangedPaths.refuse(object, old, path + ".name", problems);

@@ -18,6 +18,7 @@ final class AWSClusterTemplateRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSClusterSpecRules.check(
         Trees.at(object, "spec.template.spec"), "spec.template.spec", problems);
+    AWSClusterLimits.checkTemplate(object, existing, problems);
     TemplateRules.metadata(object, problems);
     TemplateRules.immutable(object, existing, "spec.template.spec", problems);
   }

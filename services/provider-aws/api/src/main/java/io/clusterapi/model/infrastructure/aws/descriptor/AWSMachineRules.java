@@ -46,5 +46,6 @@ final class AWSMachineRules implements Rules {
             }
           }
         });
+    AWSMachineLimits.check(object, existing, "spec", problems);
   }
 }

@@ -37,5 +37,6 @@ final class AWSMachineTemplateRules implements Rules {
     }
     TemplateRules.metadata(object, problems);
     TemplateRules.immutable(object, existing, SPEC, problems);
+    AWSMachineLimits.check(object, existing, SPEC, problems);
   }
 }

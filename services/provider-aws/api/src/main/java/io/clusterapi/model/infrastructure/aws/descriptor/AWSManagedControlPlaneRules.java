@@ -44,6 +44,7 @@ final class AWSManagedControlPlaneRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSManagedControlPlaneSpecRules.check(object.path("spec"), "spec", problems);
+    AWSClusterLimits.check(object, existing, true, problems);
     existing.ifPresent(old -> checkUpdate(object, old, problems));
   }
 

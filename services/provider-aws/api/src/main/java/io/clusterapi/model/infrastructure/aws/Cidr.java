@@ -1,12 +1,15 @@
-package io.clusterapi.aws.planning;
+package io.clusterapi.model.infrastructure.aws;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** An IPv4 range, for example {@code 10.0.0.0/16}. */
 public record Cidr(int address, int prefix) {
   /** The longest prefix that AWS accepts for a subnet. */
   private static final int SMALLEST = 28;
+
+  private static final int LARGEST = 16;
 
   /**
    * @throws IllegalArgumentException with a message for the user
@@ -54,6 +57,16 @@ public record Cidr(int address, int prefix) {
       blocks.add(new Cidr(address + (inner == 0 ? 0 : i << (32 - inner)), inner));
     }
     return blocks;
+  }
+
+  /** Empty unless the text is a range whose size AWS accepts for a VPC or a subnet. */
+  public static Optional<Cidr> usable(String text) {
+    try {
+      return Optional.of(parse(text))
+          .filter(range -> range.prefix >= LARGEST && range.prefix <= SMALLEST);
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   /** Whether the two ranges share an address. */

@@ -1,0 +1,183 @@
+package io.clusterapi.model.infrastructure.aws.descriptor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.admission.Problems;
+import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.infrastructure.aws.Cidr;
+import io.clusterapi.model.infrastructure.aws.Partitions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the values of an AWSCluster that the provider does not support. An AWSManagedControlPlane
+ * has the same fields for its network.
+ */
+public final class AWSClusterLimits {
+  static final String BALANCER = "controlPlaneLoadBalancer.";
+  static final String VPC = "network.vpc.";
+  static final String UNSUPPORTED = "not supported: leave it out";
+
+  /** The longest prefix of a VPC that holds the default subnets of three zones. */
+  private static final int SMALLEST_DIVIDED = 24;
+
+  private AWSClusterLimits() {}
+
+  static void check(
+      ObjectNode object, Optional<ObjectNode> existing, boolean eks, Problems problems) {
+    if (!isManagedElsewhere(object)) {
+      UnsupportedValue.refuseNew(
+          object, existing, "spec", one -> find(one.path("spec"), eks), problems);
+    }
+  }
+
+  /** The patches of a class complete a template, so only its single values are judged. */
+  static void checkTemplate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    String path = "spec.template.spec";
+    if (!isManagedElsewhere(Trees.at(object, "spec.template"))) {
+      UnsupportedValue.refuseNew(
+          object, existing, path, one -> findSingle(Trees.at(one, path)).list(), problems);
+    }
+  }
+
+  /** The provider makes nothing for such an object, so its limits do not count. */
+  private static boolean isManagedElsewhere(JsonNode object) {
+    return Trees.at(object, "metadata.annotations").has(Groups.MANAGED_BY_ANNOTATION);
+  }
+
+  /**
+   * @param eks whether the spec is that of an AWSManagedControlPlane
+   */
+  public static List<UnsupportedValue> find(JsonNode spec, boolean eks) {
+    Findings found = findSingle(spec);
+    region(found);
+    loadBalancer(found);
+    sourceRoles(found, eks);
+    // The provider writes the identifier together with the other values that it finds in AWS.
+    if (!found.isFilled(VPC + "id")) {
+      newVpc(found);
+    }
+    return found.list();
+  }
+
+  private static Findings findSingle(JsonNode spec) {
+    Findings found = new Findings(spec);
+    String type = found.at(BALANCER + "loadBalancerType").asText("classic");
+    if (!type.equals("nlb") && !type.equals("classic")) {
+      found.add(
+          BALANCER + "loadBalancerType",
+          "only nlb and classic are supported, found %s: set it to nlb".formatted(type));
+    }
+    found.refuseObjects(
+        UNSUPPORTED, "secondaryControlPlaneLoadBalancer", VPC + "ipamPool", VPC + "elasticIpPool");
+    found.refuse(UNSUPPORTED, BALANCER + "additionalListeners", BALANCER + "subnets");
+    found.refuse(UNSUPPORTED, VPC + "secondaryCidrBlocks");
+    found.refuse(UNSUPPORTED, VPC + "carrierGatewayId");
+    found.refuseValue(VPC + "availabilityZoneSelection", "Random", "use Ordered");
+    found.refuseValue(VPC + "subnetSchema", "PreferPublic", "use PreferPrivate");
+    found.at("network.subnets").forEach(subnet -> edgeZone(found, subnet));
+    return found;
+  }
+
+  /** Local and Wavelength zones have gateways, routes and machine types of their own. */
+  private static void edgeZone(Findings found, JsonNode subnet) {
+    boolean edge = !subnet.path("zoneType").asText("availability-zone").equals("availability-zone");
+    if (edge || !subnet.path("parentZoneName").asText("").isEmpty()) {
+      String field = edge ? "zoneType" : "parentZoneName";
+      found.add(
+          "network.subnets[%s].%s".formatted(subnet.path("id").asText(), field),
+          subnet.path(field),
+          "local and Wavelength zones are not supported: name a subnet of an availability zone");
+    }
+  }
+
+  private static void region(Findings found) {
+    String region = found.text("region");
+    String partition = Partitions.of(region);
+    if (region.isEmpty()) {
+      found.add("region", "wanted the name of an AWS region, for example eu-central-1, found none");
+    } else if (!found.text("partition").equals(partition)) {
+      found.refuse(
+          "the region %s is in the partition %s, found %s: set that or leave it out"
+              .formatted(region, partition, found.text("partition")),
+          "partition");
+    }
+  }
+
+  private static void loadBalancer(Findings found) {
+    boolean network = found.text(BALANCER + "loadBalancerType").equals("nlb");
+    List<String> checks =
+        network ? List.of("HTTP", "HTTPS", "TCP") : List.of("HTTP", "HTTPS", "SSL", "TCP");
+    String check = found.text(BALANCER + "healthCheckProtocol");
+    if (!checks.contains(check)) {
+      found.refuse(
+          "wanted one of %s for %s, found %s"
+              .formatted(String.join(", ", checks), network ? "nlb" : "classic", check),
+          BALANCER + "healthCheckProtocol");
+    }
+    if (network && !Partitions.networkBalancersTakeGroups(found.text("region"))) {
+      found.refuse(
+          "network load balancers in %s have no security groups: leave it out"
+              .formatted(found.text("region")),
+          BALANCER + "ingressRules",
+          BALANCER + "additionalSecurityGroups");
+    }
+    if (found.text(BALANCER + "targetGroupIPType").equals("ipv6")
+        && !(network && found.at(VPC + "ipv6").isObject())) {
+      found.add(
+          BALANCER + "targetGroupIPType",
+          "ipv6 needs spec.network.vpc.ipv6 and loadBalancerType nlb: set both in a new AWSCluster");
+    }
+  }
+
+  /** A rule whose source does not exist would silently open nothing. */
+  private static void sourceRoles(Findings found, boolean eks) {
+    List<String> roles =
+        new ArrayList<>(
+            eks
+                ? List.of("node-eks-additional")
+                : List.of("apiserver-lb", "lb", "controlplane", "node"));
+    if (found.at("bastion.enabled").asBoolean()) {
+      roles.add("bastion");
+    }
+    for (String rules :
+        List.of(
+            BALANCER + "ingressRules",
+            "network.additionalControlPlaneIngressRules",
+            "network.additionalNodeIngressRules")) {
+      found
+          .at(rules)
+          .valueStream()
+          .flatMap(rule -> rule.path("sourceSecurityGroupRoles").valueStream())
+          .filter(role -> !roles.contains(role.asText()))
+          .distinct()
+          .forEach(
+              role ->
+                  found.add(
+                      rules + "[].sourceSecurityGroupRoles",
+                      role,
+                      "the cluster has no group %s, only %s"
+                          .formatted(role.asText(), String.join(", ", roles))));
+    }
+  }
+
+  private static void newVpc(Findings found) {
+    String chosen = "not supported: leave it out, and AWS chooses the range";
+    found.refuse(chosen, VPC + "ipv6.cidrBlock", VPC + "ipv6.poolId");
+    found.refuseObjects(chosen, VPC + "ipv6.ipamPool");
+    found.refuse(
+        "your own groups need an existing VPC: set spec.network.vpc.id",
+        "network.securityGroupOverrides");
+    found.refuse(
+        "the provider cannot create declared subnets: leave them out, or set spec.network.vpc.id",
+        "network.subnets");
+    String range = found.text(VPC + "cidrBlock");
+    if (Cidr.usable(range).filter(cidr -> cidr.prefix() <= SMALLEST_DIVIDED).isEmpty()) {
+      found.refuse(
+          "wanted an IPv4 range from /16 to /%d, found %s".formatted(SMALLEST_DIVIDED, range),
+          VPC + "cidrBlock");
+    }
+  }
+}
