@@ -751,7 +751,7 @@ spec:
                   description: Permissions boundary of a role that the provider creates. Not supported.
                   type: string
                 secondaryCidrBlock:
-                  description: A further range of the VPC for Pods. Not supported.
+                  description: "A further range of the VPC for Pods, with a subnet in each zone."
                   type: string
                 sshKeyName:
                   description: Name of the EC2 key pair; empty for none.

@@ -68,7 +68,8 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
             .join()
             .vpc()
             .vpcId();
-    String open = subnet("public", "10.0.0.0/17");
+    // Not the default layout: the list in the spec decides.
+    String open = subnet("public", "10.0.16.0/20");
     hidden = subnet("private", "10.0.128.0/17");
     String gateway =
         ec2.createInternetGateway(
@@ -126,7 +127,7 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
     cluster
         .withObject("/spec/network")
         .putArray("subnets")
-        .add(declared("public", open, "10.0.0.0/17"))
+        .add(declared("public", open, "10.0.16.0/20"))
         .add(declared("private", hidden, "10.0.128.0/17"));
     cluster.withObject("/spec/controlPlaneEndpoint").put("host", endpoint).put("port", 6443);
     cluster.set(

@@ -153,6 +153,9 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
     values.put("AWSMachinePool spec.awsLaunchTemplate.nonRootVolumes", "[" + volume + "]");
     values.put(
         "AWSMachinePool spec.awsLaunchTemplate.additionalSecurityGroups", "[{\"id\":\"sg-0a11\"}]");
+    values.put(
+        "AWSClusterTemplate spec.template.spec.network.vpc.secondaryCidrBlocks",
+        "[{\"ipv4CidrBlock\":\"100.64.0.0/16\"}]");
     values.put("AWSMachinePool spec.subnets", "[{\"id\":\"subnet-0b22\"}]");
     values.put("AWSMachinePool spec.defaultCoolDown", "\"5m\"");
     values.put("AWSMachinePool spec.defaultInstanceWarmup", "\"5m\"");

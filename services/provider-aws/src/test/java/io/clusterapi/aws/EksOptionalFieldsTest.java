@@ -84,17 +84,24 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
   protected Map<String, String> values() {
     Map<String, String> values = new HashMap<>();
     Map.of(
-            "version", "\"v1.35.3\"",
-            "identityRef", "{\"kind\":\"AWSClusterControllerIdentity\",\"name\":\"default\"}",
-            "encryptionConfig", "{\"provider\":\"alias/key\",\"resources\":[\"secrets\"]}",
+            "version",
+            "\"v1.35.3\"",
+            "secondaryCidrBlock",
+            "\"100.64.0.0/16\"",
+            "network.vpc.secondaryCidrBlocks",
+            "[{\"ipv4CidrBlock\":\"100.64.0.0/16\"}]",
+            "identityRef",
+            "{\"kind\":\"AWSClusterControllerIdentity\",\"name\":\"default\"}",
+            "encryptionConfig",
+            "{\"provider\":\"alias/key\",\"resources\":[\"secrets\"]}",
             "endpointAccess",
-                "{\"public\":true,\"private\":true,\"publicCIDRs\":[\"192.0.2.0/24\"]}",
+            "{\"public\":true,\"private\":true,\"publicCIDRs\":[\"192.0.2.0/24\"]}",
             "accessEntries",
-                """
+            """
             [{"principalARN":"%s","type":"standard","username":"a","kubernetesGroups":["a"],
               "accessPolicies":[{"policyARN":"%s","accessScope":{"type":"namespace","namespaces":["a"]}}]}]
             """
-                    .formatted(EksFixture.ADMIN, EksFixture.ADMIN_POLICY))
+                .formatted(EksFixture.ADMIN, EksFixture.ADMIN_POLICY))
         .forEach(
             (field, json) ->
                 values.put("AWSManagedControlPlaneTemplate spec.template.spec." + field, json));

@@ -196,7 +196,7 @@ final class Vpcs {
     for (JsonNode present : vpc.shown().path("cidrBlockAssociationSet")) {
       if (Cidr.parse(present.path("cidrBlock").asText()).orElseThrow().overlaps(cidr)) {
         throw new AwsError(
-            "InvalidVpc.Range", "The CIDR '" + block + "' conflicts with another block of the VPC");
+            "CidrConflict", "The CIDR '" + block + "' conflicts with another block of the VPC");
       }
     }
     ObjectNode association = association(block, "associated");

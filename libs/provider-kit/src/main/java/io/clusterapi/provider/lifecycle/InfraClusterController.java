@@ -169,16 +169,15 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
             .map(templates -> templates.plan(snapshot, machineType(), graph.parts()))
             .orElse(TemplateCapacities.Plan.NOTHING);
     plan.effects(capacities.updates());
-    PartPlan parts =
-        graph.plan(
-            desired(start.parts().asMarked(object), cluster, graph.parts(), snapshot),
-            capacities.lookups());
+    DesiredParts desired =
+        desired(start.parts().asMarked(object), cluster, graph.parts(), snapshot);
+    PartPlan parts = graph.plan(desired, capacities.lookups());
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     nextRenewal(parts.parts(), snapshot.now()).ifPresent(plan::wakeAt);
     boolean before = InfraContract.isClusterProvisioned(object);
     // A failed lookup is no problem of the cluster.
-    report(object, cluster, parts.without(Capacity.KIND), snapshot);
+    report(object, cluster, parts.without(Capacity.KIND).within(desired), snapshot);
     if (!before && InfraContract.isClusterProvisioned(object)) {
       plan.because(
           Note.of(

@@ -25,6 +25,15 @@ public record PartPlan(
     return new PartPlan(parts.with(others), effects, complete, wakeAt);
   }
 
+  /** The same plan without the parts that are neither desired nor exist. Nobody waits for them. */
+  public PartPlan within(DesiredParts desired) {
+    Map<String, PartState> others = new TreeMap<>(parts.parts());
+    if (desired.complete()) {
+      others.values().removeIf(part -> !part.exists() && desired.part(part.key()).isEmpty());
+    }
+    return new PartPlan(parts.with(others), effects, complete, wakeAt);
+  }
+
   /** The parts with problems, sorted by key. */
   public List<PartState> problems() {
     return parts.parts().values().stream().filter(part -> part.message() != null).toList();

@@ -26,7 +26,17 @@ public record Features(List<Feature> all) {
       Feature.metadata(2, "upstream's metadata of MachineDeployments and MachineSets");
 
   /** The features of this build. Those of a released level never change. */
-  public static final Features BUILT_IN = new Features(List.of(WORKER_METADATA));
+  public static final Features BUILT_IN =
+      new Features(
+          List.of(
+              WORKER_METADATA,
+              Feature.field(2, "AWSCluster", "spec.network.subnets.tags"),
+              Feature.field(2, "AWSCluster", "spec.network.vpc.secondaryCidrBlocks"),
+              Feature.field(2, "AWSManagedControlPlane", "spec.network.subnets.tags"),
+              Feature.field(2, "AWSManagedControlPlane", "spec.network.vpc.secondaryCidrBlocks"),
+              Feature.field(2, "AWSManagedControlPlane", "spec.secondaryCidrBlock"),
+              Feature.field(
+                  2, "AWSManagedControlPlaneTemplate", "spec.template.spec.secondaryCidrBlock")));
 
   public Features {
     all = List.copyOf(all);

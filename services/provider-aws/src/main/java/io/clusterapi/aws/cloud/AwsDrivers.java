@@ -20,6 +20,7 @@ public final class AwsDrivers {
         new FreeNameDriver(calls),
         new ZonesDriver(calls),
         new VpcDriver(calls),
+        new VpcRangeDriver(calls),
         new SubnetDriver(calls),
         new InternetGatewayDriver(calls),
         new EgressGatewayDriver(calls),

@@ -58,6 +58,7 @@ final class AwsFailures {
           "ResourceExistsException",
           "RouteAlreadyExists",
           "InvalidSubnet.Conflict",
+          "CidrConflict",
           "InvalidLaunchTemplateName.AlreadyExistsException",
           "Resource.AlreadyAssociated",
           "Resource.AlreadyAttached");

@@ -69,12 +69,20 @@ final class ClusterReporting {
     if (step == ClusterStep.EGRESS_GATEWAY && !Ipv6.isEnabled(object.getSpec())) {
       return false;
     }
+    if (step == ClusterStep.NAT_GATEWAYS && hasOnlyPublicSubnets()) {
+      return false;
+    }
     if (step == ClusterStep.BUCKET) {
       return object.getSpec().s3Bucket != null;
     }
     return step == ClusterStep.BASTION
         ? BastionReport.wanted(object)
         : !(step.ofNetworkOwner() && ExistingNetwork.isUsed(object, parts));
+  }
+
+  private boolean hasOnlyPublicSubnets() {
+    return parts.ofKind(PartKinds.SUBNET).findAny().isPresent()
+        && parts.ofKind(PartKinds.NAT_GATEWAY).findAny().isEmpty();
   }
 
   /** Reports why the AWSCluster is refused. */

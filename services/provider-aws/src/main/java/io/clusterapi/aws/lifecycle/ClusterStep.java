@@ -20,6 +20,7 @@ enum ClusterStep {
       "SubnetsReconciliationFailed",
       "subnets",
       PartKinds.ZONES,
+      PartKinds.VPC_RANGE,
       PartKinds.SUBNET),
   INTERNET_GATEWAY(
       AwsConditions.INTERNET_GATEWAY,

@@ -1,9 +1,12 @@
 package io.clusterapi.aws.lifecycle;
 
 import io.clusterapi.aws.planning.ClusterParts;
+import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.LoadBalancerType;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.aws.planning.PlannedSubnet;
+import io.clusterapi.aws.planning.SubnetLayout;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSClusterStatus;
@@ -12,14 +15,17 @@ import io.clusterapi.model.infrastructure.aws.LoadBalancer;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec.SubnetSpec;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec.VPCSpec;
+import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Shows a cluster's network in {@code spec.network}, {@code status.networkStatus} and {@code
@@ -44,6 +50,7 @@ final class NetworkReport {
 
   /** Writes the VPC and its subnets into the specification. */
   void writeSpec() {
+    nameDeclaredSubnets();
     Optional<PartState> made = parts.ready(PartKinds.KEY_VPC);
     if (made.isEmpty()) {
       return;
@@ -66,43 +73,103 @@ final class NetworkReport {
           .ready(PartKinds.KEY_EGRESS_GATEWAY)
           .ifPresent(gateway -> vpc.ipv6.egressOnlyInternetGatewayId = gateway.id());
     }
-    writeSubnets(spec.network);
+    if (made.get().adopted()) {
+      writeExistingSubnets(spec.network);
+    } else {
+      writeOwnSubnets(spec.network);
+    }
   }
 
-  private void writeSubnets(NetworkSpec network) {
-    List<PartState> made = parts.ofKind(PartKinds.SUBNET).toList();
-    if (made.isEmpty() || !made.stream().allMatch(PartState::ready)) {
+  /**
+   * Upstream writes these tags too. Here they also tie the object to the feature level of declared
+   * subnets, which release 0.3 would take for its default ones.
+   */
+  private void nameDeclaredSubnets() {
+    if (ExistingNetwork.isUsed(object, parts)) {
       return;
     }
-    boolean listed = network.subnets != null && network.subnets.size() == made.size();
-    boolean routed =
-        all(PartKinds.ROUTE_TABLE, part -> part.id() != null)
-            && all(PartKinds.NAT_GATEWAY, part -> part.id() != null);
-    if (routed || !listed) {
-      network.subnets = made.stream().map(this::subnet).toList();
+    SubnetLayout layout = new SubnetLayout(object, cluster, parts);
+    if (layout.isDeclared()) {
+      for (SubnetSpec entry : object.getSpec().network.subnets) {
+        entry.tags = entry.tags == null ? new LinkedHashMap<>() : new LinkedHashMap<>(entry.tags);
+        entry.tags.put("Name", layout.nameOf(entry));
+      }
     }
   }
 
-  private SubnetSpec subnet(PartState part) {
-    boolean isPublic = isPublic(part);
-    String zone = part.attribute("zone");
+  private void writeExistingSubnets(NetworkSpec network) {
+    List<PartState> found = parts.ofKind(PartKinds.SUBNET).toList();
+    if (!found.isEmpty() && found.stream().allMatch(PartState::ready)) {
+      network.subnets = found.stream().map(NetworkReport::existingSubnet).toList();
+    }
+  }
+
+  private static SubnetSpec existingSubnet(PartState part) {
     SubnetSpec subnet = new SubnetSpec();
-    subnet.id =
-        part.adopted()
-            ? part.id()
-            : cluster + "-subnet-" + (isPublic ? "public-" : "private-") + zone;
+    subnet.id = part.id();
     subnet.resourceID = part.id();
     subnet.cidrBlock = part.attribute("cidr");
     if (!part.attribute(Ipv6.RANGE).isEmpty()) {
       subnet.ipv6CidrBlock = part.attribute(Ipv6.RANGE);
       subnet.isIpv6 = true;
     }
-    subnet.availabilityZone = zone;
-    subnet.isPublic = isPublic;
-    subnet.routeTableId = parts.id(PartKinds.routeTable(isPublic, zone)).orElse(null);
-    subnet.natGatewayId = isPublic ? parts.id(PartKinds.nat(zone)).orElse(null) : null;
+    subnet.availabilityZone = part.attribute("zone");
+    subnet.isPublic = isPublic(part);
     subnet.zoneType = "availability-zone";
     return subnet;
+  }
+
+  /** Completes the user's entries, and adds the subnets that the provider has chosen. */
+  private void writeOwnSubnets(NetworkSpec network) {
+    List<PlannedSubnet> planned = new SubnetLayout(object, cluster, parts).subnets();
+    Map<String, SubnetSpec> entries = new LinkedHashMap<>();
+    Stream.ofNullable(network.subnets)
+        .flatMap(List::stream)
+        .forEach(entry -> entries.put(entry.id, entry));
+    boolean ready = planned.stream().allMatch(subnet -> parts.ready(subnet.key()).isPresent());
+    // Admission protects the subnets with identifiers, also while AWS refuses another one.
+    boolean stuck =
+        parts.ofKind(PartKinds.SUBNET).anyMatch(part -> part.phase() == PartPhase.FAILED);
+    if (planned.isEmpty() || !(ready || (stuck && !entries.isEmpty()))) {
+      return;
+    }
+    boolean routed =
+        all(PartKinds.ROUTE_TABLE, part -> part.id() != null)
+            && all(PartKinds.NAT_GATEWAY, part -> part.id() != null);
+    planned.stream()
+        .filter(subnet -> parts.ready(subnet.key()).isPresent())
+        .sorted(Comparator.comparing(PlannedSubnet::key))
+        .forEach(
+            subnet ->
+                complete(
+                    entries.computeIfAbsent(subnet.id(), id -> entry(subnet)), subnet, routed));
+    network.subnets = List.copyOf(entries.values());
+  }
+
+  private static SubnetSpec entry(PlannedSubnet subnet) {
+    SubnetSpec entry = new SubnetSpec();
+    entry.id = subnet.id();
+    entry.tags = subnet.tags().isEmpty() ? null : subnet.tags();
+    return entry;
+  }
+
+  private void complete(SubnetSpec entry, PlannedSubnet subnet, boolean routed) {
+    entry.resourceID = parts.id(subnet.key()).orElse(null);
+    entry.cidrBlock = subnet.range().toString();
+    entry.ipv6CidrBlock = subnet.ipv6();
+    entry.isIpv6 = subnet.ipv6() == null ? null : true;
+    entry.availabilityZone = subnet.zone();
+    entry.isPublic = subnet.isPublic();
+    entry.zoneType = "availability-zone";
+    if (routed) {
+      entry.routeTableId = parts.id(subnet.routeTable()).orElse(null);
+      entry.natGatewayId =
+          parts
+              .part(PartKinds.nat(subnet.zone()))
+              .filter(nat -> nat.inputs().containsKey(subnet.key()))
+              .map(PartState::id)
+              .orElse(null);
+    }
   }
 
   private static boolean isPublic(PartState subnet) {
@@ -202,11 +269,17 @@ final class NetworkReport {
     status.failureDomains = domains;
   }
 
+  private List<PartState> subnets(boolean isPublic) {
+    return parts
+        .ofKind(PartKinds.SUBNET)
+        .filter(subnet -> subnet.key().startsWith(PartKinds.subnet(isPublic, "")))
+        .toList();
+  }
+
   /** The zones of the private subnets; of the public ones if there are no private ones. */
   private List<String> machineZones() {
-    List<PartState> all = parts.ofKind(PartKinds.SUBNET).toList();
-    List<PartState> hidden = all.stream().filter(subnet -> !isPublic(subnet)).toList();
-    return (hidden.isEmpty() ? all : hidden)
+    List<PartState> hidden = subnets(false);
+    return (hidden.isEmpty() ? subnets(true) : hidden)
         .stream().map(subnet -> subnet.attribute("zone")).distinct().sorted().toList();
   }
 }

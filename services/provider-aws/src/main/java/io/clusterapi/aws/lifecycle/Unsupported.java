@@ -1,10 +1,13 @@
 package io.clusterapi.aws.lifecycle;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.aws.planning.ClusterParts;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.LoadBalancerType;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.SecurityRules;
+import io.clusterapi.aws.planning.SubnetLayout;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
@@ -41,12 +44,20 @@ final class Unsupported {
 
   static Optional<Refusal> in(AWSCluster cluster, Parts parts) {
     AWSClusterSpec spec = Objects.requireNonNullElseGet(cluster.getSpec(), AWSClusterSpec::new);
-    return AWSClusterLimits.find(Mapper.valueToTree(spec), cluster instanceof EksNetwork).stream()
+    ObjectNode tree = Mapper.valueToTree(spec);
+    SubnetLayout.podRange(cluster).ifPresent(range -> tree.put("secondaryCidrBlock", range));
+    boolean made = spec.network != null && !ExistingNetwork.isUsed(cluster, parts);
+    return AWSClusterLimits.find(tree, cluster instanceof EksNetwork, made).stream()
         .findFirst()
         .flatMap(value -> refuse(condition(value.field()), value.message()))
         .or(() -> otherBalancer(cluster, parts))
         .or(() -> exchanged(cluster, parts))
-        .or(() -> ExistingNetwork.isUsed(cluster, parts) ? existing(spec, parts) : Optional.empty())
+        .or(() -> made ? tooSmall(cluster, parts) : Optional.empty())
+        .or(
+            () ->
+                ExistingNetwork.isUsed(cluster, parts)
+                    ? existing(cluster, parts)
+                    : Optional.empty())
         .or(() -> UnsupportedIpv6.in(cluster, parts));
   }
 
@@ -79,10 +90,23 @@ final class Unsupported {
                         .formatted(type)));
   }
 
+  /** Only AWS knows how many zones the region has. */
+  private static Optional<Refusal> tooSmall(AWSCluster cluster, Parts parts) {
+    return parts.ready(PartKinds.KEY_ZONES).isPresent()
+            && parts.ofKind(PartKinds.SUBNET).findAny().isEmpty()
+            && new SubnetLayout(cluster, "", parts).subnets().isEmpty()
+        ? refuse(
+            AwsConditions.SUBNETS,
+            "spec.network.vpc.cidrBlock: %s is too small for the default subnets of so many zones: declare spec.network.subnets"
+                .formatted(ClusterParts.vpcCidr(cluster)))
+        : Optional.empty();
+  }
+
   /**
    * The spec names a VPC that the provider has made too, so only the parts tell an existing one.
    */
-  private static Optional<Refusal> existing(AWSClusterSpec spec, Parts parts) {
+  private static Optional<Refusal> existing(AWSCluster cluster, Parts parts) {
+    AWSClusterSpec spec = cluster.getSpec();
     NetworkSpec network = spec.network;
     if (network == null || network.vpc == null) {
       return Optional.empty();
@@ -92,6 +116,16 @@ final class Unsupported {
           AwsConditions.SUBNETS,
           "spec.network.subnets: wanted the subnets of the existing VPC %s to use, found none"
               .formatted(network.vpc.id));
+    }
+    if (!SubnetLayout.secondaryRanges(cluster).isEmpty()) {
+      return refuse(
+          AwsConditions.VPC,
+          "spec.%s: the existing VPC %s is not changed: add the range yourself, and leave the field out"
+              .formatted(
+                  SubnetLayout.podRange(cluster).isPresent()
+                      ? "secondaryCidrBlock"
+                      : "network.vpc.secondaryCidrBlocks",
+                  network.vpc.id));
     }
     return changed(network.vpc).or(() -> natSources(spec));
   }

@@ -6,13 +6,13 @@ import static io.clusterapi.aws.planning.PartKinds.KEY_ZONES;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.Cidr;
+import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec.VPCSpec;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The parts of one cluster's network: a VPC over up to three zones with a load balancer and, if
- * wanted, a bastion.
+ * The parts of one cluster's network: a VPC with its subnets, a load balancer and, if wanted, a
+ * bastion.
  */
 public final class ClusterParts {
-  public static final String DEFAULT_CIDR = "10.0.0.0/16";
+
   private static final int DEFAULT_ZONES = 3;
 
   private final AWSCluster object;
@@ -109,14 +109,13 @@ public final class ClusterParts {
     if (zones.isEmpty() || (ipv6 && ipv6Range().isEmpty())) {
       return DesiredParts.soFar(specs);
     }
-    List<String> names = List.of(zones.get().attribute("zones").split(","));
-    network(Cidr.parse(cidr), names);
+    SubnetParts subnets = new SubnetParts(object, cluster, tags, dns64, known);
+    specs.addAll(subnets.all());
     SecurityRules rules = new SecurityRules(object, apiPort, ranges(cidr), natIps(known));
-    roles.forEach(role -> rules(role, rules, rules.needsNatIps(role) ? names : List.of()));
-    specs.addAll(
-        balancer.inSubnets(
-            names.stream().map(zone -> PartKinds.subnet(isPublic(), zone)).toList(), true));
-    return withBastion(PartKinds.subnet(true, names.get(0)));
+    roles.forEach(
+        role -> rules(role, rules, rules.needsNatIps(role) ? subnets.natZones() : List.of()));
+    specs.addAll(balancer.inSubnets(subnets.forBalancer(!isPublic()), true));
+    return withBastion(subnets.firstPublic());
   }
 
   private DesiredParts inExistingNetwork() {
@@ -168,7 +167,10 @@ public final class ClusterParts {
   }
 
   private List<String> ranges(String ipv4) {
-    return Stream.concat(Stream.of(ipv4), ipv6Range().stream()).toList();
+    Stream<String> further = SubnetLayout.secondaryRanges(object).stream().map(Cidr::toString);
+    return Stream.of(Stream.of(ipv4), further, ipv6Range().stream())
+        .flatMap(ranges -> ranges)
+        .toList();
   }
 
   private DesiredParts withBastion(String subnet) {
@@ -196,7 +198,7 @@ public final class ClusterParts {
         .map(network -> network.vpc)
         .map(vpc -> vpc.cidrBlock)
         .filter(cidr -> !cidr.isEmpty())
-        .orElse(DEFAULT_CIDR);
+        .orElse(NetworkSpec.DEFAULT_RANGE);
   }
 
   /** Public addresses of the NAT gateways known so far. */
@@ -206,88 +208,6 @@ public final class ClusterParts {
         .map(nat -> nat.attribute("publicIp"))
         .filter(ip -> !ip.isEmpty())
         .toList();
-  }
-
-  // Each zone's private subnet gets one block. One more block is divided among the public subnets.
-  private void network(Cidr vpc, List<String> zones) {
-    List<Cidr> blocks = vpc.split(zones.size() + 1);
-    List<Cidr> publics = blocks.get(0).split(zones.size());
-    for (int i = 0; i < zones.size(); i++) {
-      String zone = zones.get(i);
-      subnet(zone, publics.get(i), 2 * i, true);
-      subnet(zone, blocks.get(i + 1), 2 * i + 1, false);
-      String address = PartKinds.address(zone);
-      specs.add(
-          PartSpec.of(
-                  address,
-                  PartKinds.ELASTIC_IP,
-                  new Params.ElasticIp(tags.of(address, "common", cluster + "-eip-common")))
-              .watched());
-      String nat = PartKinds.nat(zone);
-      String subnet = PartKinds.subnet(true, zone);
-      specs.add(
-          PartSpec.of(
-                  nat,
-                  PartKinds.NAT_GATEWAY,
-                  new Params.NatGateway(subnet, address, tags.of(nat, "common", cluster + "-nat")))
-              .dependsOn(subnet, address, KEY_GATEWAY)
-              .watched());
-      routes(zone, true, KEY_GATEWAY);
-      routes(zone, false, nat);
-    }
-  }
-
-  private void subnet(String zone, Cidr cidr, int number, boolean isPublic) {
-    String key = PartKinds.subnet(isPublic, zone);
-    String role = isPublic ? "public" : "private";
-    Map<String, String> forKubernetes = new HashMap<>(tags.kubernetesCluster());
-    forKubernetes.put("kubernetes.io/role/" + (isPublic ? "elb" : "internal-elb"), "1");
-    Map<String, String> all =
-        tags.of(key, role, cluster + "-subnet-" + role + "-" + zone, forKubernetes);
-    specs.add(
-        PartSpec.of(
-                key,
-                PartKinds.SUBNET,
-                new Params.Subnet(
-                    cidr.toString(),
-                    zone,
-                    isPublic,
-                    all,
-                    null,
-                    hostNames(),
-                    ipv6Range().map(range -> Ipv6.subnet(range, number)).orElse(null),
-                    dns64 && !isPublic ? true : null))
-            .dependsOn(KEY_VPC)
-            .watched());
-  }
-
-  private String hostNames() {
-    return Optional.ofNullable(object.getSpec().network)
-        .map(network -> network.vpc)
-        .map(vpc -> vpc.privateDnsHostnameTypeOnLaunch)
-        .orElse(null);
-  }
-
-  private void routes(String zone, boolean isPublic, String via) {
-    String key = PartKinds.routeTable(isPublic, zone);
-    String subnet = PartKinds.subnet(isPublic, zone);
-    String name = cluster + "-rt-" + (isPublic ? "public-" : "private-") + zone;
-    Map<String, String> ipv6 = new TreeMap<>();
-    if (ipv6Range().isPresent()) {
-      ipv6.put(Ipv6.ANYWHERE, isPublic ? via : PartKinds.KEY_EGRESS_GATEWAY);
-    }
-    if (dns64 && !isPublic) {
-      ipv6.put(Ipv6.NAT64, via);
-    }
-    specs.add(
-        PartSpec.of(
-                key,
-                PartKinds.ROUTE_TABLE,
-                new Params.RouteTable(
-                    subnet, via, tags.of(key, "common", name), ipv6.isEmpty() ? null : ipv6))
-            .dependsOn(KEY_VPC, subnet, via)
-            .dependsOn(ipv6.values().toArray(String[]::new))
-            .watched());
   }
 
   private void securityGroup(String role) {

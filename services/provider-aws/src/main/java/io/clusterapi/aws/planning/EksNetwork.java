@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @SuppressWarnings("serial")
 public final class EksNetwork extends AWSCluster {
   private final String eksName;
+  private final String podRange;
 
   public EksNetwork(AWSManagedControlPlane plane) {
     AWSManagedControlPlaneSpec declared = plane.getSpec();
@@ -37,6 +38,12 @@ public final class EksNetwork extends AWSCluster {
     setStatus(new AWSClusterStatus());
     getStatus().ready = plane.getStatus() != null && Boolean.TRUE.equals(plane.getStatus().ready);
     eksName = declared.eksClusterName;
+    podRange = declared.secondaryCidrBlock;
+  }
+
+  /** The further range of the VPC for Pods; null for none. */
+  String podRange() {
+    return podRange;
   }
 
   /** The cluster's name in EKS. */

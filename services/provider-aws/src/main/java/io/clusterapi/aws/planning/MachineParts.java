@@ -317,11 +317,12 @@ public final class MachineParts {
       return "";
     }
     boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
-    if (!request.failureDomain().isEmpty()) {
-      return clusterParts.id(PartKinds.subnet(isPublic, request.failureDomain())).orElse("");
-    }
     return clusterParts
         .ofKind(PartKinds.SUBNET)
+        .filter(
+            part ->
+                request.failureDomain().isEmpty()
+                    || part.attribute("zone").equals(request.failureDomain()))
         .filter(part -> part.key().startsWith(PartKinds.subnet(isPublic, "")))
         .filter(part -> part.id() != null)
         .map(PartState::id)

@@ -46,6 +46,8 @@ public final class Params {
       String ipv6Cidr,
       Boolean dns64) {}
 
+  public record VpcRange(String cidr) {}
+
   public record InternetGateway(Map<String, String> tags) {}
 
   public record ElasticIp(Map<String, String> tags) {}

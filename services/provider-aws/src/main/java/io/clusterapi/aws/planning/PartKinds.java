@@ -1,5 +1,7 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.model.infrastructure.aws.Cidr;
+
 /** The kinds of parts on AWS, and the keys of those parts that a cluster has once. */
 public final class PartKinds {
   /** The check that no other load balancer has the cluster's name. */
@@ -7,6 +9,7 @@ public final class PartKinds {
 
   public static final String ZONES = "aws/zones";
   public static final String VPC = "aws/vpc";
+  public static final String VPC_RANGE = "aws/vpc-range";
   public static final String SUBNET = "aws/subnet";
   public static final String INTERNET_GATEWAY = "aws/internet-gateway";
   public static final String EGRESS_GATEWAY = "aws/egress-only-gateway";
@@ -63,6 +66,10 @@ public final class PartKinds {
 
   public static String routeTable(boolean isPublic, String zone) {
     return (isPublic ? "routes-public-" : "routes-private-") + zone;
+  }
+
+  static String range(Cidr range) {
+    return "range-" + range.toString().replace('/', '-');
   }
 
   public static String address(String zone) {

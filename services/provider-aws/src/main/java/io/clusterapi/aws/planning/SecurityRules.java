@@ -21,11 +21,12 @@ public final class SecurityRules {
   private final NetworkSpec network;
   private final int apiPort;
   private final List<String> vpcRanges;
+  private final List<String> ipv6Ranges;
   private final List<String> anywhere;
   private final List<String> natIps;
 
   /**
-   * @param vpcRanges the IPv4 range of the VPC, then its IPv6 range if the cluster uses that
+   * @param vpcRanges the IPv4 ranges of the VPC, and its IPv6 range if the cluster uses that
    */
   SecurityRules(AWSCluster cluster, int apiPort, List<String> vpcRanges, List<String> natIps) {
     this.cluster = cluster;
@@ -33,8 +34,9 @@ public final class SecurityRules {
         cluster.getSpec().network == null ? new NetworkSpec() : cluster.getSpec().network;
     this.apiPort = apiPort;
     this.vpcRanges = vpcRanges;
+    this.ipv6Ranges = vpcRanges.stream().filter(range -> range.contains(":")).toList();
     this.anywhere =
-        vpcRanges.size() > 1 ? List.of("0.0.0.0/0", Ipv6.ANYWHERE) : List.of("0.0.0.0/0");
+        !ipv6Ranges.isEmpty() ? List.of("0.0.0.0/0", Ipv6.ANYWHERE) : List.of("0.0.0.0/0");
     this.natIps = natIps;
   }
 
@@ -92,7 +94,7 @@ public final class SecurityRules {
         declared.isEmpty()
             ? anywhere
             : declared.stream()
-                .filter(range -> vpcRanges.size() > 1 || !range.contains(":"))
+                .filter(range -> !ipv6Ranges.isEmpty() || !range.contains(":"))
                 .toList();
     return Boolean.TRUE.equals(cluster.getSpec().bastion.disableIngressRules) || from.isEmpty()
         ? List.of()
@@ -127,9 +129,9 @@ public final class SecurityRules {
       // Nodes in private subnets reach the public address of the load balancer through the NATs.
       rules.add(from("Kubernetes API from the NAT gateways", port, port, nats()));
     }
-    if (vpcRanges.size() > 1) {
+    if (!ipv6Ranges.isEmpty()) {
       // Nothing translates IPv6 addresses: nodes come with their own.
-      rules.add(from("Kubernetes API from the VPC", port, port, vpcRanges.subList(1, 2)));
+      rules.add(from("Kubernetes API from the VPC", port, port, ipv6Ranges));
     }
     return rules;
   }

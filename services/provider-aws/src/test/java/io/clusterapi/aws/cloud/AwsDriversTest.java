@@ -17,6 +17,7 @@ class AwsDriversTest {
       Set.of(
           PartKinds.FREE_NAME,
           PartKinds.ZONES,
+          PartKinds.VPC_RANGE,
           PartKinds.SERVICES,
           PartKinds.DNS,
           PartKinds.IMAGE,

@@ -64,10 +64,12 @@ class AwsFieldsTest extends FieldsContract {
         : Unsupported.in((AWSCluster) object, Parts.NONE).map(Refusal::message);
   }
 
-  /** Subnets have identifiers. */
+  /** A subnet that the provider can make. */
   @Override
   protected String element(String list) {
-    return list.equals("subnets") ? "{\"id\":\"one\"}" : super.element(list);
+    return list.equals("subnets")
+        ? "{\"id\":\"one\",\"cidrBlock\":\"10.0.0.0/24\",\"availabilityZone\":\"eu-central-1a\",\"isPublic\":true}"
+        : super.element(list);
   }
 
   @Override

@@ -24,7 +24,7 @@ public class AWSManagedControlPlaneSpec {
   @JsonPropertyDescription("VPC, subnets and security groups.")
   public NetworkSpec network;
 
-  @JsonPropertyDescription("A further range of the VPC for Pods. Not supported.")
+  @JsonPropertyDescription("A further range of the VPC for Pods, with a subnet in each zone.")
   public String secondaryCidrBlock;
 
   @JsonPropertyDescription("AWS region. Immutable.")

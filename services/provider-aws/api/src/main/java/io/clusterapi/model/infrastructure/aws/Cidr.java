@@ -45,8 +45,7 @@ public record Cidr(int address, int prefix) {
    * @throws IllegalArgumentException when the blocks would be too small for AWS
    */
   public List<Cidr> split(int count) {
-    int bits = 32 - Integer.numberOfLeadingZeros(count - 1);
-    int inner = prefix + (count == 1 ? 0 : bits);
+    int inner = innerPrefix(count);
     if (inner > SMALLEST) {
       throw new IllegalArgumentException(
           "%s is too small to be cut into %d subnets: AWS requires at least /%d for each"
@@ -57,6 +56,15 @@ public record Cidr(int address, int prefix) {
       blocks.add(new Cidr(address + (inner == 0 ? 0 : i << (32 - inner)), inner));
     }
     return blocks;
+  }
+
+  /** Whether {@link #split} gives blocks that AWS accepts. */
+  public boolean canSplit(int count) {
+    return count > 0 && innerPrefix(count) <= SMALLEST;
+  }
+
+  private int innerPrefix(int count) {
+    return prefix + 32 - Integer.numberOfLeadingZeros(count - 1);
   }
 
   /** Empty unless the text is a range whose size AWS accepts for a VPC or a subnet. */
@@ -73,6 +81,10 @@ public record Cidr(int address, int prefix) {
   public boolean overlaps(Cidr other) {
     int common = Math.min(prefix, other.prefix);
     return (address & mask(common)) == (other.address & mask(common));
+  }
+
+  public boolean contains(Cidr other) {
+    return prefix <= other.prefix && overlaps(other);
   }
 
   private static int mask(int prefix) {

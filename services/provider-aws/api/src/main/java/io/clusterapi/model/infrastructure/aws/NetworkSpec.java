@@ -13,6 +13,14 @@ import java.util.Map;
 
 /** Network of a cluster on AWS. */
 public class NetworkSpec {
+  /** The range of a new VPC that declares none, as upstream. */
+  public static final String DEFAULT_RANGE = "10.0.0.0/16";
+
+  /** A subnet whose tag of this key is {@link #FOR_PODS} gets no machines. */
+  public static final String ASSOCIATION = "sigs.k8s.io/cluster-api-provider-aws/association";
+
+  public static final String FOR_PODS = "secondary";
+
   @JsonPropertyDescription("The VPC.")
   public VPCSpec vpc;
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
-import io.clusterapi.model.infrastructure.aws.Cidr;
 import io.clusterapi.model.infrastructure.aws.Partitions;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,16 +19,18 @@ public final class AWSClusterLimits {
   static final String VPC = "network.vpc.";
   static final String UNSUPPORTED = "not supported: leave it out";
 
-  /** The longest prefix of a VPC that holds the default subnets of three zones. */
-  private static final int SMALLEST_DIVIDED = 24;
-
   private AWSClusterLimits() {}
 
   static void check(
       ObjectNode object, Optional<ObjectNode> existing, boolean eks, Problems problems) {
-    if (!isManagedElsewhere(object)) {
-      UnsupportedValue.refuseNew(
-          object, existing, "spec", one -> find(one.path("spec"), eks), problems);
+    if (isManagedElsewhere(object)) {
+      return;
+    }
+    boolean made = existing.filter(AWSSubnetRules::hasMadeVpc).isPresent();
+    UnsupportedValue.refuseNew(
+        object, existing, "spec", one -> find(one.path("spec"), eks, made), problems);
+    if (made) {
+      AWSSubnetRules.checkUpdate(object.path("spec"), existing.get().path("spec"), problems);
     }
   }
 
@@ -49,8 +50,9 @@ public final class AWSClusterLimits {
 
   /**
    * @param eks whether the spec is that of an AWSManagedControlPlane
+   * @param madeVpc whether the provider has made the VPC that the spec names
    */
-  public static List<UnsupportedValue> find(JsonNode spec, boolean eks) {
+  public static List<UnsupportedValue> find(JsonNode spec, boolean eks, boolean madeVpc) {
     Findings found = findSingle(spec);
     region(found);
     loadBalancer(found);
@@ -58,6 +60,9 @@ public final class AWSClusterLimits {
     // The provider writes the identifier together with the other values that it finds in AWS.
     if (!found.isFilled(VPC + "id")) {
       newVpc(found);
+    }
+    if (madeVpc || !found.isFilled(VPC + "id")) {
+      AWSSubnetRules.find(found, eks);
     }
     return found.list();
   }
@@ -73,7 +78,7 @@ public final class AWSClusterLimits {
     found.refuseObjects(
         UNSUPPORTED, "secondaryControlPlaneLoadBalancer", VPC + "ipamPool", VPC + "elasticIpPool");
     found.refuse(UNSUPPORTED, BALANCER + "additionalListeners", BALANCER + "subnets");
-    found.refuse(UNSUPPORTED, VPC + "secondaryCidrBlocks");
+
     found.refuse(UNSUPPORTED, VPC + "carrierGatewayId");
     found.refuseValue(VPC + "availabilityZoneSelection", "Random", "use Ordered");
     found.refuseValue(VPC + "subnetSchema", "PreferPublic", "use PreferPrivate");
@@ -170,14 +175,5 @@ public final class AWSClusterLimits {
     found.refuse(
         "your own groups need an existing VPC: set spec.network.vpc.id",
         "network.securityGroupOverrides");
-    found.refuse(
-        "the provider cannot create declared subnets: leave them out, or set spec.network.vpc.id",
-        "network.subnets");
-    String range = found.text(VPC + "cidrBlock");
-    if (Cidr.usable(range).filter(cidr -> cidr.prefix() <= SMALLEST_DIVIDED).isEmpty()) {
-      found.refuse(
-          "wanted an IPv4 range from /16 to /%d, found %s".formatted(SMALLEST_DIVIDED, range),
-          VPC + "cidrBlock");
-    }
   }
 }

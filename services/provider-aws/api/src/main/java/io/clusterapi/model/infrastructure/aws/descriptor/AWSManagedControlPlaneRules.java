@@ -45,6 +45,11 @@ final class AWSManagedControlPlaneRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSManagedControlPlaneSpecRules.check(object.path("spec"), "spec", problems);
     AWSClusterLimits.check(object, existing, true, problems);
+    if (!Trees.text(object, "spec.secondaryCidrBlock").isEmpty()
+        && !Trees.at(object, "spec.vpcCni.disable").asBoolean()) {
+      problems.warn(
+          "spec.secondaryCidrBlock: the VPC CNI uses these subnets only with custom networking and an ENIConfig for each zone, which the provider does not create");
+    }
     existing.ifPresent(old -> checkUpdate(object, old, problems));
   }
 

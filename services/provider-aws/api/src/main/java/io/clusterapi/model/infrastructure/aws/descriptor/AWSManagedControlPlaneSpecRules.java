@@ -24,16 +24,18 @@ final class AWSManagedControlPlaneSpecRules {
   private static final Map<String, String> UNSUPPORTED =
       new TreeMap<>(
           Map.of(
-              "roleAdditionalPolicies", NO_ROLES,
-              "rolePath", NO_ROLES,
-              "rolePermissionsBoundary", NO_ROLES,
-              "secondaryCidrBlock", "leave it out",
+              "roleAdditionalPolicies",
+              NO_ROLES,
+              "rolePath",
+              NO_ROLES,
+              "rolePermissionsBoundary",
+              NO_ROLES,
               "oidcIdentityProviderConfig",
-                  "leave it out, and associate the issuer with the AWS CLI",
+              "leave it out, and associate the issuer with the AWS CLI",
               "network.additionalNodeIngressRules",
-                  "use additionalControlPlaneIngressRules, which EKS nodes get",
+              "use additionalControlPlaneIngressRules, which EKS nodes get",
               "network.nodePortIngressRuleCidrBlocks",
-                  "use additionalControlPlaneIngressRules, which EKS nodes get"));
+              "use additionalControlPlaneIngressRules, which EKS nodes get"));
 
   private AWSManagedControlPlaneSpecRules() {}
 
