@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.ec2.model.IpPermission;
 
-/** The ports of the API servers' load balancer. */
+/** The ports and subnets of the API servers' load balancer. */
 @Tag("ci")
 class AwsListenersTest extends OnSimulator<AwsFixture> {
   AwsListenersTest() {
@@ -35,6 +37,96 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
     assertThat(openPorts(run, "apiserver-lb")).contains(443);
     assertThat(targetPorts(run, 443)).containsExactly(6443);
     run.delete();
+  }
+
+  @Test
+  void anAdditionalListenerComesChangesAndGoes() {
+    ProviderRun run =
+        run(cluster("controlPlaneLoadBalancer: {loadBalancerType: nlb}"), AwsFixture.template());
+    run.create();
+
+    declare(run, "[{port: 9345}]");
+    run.until("the machine is behind it", () -> targetPorts(run, 9345).equals(List.of(9345)));
+    declare(run, "[{port: 9345, healthCheck: {port: '9346'}}]");
+    run.during(Duration.ofSeconds(30));
+    String group = run.clusterParts().get("target-group-9345").id();
+    assertThat(
+            fixture
+                .clients(cloud.simulator())
+                .loadBalancing(AwsFixture.ACCOUNT)
+                .describeTargetGroups(r -> r.targetGroupArns(group))
+                .join()
+                .targetGroups()
+                .get(0)
+                .healthCheckPort())
+        .isEqualTo("9346");
+    assertThat(openPorts(run, "lb")).containsExactlyInAnyOrder(6443, 9345, 9346);
+
+    declare(run, "[]");
+    run.during(Duration.ofSeconds(30));
+    assertThat(run.clusterParts().get("target-group-9345").exists()).isFalse();
+    assertThat(targetPorts(run, 9345)).isEmpty();
+    assertThat(targetPorts(run, 6443)).containsExactly(6443);
+    assertThat(openPorts(run, "lb")).containsExactly(6443);
+    assertThat(run.complaints()).isEmpty();
+    run.delete();
+  }
+
+  @Test
+  void theLoadBalancerTakesTheDeclaredSubnets() {
+    String spec =
+        """
+        {region: eu-central-1, controlPlaneLoadBalancer: {subnets: [api]}, network: {subnets: [
+          {id: edge, cidrBlock: 10.0.0.0/24, availabilityZone: eu-central-1a, isPublic: true},
+          {id: api, cidrBlock: 10.0.1.0/24, availabilityZone: eu-central-1a, isPublic: true}]}}
+        """;
+    ProviderRun run =
+        provisioned(
+            EksFixture.admit(AWSCluster.class, AwsFixture.NAME, spec), AwsFixture.template());
+    String api = stored(run).getSpec().network.subnets.get(1).resourceID;
+    assertThat(classicSubnets()).containsExactly(api);
+
+    String vpc = run.clusterParts().get("vpc").id();
+    String other =
+        fixture
+            .ec2(run)
+            .createSubnet(
+                r -> r.vpcId(vpc).cidrBlock("10.0.2.0/24").availabilityZone("eu-central-1b"))
+            .join()
+            .subnet()
+            .subnetId();
+    stored(run).getSpec().controlPlaneLoadBalancer.subnets = List.of(api, other);
+    run.restart();
+    run.during(Duration.ofSeconds(30));
+
+    assertThat(classicSubnets()).containsExactlyInAnyOrder(api, other);
+    assertThat(stored(run).getStatus().networkStatus.apiServerElb.availabilityZones)
+        .containsExactly("eu-central-1a", "eu-central-1b");
+  }
+
+  private List<String> classicSubnets() {
+    return fixture
+        .clients(cloud.simulator())
+        .classic(AwsFixture.ACCOUNT)
+        .describeLoadBalancers(r -> r.loadBalancerNames("demo-apiserver"))
+        .join()
+        .loadBalancerDescriptions()
+        .get(0)
+        .subnets();
+  }
+
+  private static AWSCluster stored(ProviderRun run) {
+    return run.object(AWSCluster.class, AwsFixture.NAME);
+  }
+
+  private static void declare(ProviderRun run, String listeners) {
+    stored(run).getSpec().controlPlaneLoadBalancer =
+        cluster(
+                "controlPlaneLoadBalancer: {loadBalancerType: nlb, additionalListeners: %s}"
+                    .formatted(listeners))
+            .getSpec()
+            .controlPlaneLoadBalancer;
+    run.restart();
   }
 
   private static AWSCluster cluster(String more) {

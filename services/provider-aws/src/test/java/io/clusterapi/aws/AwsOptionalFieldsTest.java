@@ -156,6 +156,12 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
     values.put(
         "AWSClusterTemplate spec.template.spec.network.vpc.secondaryCidrBlocks",
         "[{\"ipv4CidrBlock\":\"100.64.0.0/16\"}]");
+    values.put(
+        "AWSClusterTemplate spec.template.spec.controlPlaneLoadBalancer.additionalListeners",
+        """
+        [{"port":9345,"protocol":"TCP","targetGroupIPType":"ipv4","healthCheck":{"protocol":"HTTP","port":"9346","path":"/up",
+          "intervalSeconds":10,"timeoutSeconds":5,"thresholdCount":2,"unhealthyThresholdCount":2}}]
+        """);
     values.put("AWSMachinePool spec.subnets", "[{\"id\":\"subnet-0b22\"}]");
     values.put("AWSMachinePool spec.defaultCoolDown", "\"5m\"");
     values.put("AWSMachinePool spec.defaultInstanceWarmup", "\"5m\"");

@@ -88,6 +88,37 @@ class AwsLimitsTest {
         .contains("cannot become classic");
   }
 
+  @Test
+  void anExistingLoadBalancerKeepsItsSubnets() {
+    String field = "spec.controlPlaneLoadBalancer.subnets";
+    ObjectNode stored =
+        with(
+            create(with("AWSCluster", "spec.network.vpc.id", "vpc-1")).object(),
+            "status",
+            "{ready: true, networkStatus: {apiServerElb: {subnetIds: [subnet-1]}}}");
+
+    assertThat(refusalsOfUpdate(stored, with(stored, field, "[subnet-2, subnet-1]"))).isEmpty();
+    assertThat(refusalsOfUpdate(stored, with(stored, field, "[subnet-2]")))
+        .singleElement()
+        .asString()
+        .startsWith(field + ": Forbidden: the load balancer is in");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{additionalListeners: [{port: 9345}]} | additionalListeners: Forbidden: needs loadBalancerType nlb",
+        "{loadBalancerType: nlb, additionalListeners: [{port: 6443}]} | additionalListeners[6443].port",
+        "{loadBalancerType: nlb, additionalListeners: [{port: 1, healthCheck: {port: web}}]} | additionalListeners[1].healthCheck.port"
+      })
+  void aListenerThatCannotBeMadeIsRefused(String balancer, String error) {
+    assertThat(refusals(with("AWSCluster", "spec.controlPlaneLoadBalancer", balancer)))
+        .singleElement()
+        .asString()
+        .startsWith("spec.controlPlaneLoadBalancer." + error);
+  }
+
   /** The stored object passes no admission, as one of an earlier release. */
   static List<String> refusalsOfUpdate(ObjectNode stored, ObjectNode object) {
     try {

@@ -30,6 +30,8 @@ public record Features(List<Feature> all) {
       new Features(
           List.of(
               WORKER_METADATA,
+              Feature.field(2, "AWSCluster", "spec.controlPlaneLoadBalancer.additionalListeners"),
+              Feature.field(2, "AWSCluster", "spec.controlPlaneLoadBalancer.subnets"),
               Feature.field(2, "AWSCluster", "spec.network.subnets.tags"),
               Feature.field(2, "AWSCluster", "spec.network.vpc.secondaryCidrBlocks"),
               Feature.field(2, "AWSManagedControlPlane", "spec.network.subnets.tags"),

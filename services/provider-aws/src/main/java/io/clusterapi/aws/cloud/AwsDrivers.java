@@ -30,6 +30,7 @@ public final class AwsDrivers {
         new SecurityGroupDriver(calls),
         new SecurityGroupRulesDriver(calls),
         new ServicesDriver(calls),
+        new BalancerSubnetDriver(calls),
         new LoadBalancerDriver(calls),
         new ClassicLoadBalancerDriver(calls),
         new ClassicTargetDriver(calls),

@@ -24,8 +24,8 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.model.Listener;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.ProtocolEnum;
 
 /**
- * The listener that forwards the load balancer's API port to the target group. A port has one
- * listener at most.
+ * A listener that forwards a port of the load balancer to a target group. A port has one listener
+ * at most.
  */
 final class ListenerDriver implements PartDriver {
   private final AwsCalls calls;
@@ -81,7 +81,7 @@ final class ListenerDriver implements PartDriver {
                             .defaultActions(
                                 a ->
                                     a.type(ActionTypeEnum.FORWARD)
-                                        .targetGroupArn(attempt.input(PartKinds.KEY_TARGET_GROUP)))
+                                        .targetGroupArn(attempt.input(listener.groupKey())))
                             .tags(LoadBalancerDriver.tags(listener.tags()))))
         .map(answer -> answer.listeners().get(0).listenerArn());
   }
@@ -93,7 +93,7 @@ final class ListenerDriver implements PartDriver {
       return Retagging.elb(calls, attempt, id, listener.tags())
           .replaceWith(PartOutcome.ready(id, Map.of()));
     }
-    String group = attempt.input(PartKinds.KEY_TARGET_GROUP);
+    String group = attempt.input(listener.groupKey());
     // Upstream's IAM policy does not allow ModifyListener, so it is called only if necessary.
     return described(attempt.account(), List.of(id))
         .map(found -> found.containsKey(id) && leads(found.get(id), listener.port(), group))
@@ -177,17 +177,11 @@ final class ListenerDriver implements PartDriver {
     }
     boolean leads =
         listener.defaultActions().stream()
-            .anyMatch(
-                action ->
-                    part.inputs()
-                        .getOrDefault(PartKinds.KEY_TARGET_GROUP, "")
-                        .equals(action.targetGroupArn()));
+            .map(action -> action.targetGroupArn())
+            .anyMatch(part.inputs()::containsValue);
     return leads
         ? Sighting.of(part.id(), Presence.READY, Map.of())
-        : Sighting.drift(
-            part.id(),
-            Map.of(),
-            "The listener does not forward to the target group of the API servers");
+        : Sighting.drift(part.id(), Map.of(), "The listener does not forward to its target group");
   }
 
   @Override

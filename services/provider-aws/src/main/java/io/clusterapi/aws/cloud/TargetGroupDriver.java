@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetGroup;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetGroupAttribute;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetTypeEnum;
 
-/** The target group of the API servers, with its health check. */
+/** A target group of the control-plane machines, with its health check. */
 final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
   TargetGroupDriver(AwsCalls calls) {
     super(calls, PartKinds.TARGET_GROUP);
@@ -69,7 +69,7 @@ final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
                             .healthCheckEnabled(true)
                             .healthCheckProtocol(group.healthProtocol())
                             .healthCheckPath(path ? group.healthPath() : null)
-                            .healthCheckPort(Integer.toString(group.port()))
+                            .healthCheckPort(group.checkedPort())
                             .healthCheckIntervalSeconds(group.interval())
                             .healthCheckTimeoutSeconds(group.timeout())
                             .healthyThresholdCount(group.healthy())
@@ -125,7 +125,7 @@ final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
                     r.targetGroupArn(id)
                         .healthCheckProtocol(group.healthProtocol())
                         .healthCheckPath(path ? group.healthPath() : null)
-                        .healthCheckPort(Integer.toString(group.port()))
+                        .healthCheckPort(group.checkedPort())
                         .healthCheckIntervalSeconds(group.interval())
                         .healthCheckTimeoutSeconds(group.timeout())
                         .healthyThresholdCount(group.healthy())
@@ -161,6 +161,9 @@ final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
   private static List<Object> checkOf(TargetGroup found) {
     return List.of(
         found.healthCheckProtocolAsString(),
+        "traffic-port".equals(found.healthCheckPort())
+            ? found.port().toString()
+            : found.healthCheckPort(),
         found.healthCheckPath() == null ? "" : found.healthCheckPath(),
         found.healthCheckIntervalSeconds(),
         found.healthCheckTimeoutSeconds(),
@@ -171,6 +174,7 @@ final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
   private static List<Object> checkOf(Params.TargetGroup wanted) {
     return List.of(
         wanted.healthProtocol(),
+        wanted.checkedPort(),
         wanted.healthPath(),
         wanted.interval(),
         wanted.timeout(),

@@ -124,7 +124,13 @@ public final class AwsMachineController
       conditions.isTrue(AwsConditions.MACHINE_SECURITY_GROUPS);
     }
     if (context.request().controlPlane() && !(context.cluster() instanceof EksNetwork)) {
-      attached(conditions, plan.parts().part(PartKinds.KEY_TARGET));
+      attached(
+          conditions,
+          plan.problems().stream()
+              .filter(part -> part.key().startsWith(PartKinds.KEY_TARGET) && part.exists())
+              .findFirst()
+              .filter(part -> !part.ready())
+              .or(() -> plan.parts().part(PartKinds.KEY_TARGET)));
     }
     status.conditions =
         conditions.reportBoot(plan.parts()).summarize(AwsConditions.OF_MACHINES).list();
@@ -174,7 +180,7 @@ public final class AwsMachineController
       Optional<PartState> instance) {
     Optional<PartState> problem =
         plan.problems().stream()
-            .filter(part -> !part.key().equals(PartKinds.KEY_TARGET))
+            .filter(part -> !part.key().startsWith(PartKinds.KEY_TARGET))
             .findFirst();
     if (instance.isPresent() && ended(instance.get())) {
       ended(object, conditions, instance.get());

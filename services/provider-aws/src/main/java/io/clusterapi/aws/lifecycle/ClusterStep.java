@@ -61,6 +61,7 @@ enum ClusterStep {
       "the load balancer of the API server",
       PartKinds.LOAD_BALANCER,
       PartKinds.CLASSIC_LOAD_BALANCER,
+      PartKinds.BALANCER_SUBNET,
       PartKinds.TARGET_GROUP,
       PartKinds.LISTENER,
       PartKinds.DNS),

@@ -247,8 +247,8 @@ final class NetworkReport {
     return parts.part(PartKinds.KEY_LOAD_BALANCER).stream()
         .flatMap(balancer -> balancer.inputs().keySet().stream())
         .flatMap(key -> parts.part(key).stream())
-        .filter(part -> part.kind().equals(PartKinds.SUBNET))
-        .map(subnet -> subnet.attribute("zone"))
+        .map(input -> input.attribute("zone"))
+        .filter(zone -> !zone.isEmpty())
         .distinct()
         .sorted()
         .toList();

@@ -48,6 +48,10 @@ public final class AwsNames {
     return "apiserver-target-" + ChildNames.suffix(5, clusterUid, "target-group");
   }
 
+  static String additionalTargetGroup(String clusterUid, long port) {
+    return "additional-listener-" + ChildNames.suffix(10, clusterUid, "target-group-" + port);
+  }
+
   /** Name of a security group. AWS refuses names that look like identifiers. */
   public static String securityGroup(String cluster, String role) {
     String name = cluster + "-" + role;

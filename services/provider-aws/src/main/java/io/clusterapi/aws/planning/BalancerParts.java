@@ -9,12 +9,16 @@ import static io.clusterapi.aws.planning.PartKinds.KEY_VPC;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec;
+import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec.AdditionalHealthCheck;
+import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec.AdditionalListener;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec.HealthCheck;
 import io.clusterapi.model.infrastructure.aws.Partitions;
 import io.clusterapi.provider.part.PartSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The parts of the API servers' load balancer: a network load balancer with its target group, or a
@@ -22,6 +26,9 @@ import java.util.Set;
  */
 final class BalancerParts {
   private static final Set<String> WITH_PATH = Set.of("HTTP", "HTTPS");
+
+  /** The beginning of the key of a subnet that only the load balancer uses. */
+  private static final String OWN_SUBNET = "subnet-of-balancer-";
 
   private final AWSCluster object;
   private final AWSLoadBalancerSpec declared;
@@ -55,7 +62,57 @@ final class BalancerParts {
 
   /** The parts that depend on the VPC only. */
   List<PartSpec> inVpc() {
-    return classic() ? List.of() : List.of(targetGroup());
+    return classic()
+        ? List.of()
+        : Stream.concat(
+                Stream.of(targetGroup()),
+                LoadBalancerType.listeners(object).stream().map(this::targetGroup))
+            .toList();
+  }
+
+  private static String groupKey(AdditionalListener listener) {
+    return KEY_TARGET_GROUP + "-" + listener.port;
+  }
+
+  private PartSpec targetGroup(AdditionalListener listener) {
+    AdditionalHealthCheck check =
+        listener.healthCheck == null ? new AdditionalHealthCheck() : listener.healthCheck;
+    String protocol = check.protocol == null ? "TCP" : check.protocol;
+    String path = check.path == null || check.path.isEmpty() ? "/" : check.path;
+    String key = groupKey(listener);
+    return PartSpec.of(
+            key,
+            PartKinds.TARGET_GROUP,
+            new Params.TargetGroup(
+                AwsNames.additionalTargetGroup(object.getMetadata().getUid(), listener.port),
+                listener.port.intValue(),
+                protocol,
+                WITH_PATH.contains(protocol) ? path : "",
+                number(check.intervalSeconds, 10),
+                number(check.timeoutSeconds, 5),
+                number(check.thresholdCount, 5),
+                number(check.unhealthyThresholdCount, 3),
+                Boolean.TRUE.equals(declared.preserveClientIP),
+                tags.of(key, "apiserver", cluster + "-additional-listener-" + listener.port),
+                Ipv6.isEnabled(object.getSpec()) && !"ipv4".equals(listener.targetGroupIPType)
+                    ? true
+                    : null,
+                Long.toString(LoadBalancerType.checkedPort(listener))))
+        .dependsOn(KEY_VPC)
+        .watched();
+  }
+
+  private PartSpec listener(AdditionalListener listener) {
+    String key = KEY_LISTENER + "-" + listener.port;
+    return PartSpec.of(
+            key,
+            PartKinds.LISTENER,
+            new Params.Listener(
+                listener.port.intValue(),
+                tags.of(key, "apiserver", name() + "-" + key),
+                groupKey(listener)))
+        .dependsOn(KEY_LOAD_BALANCER, groupKey(listener))
+        .watched();
   }
 
   private PartSpec targetGroup() {
@@ -75,7 +132,8 @@ final class BalancerParts {
                 number(check.unhealthyThresholdCount, 6),
                 Boolean.TRUE.equals(declared.preserveClientIP),
                 tags.of(KEY_TARGET_GROUP, "apiserver", cluster + "-apiserver-target"),
-                Ipv6.targetsUseIt(object) ? true : null))
+                Ipv6.targetsUseIt(object) ? true : null,
+                null))
         .dependsOn(KEY_VPC)
         .watched();
   }
@@ -83,12 +141,36 @@ final class BalancerParts {
   /**
    * The parts that depend on subnets.
    *
-   * @param subnets keys of the subnets' parts
+   * @param defaults keys of the subnets' parts, unless the load balancer declares its own
+   * @param keys the keys of the cluster's subnets, by their identifiers and names
    * @param behindOwnGateway whether the internet gateway is one of the cluster's parts
    */
-  List<PartSpec> inSubnets(List<String> subnets, boolean behindOwnGateway) {
+  List<PartSpec> inSubnets(
+      List<String> defaults, Map<String, String> keys, boolean behindOwnGateway) {
     if (object instanceof EksNetwork) {
       return List.of();
+    }
+    List<PartSpec> specs = new ArrayList<>();
+    List<String> subnets = defaults;
+    if (declared.subnets != null && !declared.subnets.isEmpty()) {
+      subnets =
+          declared.subnets.stream()
+              .map(id -> keys.getOrDefault(id, OWN_SUBNET + id))
+              .distinct()
+              .sorted()
+              .toList();
+      declared.subnets.stream()
+          .filter(id -> !keys.containsKey(id))
+          .distinct()
+          .forEach(
+              id ->
+                  specs.add(
+                      PartSpec.of(
+                              OWN_SUBNET + id,
+                              PartKinds.BALANCER_SUBNET,
+                              new Params.BalancerSubnet(id))
+                          .dependsOn(KEY_VPC)
+                          .lookedUp()));
     }
     String group = PartKinds.group(SecurityRules.API_LB);
     PartSpec balancer =
@@ -99,7 +181,6 @@ final class BalancerParts {
     if (behindOwnGateway) {
       balancer = balancer.dependsOn(KEY_GATEWAY);
     }
-    List<PartSpec> specs = new ArrayList<>();
     // A new load balancer would have another address, and machines and kubeconfigs contain this
     // one.
     specs.add(endpointKnown() ? balancer.irreplaceable() : balancer);
@@ -110,9 +191,11 @@ final class BalancerParts {
                   PartKinds.LISTENER,
                   new Params.Listener(
                       LoadBalancerType.port(object, apiPort),
-                      tags.of(KEY_LISTENER, "apiserver", name() + "-listener")))
+                      tags.of(KEY_LISTENER, "apiserver", name() + "-listener"),
+                      null))
               .dependsOn(KEY_LOAD_BALANCER, KEY_TARGET_GROUP)
               .watched());
+      LoadBalancerType.listeners(object).forEach(listener -> specs.add(listener(listener)));
     }
     specs.add(
         PartSpec.of(

@@ -114,7 +114,7 @@ public final class ClusterParts {
     SecurityRules rules = new SecurityRules(object, apiPort, ranges(cidr), natIps(known));
     roles.forEach(
         role -> rules(role, rules, rules.needsNatIps(role) ? subnets.natZones() : List.of()));
-    specs.addAll(balancer.inSubnets(subnets.forBalancer(!isPublic()), true));
+    specs.addAll(balancer.inSubnets(subnets.forBalancer(!isPublic()), subnets.keys(), true));
     return withBastion(subnets.firstPublic());
   }
 
@@ -138,7 +138,8 @@ public final class ClusterParts {
         new SecurityRules(object, apiPort, ranges(vpc.get().attribute("cidr")), List.of());
     roles.forEach(role -> rules(role, rules, List.of()));
     specs.addAll(
-        balancer.inSubnets(ExistingNetwork.balancerSubnets(vpc.get(), !isPublic()), false));
+        balancer.inSubnets(
+            ExistingNetwork.balancerSubnets(vpc.get(), !isPublic()), Map.of(), false));
     return withBastion(
         subnets.stream()
             .map(PartSpec::key)

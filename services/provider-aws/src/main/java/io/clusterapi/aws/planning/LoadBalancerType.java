@@ -2,6 +2,8 @@ package io.clusterapi.aws.planning;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec;
+import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec.AdditionalListener;
+import java.util.List;
 
 /** The types of load balancers in front of the API servers. */
 public final class LoadBalancerType {
@@ -28,6 +30,18 @@ public final class LoadBalancerType {
     return endpoint == null || endpoint.port == null || endpoint.port == 0
         ? apiPort
         : endpoint.port;
+  }
+
+  /** The declared ports beside the API's. */
+  static List<AdditionalListener> listeners(AWSCluster cluster) {
+    List<AdditionalListener> listeners = declared(cluster).additionalListeners;
+    return listeners == null ? List.of() : listeners;
+  }
+
+  /** The port of a listener's health check. */
+  static long checkedPort(AdditionalListener listener) {
+    String port = listener.healthCheck == null ? null : listener.healthCheck.port;
+    return port == null || !port.matches("[0-9]{1,5}") ? listener.port : Long.parseLong(port);
   }
 
   public static boolean internal(AWSCluster cluster) {

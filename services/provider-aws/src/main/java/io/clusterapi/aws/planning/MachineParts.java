@@ -83,9 +83,9 @@ public final class MachineParts {
     specs.add(host.watched().irreplaceable());
     if (request.controlPlane()) {
       clusterParts
-          .part(KEY_TARGET_GROUP)
+          .ofKind(PartKinds.TARGET_GROUP)
           .filter(group -> group.id() != null)
-          .ifPresent(group -> specs.add(target(group)));
+          .forEach(group -> specs.add(target(group)));
       clusterParts
           .ofKind(PartKinds.CLASSIC_LOAD_BALANCER)
           .filter(part -> part.id() != null)
@@ -238,17 +238,18 @@ public final class MachineParts {
 
   /** The target has the group's port, which may differ from the endpoint's. */
   private PartSpec target(PartState group) {
+    String key = group.key().replace(KEY_TARGET_GROUP, KEY_TARGET);
     int port =
         PoolParams.read(group.parameters(), Params.TargetGroup.class)
             .map(Params.TargetGroup::port)
             .or(
                 () ->
                     known
-                        .part(KEY_TARGET)
+                        .part(key)
                         .flatMap(own -> PoolParams.read(own.parameters(), Params.Target.class))
                         .map(Params.Target::port))
             .orElse(InfraContract.DEFAULT_PORT);
-    return PartSpec.of(KEY_TARGET, PartKinds.TARGET, new Params.Target(group.id(), port))
+    return PartSpec.of(key, PartKinds.TARGET, new Params.Target(group.id(), port))
         .dependsOn(KEY_INSTANCE)
         .watched();
   }

@@ -132,6 +132,7 @@ public final class Params {
    * @param healthProtocol TCP, HTTP or HTTPS
    * @param healthPath empty with TCP
    * @param ipv6 whether the targets are reached by IPv6; null for no
+   * @param healthPort null to check the targets' own port
    */
   public record TargetGroup(
       String name,
@@ -144,9 +145,24 @@ public final class Params {
       int unhealthy,
       boolean preserveClientIp,
       Map<String, String> tags,
-      Boolean ipv6) {}
+      Boolean ipv6,
+      String healthPort) {
+    public String checkedPort() {
+      return healthPort == null ? Integer.toString(port) : healthPort;
+    }
+  }
 
-  public record Listener(int port, Map<String, String> tags) {}
+  /**
+   * @param group key of the target group's part; null for that of the API servers
+   */
+  public record Listener(int port, Map<String, String> tags, String group) {
+    public String groupKey() {
+      return group == null ? PartKinds.KEY_TARGET_GROUP : group;
+    }
+  }
+
+  /** An existing subnet that only the load balancer uses. */
+  public record BalancerSubnet(String id) {}
 
   /**
    * @param check false to assume that the name resolves

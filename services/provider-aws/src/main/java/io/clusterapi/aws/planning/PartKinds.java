@@ -20,6 +20,7 @@ public final class PartKinds {
   public static final String SECURITY_GROUP_RULES = "aws/security-group-rules";
   public static final String SERVICES = "aws/services";
   public static final String LOAD_BALANCER = "aws/load-balancer";
+  public static final String BALANCER_SUBNET = "aws/balancer-subnet";
   public static final String CLASSIC_LOAD_BALANCER = "aws/classic-load-balancer";
   public static final String TARGET_GROUP = "aws/target-group";
   public static final String LISTENER = "aws/listener";

@@ -146,7 +146,23 @@ public final class SecurityRules {
       return List.of();
     }
     boolean clientIps = Boolean.TRUE.equals(LoadBalancerType.declared(cluster).preserveClientIP);
-    return List.of(from("Kubernetes API", apiPort, apiPort, clientIps ? anywhere : vpcRanges));
+    List<String> sources = clientIps ? anywhere : vpcRanges;
+    List<Rule> rules = new ArrayList<>(List.of(from("Kubernetes API", apiPort, apiPort, sources)));
+    List<Long> forwarded =
+        LoadBalancerType.listeners(cluster).stream().map(one -> one.port).toList();
+    LoadBalancerType.listeners(cluster).stream()
+        .flatMap(listener -> Stream.of(listener.port, LoadBalancerType.checkedPort(listener)))
+        .distinct()
+        .filter(port -> port != apiPort)
+        .forEach(
+            port ->
+                rules.add(
+                    from(
+                        "Additional listener",
+                        port,
+                        port,
+                        forwarded.contains(port) ? sources : vpcRanges)));
+    return rules;
   }
 
   private List<Rule> controlPlane() {

@@ -76,6 +76,16 @@ final class SubnetParts {
         (internal && !hidden.isEmpty() ? hidden : firstOfEachZone(Use.PUBLIC)).values());
   }
 
+  /** The keys of the subnets, by the {@code id} of their entries and by their identifiers. */
+  Map<String, String> keys() {
+    Map<String, String> keys = new HashMap<>();
+    for (PlannedSubnet subnet : subnets) {
+      keys.put(subnet.id(), subnet.key());
+      known.id(subnet.key()).ifPresent(id -> keys.put(id, subnet.key()));
+    }
+    return keys;
+  }
+
   /** The key of the bastion's subnet. */
   String firstPublic() {
     return subnets.stream()

@@ -18,6 +18,7 @@ class AwsDriversTest {
           PartKinds.FREE_NAME,
           PartKinds.ZONES,
           PartKinds.VPC_RANGE,
+          PartKinds.BALANCER_SUBNET,
           PartKinds.SERVICES,
           PartKinds.DNS,
           PartKinds.IMAGE,

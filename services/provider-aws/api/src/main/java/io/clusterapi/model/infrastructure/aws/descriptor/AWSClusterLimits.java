@@ -56,6 +56,7 @@ public final class AWSClusterLimits {
     Findings found = findSingle(spec);
     region(found);
     loadBalancer(found);
+    AWSBalancerPlacementRules.find(found);
     sourceRoles(found, eks);
     // The provider writes the identifier together with the other values that it finds in AWS.
     if (!found.isFilled(VPC + "id")) {
@@ -77,7 +78,6 @@ public final class AWSClusterLimits {
     }
     found.refuseObjects(
         UNSUPPORTED, "secondaryControlPlaneLoadBalancer", VPC + "ipamPool", VPC + "elasticIpPool");
-    found.refuse(UNSUPPORTED, BALANCER + "additionalListeners", BALANCER + "subnets");
 
     found.refuse(UNSUPPORTED, VPC + "carrierGatewayId");
     found.refuseValue(VPC + "availabilityZoneSelection", "Random", "use Ordered");

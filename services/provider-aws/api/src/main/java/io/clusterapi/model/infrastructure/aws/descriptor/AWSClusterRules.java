@@ -28,6 +28,7 @@ final class AWSClusterRules implements Rules {
     if (existing.isPresent()) {
       gcTasks(object, problems);
       update(object, existing.get(), problems);
+      AWSBalancerPlacementRules.checkUpdate(object, existing.get(), problems);
     }
   }
 

@@ -1,0 +1,127 @@
+package io.clusterapi.model.infrastructure.aws.descriptor;
+
+import static io.clusterapi.model.infrastructure.aws.descriptor.AWSClusterLimits.BALANCER;
+import static io.clusterapi.model.infrastructure.aws.descriptor.AWSClusterLimits.VPC;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.admission.Problems;
+import io.clusterapi.model.admission.Trees;
+import java.util.List;
+
+/** Rules for the subnets and the additional listeners of the API servers' load balancer. */
+final class AWSBalancerPlacementRules {
+  private static final String LISTENERS = BALANCER + "additionalListeners";
+  private static final String SUBNETS = BALANCER + "subnets";
+
+  /** AWS takes 50 listeners, and the API has one of them. */
+  private static final int MOST_LISTENERS = 49;
+
+  private static final int MOST_SUBNETS = 20;
+  private static final int API_PORT = 6443;
+
+  private AWSBalancerPlacementRules() {}
+
+  static void find(Findings found) {
+    if (!found.text(BALANCER + "loadBalancerType").equals("nlb")) {
+      found.refuse("needs loadBalancerType nlb: set that, or leave it out", LISTENERS);
+    }
+    if (found.at(LISTENERS).size() > MOST_LISTENERS || found.at(SUBNETS).size() > MOST_SUBNETS) {
+      found.add(
+          "controlPlaneLoadBalancer",
+          "may have at most %d additional listeners and %d subnets"
+              .formatted(MOST_LISTENERS, MOST_SUBNETS));
+      return;
+    }
+    found.at(LISTENERS).forEach(listener -> listener(found, listener));
+    if (found.isFilled(VPC + "id") || !found.isFilled("network.subnets")) {
+      return;
+    }
+    List<JsonNode> declared = found.at("network.subnets").findValues("id");
+    found
+        .at(SUBNETS)
+        .valueStream()
+        .filter(id -> !declared.contains(id))
+        .forEach(
+            id ->
+                found.add(
+                    SUBNETS,
+                    id,
+                    "the new VPC has no subnet %s: name an id of spec.network.subnets"
+                        .formatted(id.asText())));
+  }
+
+  private static void listener(Findings found, JsonNode listener) {
+    int port = listener.path("port").asInt();
+    String field = LISTENERS + "[" + port + "].";
+    int endpoint = found.at("controlPlaneEndpoint.port").asInt();
+    if (port == (endpoint == 0 ? API_PORT : endpoint)) {
+      found.add(
+          field + "port",
+          listener.path("port"),
+          "the Kubernetes API has this port: choose another");
+    }
+    JsonNode checked = Trees.at(listener, "healthCheck.port");
+    if (!checked.asText("").matches("|traffic-port|[1-9][0-9]{0,4}")) {
+      found.add(
+          field + "healthCheck.port",
+          checked,
+          "wanted a port or traffic-port, found " + checked.asText());
+    }
+    if (!Trees.text(listener, "healthCheck.path").isEmpty()
+        && !Trees.text(listener, "healthCheck.protocol").startsWith("HTTP")) {
+      found.add(
+          field + "healthCheck.path",
+          Trees.at(listener, "healthCheck.path"),
+          "needs the protocol HTTP or HTTPS: set one, or leave the path out");
+    }
+    if (listener.path("targetGroupIPType").asText().equals("ipv6")
+        && !found.at(VPC + "ipv6").isObject()) {
+      found.add(
+          field + "targetGroupIPType",
+          listener.path("targetGroupIPType"),
+          "ipv6 needs spec.network.vpc.ipv6: leave it out");
+    }
+  }
+
+  /** Refuses the changes that an existing load balancer cannot follow. */
+  static void checkUpdate(JsonNode object, JsonNode old, Problems problems) {
+    List<JsonNode> used =
+        Trees.at(old, "status.networkStatus.apiServerElb.subnetIds").valueStream().toList();
+    JsonNode subnets = Trees.at(object, "spec." + SUBNETS);
+    JsonNode before = Trees.at(old, "spec." + SUBNETS);
+    boolean changed = !subnets.equals(before) && !(subnets.isEmpty() && before.isEmpty());
+    if (changed
+        && !subnets.valueStream().map(id -> identifier(old, id)).toList().containsAll(used)) {
+      problems.forbidden(
+          "spec." + SUBNETS,
+          "the load balancer is in %s: keep these, and add only subnets of further zones"
+              .formatted(used));
+    }
+    for (JsonNode earlier : Trees.at(old, "spec." + LISTENERS)) {
+      Trees.at(object, "spec." + LISTENERS)
+          .valueStream()
+          .filter(one -> one.path("port").asInt() == earlier.path("port").asInt())
+          .filter(one -> !used.isEmpty() && isIpv4(one, object) != isIpv4(earlier, old))
+          .forEach(
+              one ->
+                  problems.forbidden(
+                      "spec.%s[%s].targetGroupIPType".formatted(LISTENERS, one.path("port")),
+                      "cannot change: remove the listener, and add it again afterwards"));
+    }
+  }
+
+  private static boolean isIpv4(JsonNode listener, JsonNode cluster) {
+    return listener.path("targetGroupIPType").asText().equals("ipv4")
+        || !Trees.at(cluster, "spec." + VPC + "ipv6").isObject();
+  }
+
+  /** A subnet of the provider's own VPC may be named by the {@code id} of its entry. */
+  private static JsonNode identifier(JsonNode cluster, JsonNode id) {
+    return Trees.at(cluster, "spec.network.subnets")
+        .valueStream()
+        .filter(subnet -> subnet.path("id").equals(id) && subnet.has("resourceID"))
+        .map(subnet -> subnet.path("resourceID"))
+        .findFirst()
+        .orElse(id);
+  }
+}
