@@ -4,6 +4,7 @@ import io.clusterapi.aws.planning.Params.Rule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import software.amazon.awssdk.services.ec2.model.IpPermission;
@@ -43,16 +44,21 @@ final class IngressRules {
     return all;
   }
 
+  /** The existing rules, with the descriptions of those for ranges. */
   static Map<Ingress, String> found(List<IpPermission> permissions) {
     Map<Ingress, String> all = new LinkedHashMap<>();
     for (IpPermission permission : permissions) {
       int from = permission.fromPort() == null ? -1 : permission.fromPort();
       int to = permission.toPort() == null ? -1 : permission.toPort();
       for (IpRange range : permission.ipRanges()) {
-        all.put(ingress(permission.ipProtocol(), from, to, range.cidrIp(), null), "");
+        all.put(
+            ingress(permission.ipProtocol(), from, to, range.cidrIp(), null),
+            Objects.toString(range.description(), ""));
       }
       for (Ipv6Range range : permission.ipv6Ranges()) {
-        all.put(ingress(permission.ipProtocol(), from, to, range.cidrIpv6(), null), "");
+        all.put(
+            ingress(permission.ipProtocol(), from, to, range.cidrIpv6(), null),
+            Objects.toString(range.description(), ""));
       }
       for (UserIdGroupPair pair : permission.userIdGroupPairs()) {
         all.put(ingress(permission.ipProtocol(), from, to, null, pair.groupId()), "");

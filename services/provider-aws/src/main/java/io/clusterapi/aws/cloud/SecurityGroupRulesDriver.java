@@ -3,6 +3,7 @@ package io.clusterapi.aws.cloud;
 import io.clusterapi.aws.cloud.IngressRules.Ingress;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.aws.planning.SecurityRules;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -26,8 +27,8 @@ import software.amazon.awssdk.services.ec2.model.IpPermission;
 import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 
 /**
- * The ingress rules of one group. Missing rules are added; undeclared ones are revoked unless
- * others may add rules too.
+ * The ingress rules of one group. Missing rules are added; undeclared ones are revoked. Where
+ * others may add rules too, only the provider's own are revoked.
  */
 final class SecurityGroupRulesDriver implements PartDriver {
   private final AwsCalls calls;
@@ -92,7 +93,8 @@ final class SecurityGroupRulesDriver implements PartDriver {
               Map<Ingress, String> found = IngressRules.found(group.ipPermissions());
               List<IpPermission> extra = new ArrayList<>();
               found.keySet().stream()
-                  .filter(rule -> !shared && !declared.containsKey(rule))
+                  .filter(rule -> !declared.containsKey(rule))
+                  .filter(rule -> !shared || SecurityRules.isOwnInSharedGroup(found.get(rule)))
                   .forEach(rule -> extra.add(IngressRules.permission(rule, "")));
               List<IpPermission> missing = new ArrayList<>();
               declared.forEach(

@@ -17,6 +17,9 @@ public final class SecurityRules {
   static final String EKS_NODE = "node-eks-additional";
   static final String BASTION = "bastion";
 
+  private static final String API_RULE = "Kubernetes API";
+  private static final String LISTENER_RULE = "Additional listener";
+
   private final AWSCluster cluster;
   private final NetworkSpec network;
   private final int apiPort;
@@ -48,6 +51,11 @@ public final class SecurityRules {
     return bastion(cluster)
         ? List.of(BASTION, API_LB, LB, CONTROL_PLANE, NODE)
         : List.of(API_LB, LB, CONTROL_PLANE, NODE);
+  }
+
+  /** The cluster adds rules to the group {@code lb} too. The description tells them apart. */
+  public static boolean isOwnInSharedGroup(String description) {
+    return description.equals(API_RULE) || description.equals(LISTENER_RULE);
   }
 
   static boolean bastion(AWSCluster cluster) {
@@ -147,7 +155,7 @@ public final class SecurityRules {
     }
     boolean clientIps = Boolean.TRUE.equals(LoadBalancerType.declared(cluster).preserveClientIP);
     List<String> sources = clientIps ? anywhere : vpcRanges;
-    List<Rule> rules = new ArrayList<>(List.of(from("Kubernetes API", apiPort, apiPort, sources)));
+    List<Rule> rules = new ArrayList<>(List.of(from(API_RULE, apiPort, apiPort, sources)));
     List<Long> forwarded =
         LoadBalancerType.listeners(cluster).stream().map(one -> one.port).toList();
     LoadBalancerType.listeners(cluster).stream()
@@ -158,7 +166,7 @@ public final class SecurityRules {
             port ->
                 rules.add(
                     from(
-                        "Additional listener",
+                        LISTENER_RULE,
                         port,
                         port,
                         forwarded.contains(port) ? sources : vpcRanges)));
