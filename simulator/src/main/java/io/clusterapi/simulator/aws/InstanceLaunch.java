@@ -160,6 +160,9 @@ final class InstanceLaunch {
       String token) {
     Parameters parameters = call.parameters();
     Map<String, String> tags = Tags.specified(call, ResourceType.INSTANCE);
+    if (parameters.get("MetadataOptions.InstanceMetadataTags", "").equals("enabled")) {
+      Tags.checkForMetadata(tags);
+    }
     String id = Ids.next("i-");
     List<Resource> interfaces = interfaces(call, id);
     Resource primary = interfaces.get(0);

@@ -167,6 +167,9 @@ final class Instances {
   private ObjectNode modifyMetadataOptions(Call call) {
     Resource instance = call.named(ResourceType.INSTANCE, "InstanceId");
     Parameters given = call.parameters();
+    if (given.get("InstanceMetadataTags", "").equals("enabled")) {
+      Tags.checkForMetadata(Tags.of(instance.shown().path("tagSet")));
+    }
     Resource changed =
         call.transaction()
             .put(

@@ -63,6 +63,17 @@ final class Tags {
     }
   }
 
+  /** The metadata service shows each key as a step of a path. */
+  static void checkForMetadata(Map<String, String> tags) {
+    String pattern = "([0-9a-zA-Z\\-_+=,.@:]{1,255})";
+    for (String key : tags.keySet()) {
+      if (!key.matches(pattern) || key.matches("\\.{1,2}|_index")) {
+        throw AwsError.invalid(
+            "'%s' is not a valid tag key. Tag keys must match pattern %s".formatted(key, pattern));
+      }
+    }
+  }
+
   static ArrayNode set(Map<String, String> tags, String key, String value) {
     ArrayNode set = Documents.array();
     tags.forEach((k, v) -> set.add(Documents.object(key, k, value, v)));

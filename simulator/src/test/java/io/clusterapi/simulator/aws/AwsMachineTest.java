@@ -109,6 +109,18 @@ class AwsMachineTest {
   }
 
   @Test
+  void tagsInTheMetadataAllowNoKeyWithASlash() {
+    Assertions.assertThatThrownBy(
+            () ->
+                cluster.run(
+                    r ->
+                        r.metadataOptions(options -> options.instanceMetadataTags("enabled"))
+                            .tagSpecifications(
+                                tags -> tags.resourceType("instance").tags(tag -> tag.key("a/b")))))
+        .hasMessageContaining("'a/b' is not a valid tag key");
+  }
+
+  @Test
   void anInstanceBootsItsUserDataAndRunsKubeadm() {
     String id = cluster.launch(CLOUD_CONFIG);
     awaitState(id, InstanceStateName.RUNNING);

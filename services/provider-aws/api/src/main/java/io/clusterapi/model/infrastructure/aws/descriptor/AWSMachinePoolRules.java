@@ -66,6 +66,7 @@ final class AWSMachinePoolRules implements Rules {
     }
     AWSFieldRules.tags(spec.path("additionalTags"), "spec.additionalTags", problems);
     AWSMachineSpecRules.check(Trees.at(object, TEMPLATE), TEMPLATE, problems);
+    AWSMachineSpecRules.refuseMetadataTags(object, existing, TEMPLATE, problems);
     for (String field : List.of("defaultCoolDown", "defaultInstanceWarmup")) {
       if (spec.has(field) && AWSMachinePoolSpec.seconds(spec.path(field).asText()).isEmpty()) {
         problems.invalid(

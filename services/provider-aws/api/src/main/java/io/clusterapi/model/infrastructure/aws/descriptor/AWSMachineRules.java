@@ -38,6 +38,7 @@ final class AWSMachineRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSMachineSpecRules.check(object.path("spec"), "spec", problems);
+    AWSMachineSpecRules.refuseMetadataTags(object, existing, "spec", problems);
     existing.ifPresent(
         old -> {
           for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {

@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Problems;
@@ -39,6 +40,22 @@ final class AWSMachineSpecRules {
     }
     market(spec, path, problems);
     dedicatedHost(spec, path, problems);
+  }
+
+  /** An object that an earlier release stored with this value can still be changed and deleted. */
+  static void refuseMetadataTags(
+      ObjectNode object, Optional<ObjectNode> existing, String spec, Problems problems) {
+    String path = spec + ".instanceMetadataOptions.instanceMetadataTags";
+    if (!Trees.text(object, path).equals("enabled")) {
+      return;
+    }
+    String why =
+        "with enabled, EC2 starts no instance, because the cluster's tag keys have a slash; set it to disabled";
+    if (existing.filter(old -> Trees.text(old, path).equals("enabled")).isPresent()) {
+      problems.warn(path + ": " + why);
+    } else {
+      problems.forbidden(path, why);
+    }
   }
 
   private static void securityGroups(JsonNode groups, String path, Problems problems) {

@@ -28,6 +28,7 @@ final class AWSMachineTemplateRules implements Rules {
       }
     }
     AWSMachineSpecRules.check(spec, SPEC, problems);
+    AWSMachineSpecRules.refuseMetadataTags(object, existing, SPEC, problems);
     if (spec.path("hostAffinity").asText().equals("host")
         && !spec.has("hostID")
         && !spec.has("dynamicHostAllocation")) {

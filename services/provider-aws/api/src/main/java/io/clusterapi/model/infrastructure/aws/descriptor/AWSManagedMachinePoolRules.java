@@ -110,6 +110,7 @@ final class AWSManagedMachinePoolRules implements Rules {
           "cannot be set with awsLaunchTemplate; configure the instances there",
           problems);
       AWSMachineSpecRules.check(Trees.at(object, TEMPLATE), TEMPLATE, problems);
+      AWSMachineSpecRules.refuseMetadataTags(object, existing, TEMPLATE, problems);
     }
     if (hasOwnImage(object)) {
       EksMemberRules.refuse(
