@@ -261,6 +261,97 @@ spec:
                 defaultInstanceWarmup:
                   description: "Time until a new instance counts in the group's metrics, such as 5m. Default 300s."
                   type: string
+                ignition:
+                  description: "Delivery of the bootstrap data to Ignition. Default: as user data."
+                  properties:
+                    proxy:
+                      description: Proxy for ignition; from version 3.1 on.
+                      properties:
+                        httpProxy:
+                          description: Proxy for http.
+                          type: string
+                        httpsProxy:
+                          description: Proxy for https.
+                          type: string
+                        noProxy:
+                          description: Hosts reached without proxy.
+                          items:
+                            maxLength: 2048
+                            type: string
+                          maxItems: 64
+                          type: array
+                      type: object
+                    storageType:
+                      default: ClusterObjectStore
+                      description: Where the bootstrap data is stored for the instance.
+                      enum:
+                        - ClusterObjectStore
+                        - UnencryptedUserData
+                      type: string
+                    tls:
+                      description: Certificate authorities that ignition trusts.
+                      properties:
+                        certificateAuthorities:
+                          description: URLs of files with certificate authorities.
+                          items:
+                            maxLength: 65536
+                            type: string
+                          maxItems: 64
+                          type: array
+                      type: object
+                    version:
+                      description: Version of the ignition format. Default 2.3.
+                      enum:
+                        - "2.3"
+                        - "3.0"
+                        - "3.1"
+                        - "3.2"
+                        - "3.3"
+                        - "3.4"
+                      type: string
+                  type: object
+                lifecycleHooks:
+                  description: Hooks that hold an instance when it starts or ends.
+                  items:
+                    properties:
+                      defaultResult:
+                        description: The result if no answer comes. Default ABANDON.
+                        enum:
+                          - CONTINUE
+                          - ABANDON
+                        type: string
+                      heartbeatTimeout:
+                        description: "How long an instance waits for an answer, 30s to 2h. Default 1h."
+                        type: string
+                      lifecycleTransition:
+                        description: Whether the hook holds instances that start or instances that end.
+                        enum:
+                          - autoscaling:EC2_INSTANCE_LAUNCHING
+                          - autoscaling:EC2_INSTANCE_TERMINATING
+                        type: string
+                      name:
+                        description: Name of the hook.
+                        maxLength: 255
+                        pattern: "^[A-Za-z0-9_/-]+$"
+                        type: string
+                      notificationMetadata:
+                        description: Text that AWS adds to each notification.
+                        maxLength: 4000
+                        type: string
+                      notificationTargetARN:
+                        description: The SQS queue or SNS topic that AWS notifies.
+                        maxLength: 255
+                        type: string
+                      roleARN:
+                        description: The role with which AWS notifies the target.
+                        maxLength: 255
+                        type: string
+                    required:
+                      - lifecycleTransition
+                      - name
+                    type: object
+                  maxItems: 50
+                  type: array
                 maxSize:
                   default: 1
                   description: The most replicas. A rollout may add its surge.
@@ -275,6 +366,53 @@ spec:
                   maximum: 1000.0
                   minimum: 0.0
                   type: integer
+                mixedInstancesPolicy:
+                  description: "Instance types and the share of spot instances, for new instances."
+                  properties:
+                    instancesDistribution:
+                      description: The shares of on-demand and spot instances.
+                      properties:
+                        onDemandAllocationStrategy:
+                          description: How AWS chooses an on-demand instance's type. Default prioritized.
+                          enum:
+                            - prioritized
+                            - lowest-price
+                          type: string
+                        onDemandBaseCapacity:
+                          description: The number of instances that always run on demand. Default 0.
+                          format: int32
+                          minimum: 0.0
+                          type: integer
+                        onDemandPercentageAboveBaseCapacity:
+                          description: The share of further instances that run on demand. Default 100.
+                          format: int32
+                          maximum: 100.0
+                          minimum: 0.0
+                          type: integer
+                        spotAllocationStrategy:
+                          description: How AWS chooses a spot instance's type. Default lowest-price.
+                          enum:
+                            - lowest-price
+                            - capacity-optimized
+                            - capacity-optimized-prioritized
+                            - price-capacity-optimized
+                          type: string
+                      type: object
+                    overrides:
+                      description: "Types that replace the launch template's, the preferred type first."
+                      items:
+                        properties:
+                          instanceType:
+                            description: "An instance type, such as m5.large, of the image's architecture."
+                            maxLength: 255
+                            minLength: 2
+                            type: string
+                        required:
+                          - instanceType
+                        type: object
+                      maxItems: 40
+                      type: array
+                  type: object
                 providerID:
                   description: ARN of the group. The provider writes it.
                   type: string
@@ -312,7 +450,7 @@ spec:
                       type: string
                   type: object
                 subnets:
-                  description: "Subnets of the instances, by ID. They take precedence over zones."
+                  description: "Subnets of the instances, by ID or by filters. They take precedence over zones. A subnet must match the filters of all entries."
                   items:
                     properties:
                       filters:

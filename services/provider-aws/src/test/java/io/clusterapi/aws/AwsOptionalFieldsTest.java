@@ -162,7 +162,16 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
         [{"port":9345,"protocol":"TCP","targetGroupIPType":"ipv4","healthCheck":{"protocol":"HTTP","port":"9346","path":"/up",
           "intervalSeconds":10,"timeoutSeconds":5,"thresholdCount":2,"unhealthyThresholdCount":2}}]
         """);
-    values.put("AWSMachinePool spec.subnets", "[{\"id\":\"subnet-0b22\"}]");
+    values.put(
+        "AWSMachinePool spec.subnets",
+        "[{\"id\":\"subnet-0b22\"},{\"filters\":[{\"name\":\"tag:a\",\"values\":[\"b\"]}]}]");
+    values.put("AWSMachinePool spec.ignition", "{\"version\":\"3.1\"}");
+    values.put(
+        "AWSMachinePool spec.lifecycleHooks",
+        """
+        [{"name":"a","lifecycleTransition":"autoscaling:EC2_INSTANCE_LAUNCHING","heartbeatTimeout":"5m",
+          "defaultResult":"CONTINUE","notificationTargetARN":"a","roleARN":"a","notificationMetadata":"a"}]
+        """);
     values.put("AWSMachinePool spec.defaultCoolDown", "\"5m\"");
     values.put("AWSMachinePool spec.defaultInstanceWarmup", "\"5m\"");
     values.put("AWSMachine spec.cloudInit", "{\"secretCount\":1,\"secretPrefix\":\"demo\"}");

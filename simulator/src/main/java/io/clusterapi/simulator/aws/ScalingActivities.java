@@ -29,6 +29,7 @@ final class ScalingActivities {
   private final InstanceLaunch launch;
   private final InstanceStates states;
   private final Later later;
+  private final LifecycleHooks hooks;
 
   /** The groups whose failed launch will be tried again. */
   private final Set<ResourceKey> retrying = ConcurrentHashMap.newKeySet();
@@ -37,6 +38,11 @@ final class ScalingActivities {
     this.launch = launch;
     this.states = states;
     this.later = later;
+    this.hooks = new LifecycleHooks(states, later);
+  }
+
+  LifecycleHooks hooks() {
+    return hooks;
   }
 
   /** Empty for an instance outside groups. */
@@ -53,7 +59,7 @@ final class ScalingActivities {
   }
 
   static boolean isLeaving(Resource instance) {
-    return InstanceStates.name(instance).equals("shutting-down");
+    return InstanceStates.name(instance).equals("shutting-down") || LifecycleHooks.isHeld(instance, LifecycleHooks.TERMINATING);
   }
 
   static boolean isProtected(Resource instance) {
@@ -100,10 +106,20 @@ final class ScalingActivities {
   }
 
   void terminate(Call call, Resource instance) {
-    states.terminate(call, instance);
+    Resource group = call.find(ResourceType.SCALING_GROUP, groupOf(instance)).orElse(null);
+    if (group == null || isDeleting(group)) {
+      hooks.end(call, instance);
+    } else if (!isLeaving(instance)) {
+      if (hooks.hold(call, group, instance.id(), LifecycleHooks.TERMINATING)) {
+        schedule(call, group.id());
+      } else {
+        hooks.end(call, instance);
+      }
+    }
   }
 
   void resume(World world) {
+    hooks.resume(world);
     world
         .everywhere(AwsCloud.CLOUD, ResourceType.SCALING_GROUP.type())
         .forEach(
@@ -120,12 +136,15 @@ final class ScalingActivities {
       Records.delete(call, ResourceType.SCALING_GROUP, group);
       return;
     }
+    if (isDeleting(group)) {
+      members.forEach(member -> terminate(call, member));
+      return;
+    }
     int capacity = group.shown().path("DesiredCapacity").asInt();
     List<Resource> staying =
         new ArrayList<>(members.stream().filter(member -> !isLeaving(member)).toList());
     for (Resource member : List.copyOf(staying)) {
-      if (isDeleting(group)
-          || InstanceStates.name(member).equals("stopped")
+      if (InstanceStates.name(member).equals("stopped")
           || (staying.size() > capacity && !isProtected(member))) {
         terminate(call, member);
         staying.remove(member);
@@ -148,12 +167,13 @@ final class ScalingActivities {
     if (group == null || staying.size() >= group.shown().path("DesiredCapacity").asInt()) {
       return;
     }
-    JsonNode reference = group.shown().path("LaunchTemplate");
+    JsonNode reference = MixedInstances.template(group.shown());
     Resource template =
         call.require(ResourceType.LAUNCH_TEMPLATE, reference.path("LaunchTemplateId").asText());
     Map<String, String> parameters =
         LaunchTemplates.contents(template, reference.path("Version").asText())
             .orElseThrow(() -> AwsError.invalid("The launch template version does not exist."));
+    MixedInstances.choose(group.shown(), staying, parameters);
     String emptiest =
         Stream.of(group.text("VPCZoneIdentifier").split(","))
             .min(
@@ -191,6 +211,7 @@ final class ScalingActivities {
                                     .asBoolean())));
     call.transaction().put(group.withHidden(hidden -> hidden.remove("failure")));
     states.begin(call, instance);
+    hooks.hold(call, group, instance.id(), LifecycleHooks.LAUNCHING);
     schedule(call, name);
   }
 

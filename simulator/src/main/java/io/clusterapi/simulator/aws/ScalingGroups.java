@@ -28,6 +28,7 @@ final class ScalingGroups {
   }
 
   void addTo(Actions actions) {
+    activities.hooks().addTo(actions);
     actions
         .write("CreateAutoScalingGroup", this::create)
         .write("UpdateAutoScalingGroup", this::update)
@@ -50,7 +51,7 @@ final class ScalingGroups {
               + name
               + " already exists");
     }
-    List.of("MinSize", "MaxSize", "VPCZoneIdentifier", "LaunchTemplate.LaunchTemplateId")
+    List.of("MinSize", "MaxSize", "VPCZoneIdentifier", templateParameter(given) + ".LaunchTemplateId")
         .forEach(given::require);
     Map<String, String> tags = Tags.read(given.groups("Tags"), INVALID);
     ObjectNode shown =
@@ -73,6 +74,9 @@ final class ScalingGroups {
     configure(call, shown);
     Resource group = Records.create(call, TYPE, name, name, shown, tags, "");
     call.transaction().put(group.withHidden(hidden -> hidden.set("tags", Tags.set(tags))));
+    for (Parameters hook : given.groups("LifecycleHookSpecificationList")) {
+      LifecycleHooks.put(call, call.require(TYPE, name), hook);
+    }
     activities.schedule(call, name);
     return object();
   }
@@ -131,10 +135,10 @@ final class ScalingGroups {
                   .forEach(zones::add);
             });
     given
-        .find("LaunchTemplate.LaunchTemplateId")
+        .find(templateParameter(given) + ".LaunchTemplateId")
         .ifPresent(
             id -> {
-              String version = given.get("LaunchTemplate.Version", "$Default");
+              String version = given.get(templateParameter(given) + ".Version", "$Default");
               Resource template =
                   call.heardOf(ResourceType.LAUNCH_TEMPLATE, id)
                       .filter(found -> LaunchTemplates.contents(found, version).isPresent())
@@ -145,16 +149,41 @@ final class ScalingGroups {
                                   "You must use a valid fully-formed launch template. The specified launch template with ID "
                                       + id
                                       + " does not exist."));
-              group.set(
-                  "LaunchTemplate",
-                  object(
+              ObjectNode reference = object(
                       "LaunchTemplateId",
                       id,
                       "LaunchTemplateName",
                       template.text("launchTemplateName"),
                       "Version",
-                      version));
+                      version);
+              if (given.hasGroup(MixedInstances.POLICY)) {
+                MixedInstances.configure(given, group, reference, LaunchTemplates.contents(template, version).orElseThrow());
+              } else {
+                group.remove(MixedInstances.POLICY);
+                group.set("LaunchTemplate", reference);
+              }
             });
+  }
+
+  private static String templateParameter(Parameters given) {
+    boolean mixed = given.hasGroup(MixedInstances.POLICY);
+    if (mixed && given.hasGroup("LaunchTemplate")) {
+      throw new AwsError(INVALID, "Valid requests must contain either LaunchTemplate or MixedInstancesPolicy");
+    }
+    return mixed ? MixedInstances.TEMPLATE : "LaunchTemplate";
+  }
+
+  private static String lifecycleState(Resource instance) {
+    if (LifecycleHooks.isHeld(instance, LifecycleHooks.TERMINATING)) {
+      return "Terminating:Wait";
+    }
+    if (ScalingActivities.isLeaving(instance)) {
+      return "Terminating";
+    }
+    if (LifecycleHooks.isHeld(instance, LifecycleHooks.LAUNCHING)) {
+      return "Pending:Wait";
+    }
+    return InstanceStates.name(instance).equals("pending") ? "Pending" : "InService";
   }
 
   private ObjectNode describe(Call call) {
@@ -201,10 +230,6 @@ final class ScalingGroups {
                         false)));
     ArrayNode instances = document.putArray("Instances");
     for (Resource instance : ScalingActivities.members(call, group.id())) {
-      String state =
-          ScalingActivities.isLeaving(instance)
-              ? "Terminating"
-              : InstanceStates.name(instance).equals("pending") ? "Pending" : "InService";
       instances.add(
           object(
               "InstanceId",
@@ -214,11 +239,11 @@ final class ScalingGroups {
               "AvailabilityZone",
               instance.shown().at("/placement/availabilityZone"),
               "LifecycleState",
-              state,
+              lifecycleState(instance),
               "LaunchTemplate",
               object(
                   "LaunchTemplateId",
-                  group.shown().at("/LaunchTemplate/LaunchTemplateId"),
+                  MixedInstances.template(group.shown()).path("LaunchTemplateId"),
                   "Version",
                   instance.secret("templateVersion")),
               "HealthStatus",

@@ -19,7 +19,14 @@ class MachinePoolRulesTest {
         "MachinePool | spec.template.spec.bootstrap.configRef.kind | KubeadmConfigTemplate | must not be a template",
         "AWSMachinePool | spec.minSize | 2 | must be at most spec.maxSize, which is 1",
         "AWSMachinePool | spec.defaultCoolDown | soon | must be a duration",
-        "AWSMachinePool | spec.mixedInstancesPolicy | {} | spec.mixedInstancesPolicy: Forbidden: not supported",
+        "AWSMachinePool | spec.suspendProcesses | {all: true} | spec.suspendProcesses: Forbidden: not supported",
+        "AWSMachinePool | spec.subnets | [{id: a, filters: [{name: a, values: [b]}]}] | only one of id and filters",
+        "AWSMachinePool | spec.mixedInstancesPolicy.overrides | [{instanceType: aa}, {instanceType: aa}] | overrides[1].instanceType: Duplicate",
+        "AWSMachinePool | spec | {mixedInstancesPolicy: {overrides: [{instanceType: aa}]}, awsLaunchTemplate: {instanceType: aa, spotMarketOptions: {}}} | cannot be set with mixedInstancesPolicy",
+        "AWSMachinePool | spec.lifecycleHooks | [{name: a, lifecycleTransition: autoscaling:EC2_INSTANCE_TERMINATING, heartbeatTimeout: 3h}] | from 30s to 2h",
+        "AWSMachinePool | spec.lifecycleHooks | [{name: a, lifecycleTransition: autoscaling:EC2_INSTANCE_TERMINATING, roleARN: a}] | lifecycleHooks[0].notificationTargetARN: Required",
+        "AWSMachinePool | spec.lifecycleHooks | [{name: a, lifecycleTransition: autoscaling:EC2_INSTANCE_TERMINATING}, {name: a, lifecycleTransition: autoscaling:EC2_INSTANCE_TERMINATING}] | lifecycleHooks[1].name: Duplicate",
+        "AWSMachinePool | spec.ignition.proxy.httpProxy | http://proxy | spec.ignition.proxy: Forbidden: needs ignition.version 3.1",
         "AWSMachinePool | spec.awsLaunchTemplate.rootVolume | {size: 20, type: io1} | spec.awsLaunchTemplate.rootVolume.iops"
       })
   void aWrongFieldIsRefused(String kind, String path, String value, String message) {

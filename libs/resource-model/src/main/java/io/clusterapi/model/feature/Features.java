@@ -37,8 +37,11 @@ public record Features(List<Feature> all) {
               Feature.field(2, "AWSManagedControlPlane", "spec.network.subnets.tags"),
               Feature.field(2, "AWSManagedControlPlane", "spec.network.vpc.secondaryCidrBlocks"),
               Feature.field(2, "AWSManagedControlPlane", "spec.secondaryCidrBlock"),
-              Feature.field(
-                  2, "AWSManagedControlPlaneTemplate", "spec.template.spec.secondaryCidrBlock")));
+              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.secondaryCidrBlock"),
+              Feature.field(2, "AWSMachinePool", "spec.subnets.filters"),
+              Feature.field(2, "AWSMachinePool", "spec.mixedInstancesPolicy"),
+              Feature.field(2, "AWSMachinePool", "spec.lifecycleHooks"),
+              Feature.field(2, "AWSMachinePool", "spec.ignition")));
 
   public Features {
     all = List.copyOf(all);

@@ -45,6 +45,7 @@ public final class AwsDrivers {
         new IgnitionObjectDriver(calls, bootstrap),
         new InstanceDriver(calls, bootstrap, clock),
         new ConsoleDriver(calls),
+        new SubnetSearchDriver(calls),
         new LaunchTemplateDriver(calls, bootstrap),
         new ScalingGroupDriver(calls),
         new TargetDriver(calls));

@@ -16,7 +16,7 @@ import software.amazon.awssdk.core.async.AsyncRequestBody;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /**
- * Stores a machine's Ignition config in the cluster's bucket. Planners do not see the bootstrap
+ * Stores the Ignition config of a machine or pool in the cluster's bucket. Planners do not see the bootstrap
  * data, so every machine of such a cluster has this part. It stores nothing for a cloud-config.
  */
 final class IgnitionObjectDriver implements PartDriver {

@@ -48,7 +48,7 @@ final class InstanceSearch {
             account,
             AwsCalls.READ,
             "DescribeSubnets by spec.subnet.filters",
-            ec2 -> ec2.describeSubnets(r -> r.filters(filters(search, search.subnet()))))
+            ec2 -> ec2.describeSubnets(r -> r.filters(filters(search.vpc(), search.subnet()))))
         .map(
             answer ->
                 answer.subnets().stream()
@@ -75,7 +75,7 @@ final class InstanceSearch {
             account,
             AwsCalls.READ,
             "DescribeSecurityGroups by spec.additionalSecurityGroups[].filters",
-            ec2 -> ec2.describeSecurityGroups(r -> r.filters(filters(search, wanted))))
+            ec2 -> ec2.describeSecurityGroups(r -> r.filters(filters(search.vpc(), wanted))))
         .map(
             answer -> {
               if (answer.securityGroups().isEmpty()) {
@@ -85,8 +85,8 @@ final class InstanceSearch {
             });
   }
 
-  private static List<Filter> filters(Params.Search search, List<Params.Filter> wanted) {
-    List<Filter> filters = new ArrayList<>(List.of(AwsCalls.filter("vpc-id", search.vpc())));
+  static List<Filter> filters(String vpc, List<Params.Filter> wanted) {
+    List<Filter> filters = new ArrayList<>(List.of(AwsCalls.filter("vpc-id", vpc)));
     wanted.stream()
         .filter(filter -> !filter.name().equals("vpc-id"))
         .map(filter -> Filter.builder().name(filter.name()).values(filter.values()).build())
@@ -94,7 +94,7 @@ final class InstanceSearch {
     return filters;
   }
 
-  private static CloudException nothing(String field, List<Params.Filter> wanted, String vpc) {
+  static CloudException nothing(String field, List<Params.Filter> wanted, String vpc) {
     return AwsFailures.exception(
         Category.NOT_YET,
         "%s.filters: nothing in the cluster's VPC %s matches %s: correct the filters"

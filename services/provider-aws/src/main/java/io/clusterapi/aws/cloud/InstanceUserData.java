@@ -82,7 +82,7 @@ final class InstanceUserData {
             "set uncompressedUserData to false, or leave out cloudInit.insecureSkipSecretsManager");
   }
 
-  private static String limited(byte[] userData, String remedy) {
+  static String limited(byte[] userData, String remedy) {
     if (userData.length > UserData.LIMIT) {
       throw AwsFailures.exception(
           Category.INVALID,

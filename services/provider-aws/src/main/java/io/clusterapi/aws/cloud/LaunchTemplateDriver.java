@@ -208,23 +208,42 @@ final class LaunchTemplateDriver implements PartDriver {
     if (wanted.secret().isEmpty()) {
       return Uni.createFrom().nullItem();
     }
+    if (wanted.ignition() != null && wanted.ignition().object() != null) {
+      return Uni.createFrom().item(() -> pointer(attempt, wanted.ignition()));
+    }
     return bootstrap
         .read(attempt.owner().namespace(), wanted.secret())
-        .map(
-            data -> {
-              // Ignition reads no compressed user data.
-              byte[] userData =
-                  data.length > UserData.LIMIT && IgnitionData.version(data).isEmpty()
-                      ? UserData.gzip(data)
-                      : data;
-              if (userData.length > UserData.LIMIT) {
-                throw AwsFailures.exception(
-                    Category.INVALID,
-                    "The bootstrap data in Secret %s needs %d bytes, a launch template takes at most %d: move large files into the image"
-                        .formatted(wanted.secret(), userData.length, UserData.LIMIT));
-              }
-              return UserData.encoded(userData);
-            });
+        .map(data -> whole(data, wanted));
+  }
+
+  private static String pointer(PartTry attempt, PoolParams.Ignition ignition) {
+    String version = attempt.inputAttribute(ignition.object(), IgnitionObjectDriver.VERSION);
+    if (version.isEmpty()) {
+      throw otherFormat();
+    }
+    return InstanceUserData.limited(
+        IgnitionPointer.of("s3://" + attempt.input(ignition.object()), version, ignition.declared()),
+        "shorten spec.ignition.tls.certificateAuthorities");
+  }
+
+  /** Ignition reads no compressed user data. */
+  private static String whole(byte[] data, PoolParams.LaunchTemplate wanted) {
+    if (IgnitionData.version(data).isPresent()) {
+      return InstanceUserData.limited(
+          data, "set spec.ignition.storageType of the AWSMachinePool to ClusterObjectStore");
+    }
+    if (wanted.ignition() != null) {
+      throw otherFormat();
+    }
+    return InstanceUserData.limited(
+        data.length > UserData.LIMIT ? UserData.gzip(data) : data, "move large files into the image");
+  }
+
+  private static CloudException otherFormat() {
+    return AwsFailures.exception(
+        Category.INVALID,
+        "spec.ignition is set, but the bootstrap data has another format: set format to ignition in"
+            + " the KubeadmConfig, or leave out spec.ignition");
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.clusterapi.aws.cloud;
 
+import software.amazon.awssdk.services.autoscaling.model.LaunchTemplateOverrides;
+import software.amazon.awssdk.services.autoscaling.model.MixedInstancesPolicy;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
@@ -40,10 +42,12 @@ final class ScalingGroupDriver implements PartDriver {
 
   private final AwsCalls calls;
   private final ScalingGroupStates states;
+  private final LifecycleHooks hooks;
 
   ScalingGroupDriver(AwsCalls calls) {
     this.calls = calls;
     this.states = new ScalingGroupStates(calls);
+    this.hooks = new LifecycleHooks(calls);
   }
 
   @Override
@@ -102,7 +106,7 @@ final class ScalingGroupDriver implements PartDriver {
                 client.createAutoScalingGroup(
                     r ->
                         r.autoScalingGroupName(wanted.name())
-                            .launchTemplate(template(attempt))
+                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null).mixedInstancesPolicy(policy(attempt, wanted.mixed()))
                             .minSize(wanted.minSize())
                             .maxSize(wanted.maxSize())
                             .desiredCapacity(wanted.capacity())
@@ -110,12 +114,13 @@ final class ScalingGroupDriver implements PartDriver {
                             .defaultCooldown(wanted.coolDown())
                             .defaultInstanceWarmup(wanted.warmup())
                             .newInstancesProtectedFromScaleIn(true)
-                            .tags(tags(wanted))))
+.lifecycleHookSpecificationList(LifecycleHooks.specifications(wanted))
+.tags(tags(wanted))))
         .replaceWith(wanted.name());
   }
 
   /**
-   * The capacity comes first, or AWS would replace an instance that leaves for good. The observer
+   * The capacity comes first, or AWS would replace an instance that leaves for good. Hooks and tags come last, so that a refusal of them holds back no instance. The observer
    * lists the instances.
    */
   @Override
@@ -136,9 +141,10 @@ final class ScalingGroupDriver implements PartDriver {
             group ->
                 update(attempt, wanted)
                     .flatMap(done -> suspendRebalancing(account, group))
-                    .flatMap(done -> tag(account, group, wanted))
-                    .flatMap(done -> terminate(account, released(group, wanted.released()))))
-        .replaceWith(PartOutcome.pending(name, Map.of()));
+                    .flatMap(done -> terminate(account, released(group, wanted.released())))
+                    .flatMap(done -> hooks.apply(account, wanted))
+                    .flatMap(done -> tag(account, group, wanted)))
+        .replaceWith(PartOutcome.pending(name, LifecycleHooks.attributes(wanted)));
   }
 
   private Uni<Void> update(PartTry attempt, PoolParams.ScalingGroup wanted) {
@@ -151,7 +157,7 @@ final class ScalingGroupDriver implements PartDriver {
                 client.updateAutoScalingGroup(
                     r ->
                         r.autoScalingGroupName(wanted.name())
-                            .launchTemplate(template(attempt))
+                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null).mixedInstancesPolicy(policy(attempt, wanted.mixed()))
                             .minSize(wanted.minSize())
                             .maxSize(wanted.maxSize())
                             .desiredCapacity(wanted.autoscaled() ? null : wanted.capacity())
@@ -303,6 +309,27 @@ final class ScalingGroupDriver implements PartDriver {
     return LaunchTemplateSpecification.builder()
         .launchTemplateId(attempt.input(PartKinds.KEY_LAUNCH_TEMPLATE))
         .version(LATEST)
+        .build();
+  }
+
+  /** Null for none. An empty list of overrides removes the earlier ones. */
+  private static MixedInstancesPolicy policy(PartTry attempt, PoolParams.MixedInstances mixed) {
+    if (mixed == null) {
+      return null;
+    }
+    List<LaunchTemplateOverrides> types =
+        mixed.types().stream()
+            .map(type -> LaunchTemplateOverrides.builder().instanceType(type).build())
+            .toList();
+    return MixedInstancesPolicy.builder()
+        .launchTemplate(launch -> launch.launchTemplateSpecification(template(attempt)).overrides(types))
+        .instancesDistribution(
+            shares ->
+                shares
+                    .onDemandAllocationStrategy(mixed.onDemandStrategy())
+                    .spotAllocationStrategy(mixed.spotStrategy())
+                    .onDemandBaseCapacity(mixed.onDemandBase())
+                    .onDemandPercentageAboveBaseCapacity(mixed.onDemandPercentage()))
         .build();
   }
 

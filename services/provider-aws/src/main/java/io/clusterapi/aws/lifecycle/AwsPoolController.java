@@ -72,20 +72,20 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
       AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts, ClusterSnapshot snapshot) {
     return PrincipalUsage.refusal(context.cluster(), snapshot)
         .map(InfraClusterController.Refusal::message)
-        .or(() -> parts.empty() ? new PoolParts(pool, context).unknownZone() : Optional.empty());
+        .or(() -> parts.empty() ? new PoolParts(pool, context).obstacle() : Optional.empty());
   }
 
   @Override
   protected DesiredParts desired(
       AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
-    return new PoolParts(pool, context).desired();
+    return new PoolParts(pool, context).desired(parts);
   }
 
   @Override
   protected Optional<String> problem(
       AWSMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
     return new PoolParts(pool, context)
-        .unknownZone()
+        .obstacle()
         .or(() -> state(parts).map(PoolParams.GroupState::problem));
   }
 

@@ -112,11 +112,18 @@ public final class BucketParts {
             Boolean.TRUE.equals(bucket.bestEffortDeleteObjects)));
   }
 
+  /** The bucket and the folder that workers may read, with a slash; empty until it is ready. */
+  static Optional<String> nodeFolder(S3Bucket bucket, Parts clusterParts) {
+    return clusterParts
+        .ready(key(bucket))
+        .map(part -> "%s/%s%s/".formatted(bucket.name, part.attribute(PREFIX), folder(false)));
+  }
+
   private static String folder(boolean controlPlane) {
     return controlPlane ? "control-plane" : "node";
   }
 
-  private static Integer urlSeconds(S3Bucket bucket) {
+  static Integer urlSeconds(S3Bucket bucket) {
     return Optional.ofNullable(bucket.presignedURLDuration).flatMap(Durations::parse).orElse(null);
   }
 }

@@ -289,14 +289,14 @@ public final class MachineParts {
         : spec.additionalSecurityGroups.stream();
   }
 
-  private static boolean filtered(AWSResourceReference reference) {
+  static boolean filtered(AWSResourceReference reference) {
     return reference != null
         && !given(reference.id)
         && reference.filters != null
         && !reference.filters.isEmpty();
   }
 
-  private static List<Params.Filter> filters(AWSResourceReference reference) {
+  static List<Params.Filter> filters(AWSResourceReference reference) {
     return reference.filters.stream()
         .map(filter -> new Params.Filter(filter.name, filter.values))
         .toList();

@@ -34,6 +34,7 @@ public final class PartKinds {
   public static final String TARGET = "aws/target";
   public static final String CLASSIC_TARGET = "aws/classic-target";
 
+  public static final String SUBNET_SEARCH = "aws/subnet-search";
   public static final String LAUNCH_TEMPLATE = "aws/launch-template";
   public static final String SCALING_GROUP = "aws/auto-scaling-group";
 

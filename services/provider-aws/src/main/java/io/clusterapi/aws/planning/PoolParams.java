@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.model.Mapper;
 import java.util.List;
@@ -17,6 +18,9 @@ public final class PoolParams {
   /** Attribute of the group: a {@link GroupState} as JSON. */
   public static final String STATE = "state";
 
+  /** Attribute of the group: the names of the lifecycle hooks that were applied, with commas. */
+  public static final String HOOKS = "hooks";
+
   private PoolParams() {}
 
   /**
@@ -24,6 +28,7 @@ public final class PoolParams {
    * @param secret has the bootstrap data; empty for none
    * @param instanceTags tags of instances and their volumes
    * @param pinned whether a node group names a version, so that old ones must stay; null for no
+   * @param ignition null unless the pool declares it
    */
   public record LaunchTemplate(
       String name,
@@ -32,7 +37,16 @@ public final class PoolParams {
       String secret,
       Map<String, String> tags,
       Map<String, String> instanceTags,
-      Boolean pinned) {}
+      Boolean pinned,
+      Ignition ignition) {}
+
+  /**
+   * @param object key of the part that stores the config; null if the config is the user data
+   */
+  public record Ignition(String object, AWSMachineSpec.Ignition declared) {}
+
+  /** Filters of the EC2 API, all of which a subnet of the VPC must match. */
+  public record SubnetSearch(String vpc, List<Params.Filter> filters) {}
 
   /**
    * A change of these settings replaces the instances. So a new component must be null unless the
@@ -58,6 +72,9 @@ public final class PoolParams {
    * @param autoscaled whether the capacity applies only to a new group
    * @param subnets empty to keep the present ones
    * @param released providerIDs of the instances to terminate
+   * @param mixed null for none
+   * @param hooks null for none
+   * @param removedHooks names of hooks that are no longer declared and may exist; null for none
    */
   public record ScalingGroup(
       String name,
@@ -69,7 +86,32 @@ public final class PoolParams {
       int coolDown,
       int warmup,
       List<String> released,
-      Map<String, String> tags) {}
+      Map<String, String> tags,
+      MixedInstances mixed,
+      List<Hook> hooks,
+      List<String> removedHooks) {}
+
+  /**
+   * A mixed instances policy with all defaults, since AWS keeps a value that an update leaves out.
+   *
+   * @param types empty for the type of the launch template
+   */
+  public record MixedInstances(
+      List<String> types,
+      String onDemandStrategy,
+      String spotStrategy,
+      int onDemandBase,
+      int onDemandPercentage) {}
+
+  /** A lifecycle hook with all defaults. Target, role and metadata are null for none. */
+  public record Hook(
+      String name,
+      String transition,
+      int heartbeatSeconds,
+      String defaultResult,
+      String target,
+      String role,
+      String metadata) {}
 
   /**
    * @param problem why the last launch failed, while instances are missing; else null

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import java.util.ArrayList;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.Mapper;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The parts of one pool: image, launch template and Auto Scaling group. */
+/** The parts of one pool: image, subnet search, Ignition config, launch template and group. */
 public final class PoolParts {
   private static final String ROLE = "node";
   private static final int DEFAULT_SECONDS = 300;
@@ -32,6 +33,7 @@ public final class PoolParts {
   private final Parts clusterParts;
   private final PoolInstancesDesired request;
   private final AwsTags tags;
+  private final PoolIgnition ignition;
 
   /**
    * Of the group and the launch template. Pools of one name in two namespaces may share an account.
@@ -50,22 +52,78 @@ public final class PoolParts {
         new TreeMap<>(cluster.additionalTags == null ? Map.of() : cluster.additionalTags);
     additional.putAll(spec.additionalTags == null ? Map.of() : spec.additionalTags);
     this.tags = new AwsTags(context.clusterName(), uid, additional).in(network);
+    this.ignition = new PoolIgnition(pool, cluster.s3Bucket, clusterParts, request.getLaunch());
   }
 
-  public DesiredParts desired() {
+  /** While the config cannot be stored, the launch template stays as it is and the group scales. */
+  public DesiredParts desired(Parts known) {
     PartSpec image = image();
-    return DesiredParts.all(
-        List.of(
-            image,
-            PartSpec.of(
-                    PartKinds.KEY_LAUNCH_TEMPLATE,
-                    PartKinds.LAUNCH_TEMPLATE,
-                    template(image.key(), null))
-                .after(image.key())
-                .watched(),
-            PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group())
-                .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
-                .watched()));
+    List<PartSpec> parts = new ArrayList<>(List.of(image));
+    subnetSearch().ifPresent(parts::add);
+    // Only a new group waits for the search. An existing group keeps its subnets, and scales.
+    boolean exists = known.part(PartKinds.KEY_SCALING_GROUP).filter(PartState::exists).isPresent();
+    parts.add(
+        PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group(known))
+            .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
+            .after(subnetSearch().filter(search -> !exists).stream().map(PartSpec::key).toArray(String[]::new))
+            .watched());
+    if (ignition.obstacle().isPresent()) {
+      return DesiredParts.soFar(parts);
+    }
+    Optional<PartSpec> object = ignition.object(known);
+    object.ifPresent(parts::add);
+    PoolParams.LaunchTemplate wanted =
+        template(
+            image.key(),
+            null,
+            spec.ignition == null
+                ? null
+                : new PoolParams.Ignition(object.map(PartSpec::key).orElse(null), spec.ignition));
+    PartSpec template =
+        PartSpec.of(PartKinds.KEY_LAUNCH_TEMPLATE, PartKinds.LAUNCH_TEMPLATE, wanted)
+            .after(image.key())
+            .after(object.stream().map(PartSpec::key).toArray(String[]::new))
+            .watched();
+    parts.add(template);
+    parts.addAll(PoolIgnition.earlierObjects(template, wanted.revision(), known));
+    return DesiredParts.all(parts);
+  }
+
+  /** Why the pool cannot be as it is declared; empty if it can. */
+  public Optional<String> obstacle() {
+    return unknownZone().or(ignition::obstacle);
+  }
+
+  /**
+   * As in upstream, the filters of all entries make one search. It is repeated when they or the
+   * cluster's subnets change.
+   */
+  private Optional<PartSpec> subnetSearch() {
+    List<Params.Filter> filters =
+        Stream.ofNullable(spec.subnets)
+            .flatMap(List::stream)
+            .filter(MachineParts::filtered)
+            .flatMap(reference -> MachineParts.filters(reference).stream())
+            .toList();
+    if (filters.isEmpty()) {
+      return Optional.empty();
+    }
+    PoolParams.SubnetSearch search =
+        new PoolParams.SubnetSearch(clusterParts.id(PartKinds.KEY_VPC).orElse(""), filters);
+    List<String> present =
+        clusterParts.ofKind(PartKinds.SUBNET).filter(PartState::ready).map(PartState::id).toList();
+    return Optional.of(
+        PartSpec.of("subnets-" + hash(search, String.join(",", present)), PartKinds.SUBNET_SEARCH, search)
+            .lookedUp());
+  }
+
+  /** Empty until the search has found subnets. */
+  private List<String> withFoundSubnets(PartSpec search, Parts known) {
+    return known.ready(search.key()).stream()
+        .flatMap(found -> Stream.concat(Stream.of(found.id().split(",")), ids(spec.subnets).stream()))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /**
@@ -94,7 +152,7 @@ public final class PoolParts {
   List<PartSpec> ofNodeGroup(boolean ownImage) {
     String image = ownImage ? image().key() : null;
     PartSpec template =
-        PartSpec.of(PartKinds.KEY_LAUNCH_TEMPLATE, PartKinds.LAUNCH_TEMPLATE, template(image, true))
+        PartSpec.of(PartKinds.KEY_LAUNCH_TEMPLATE, PartKinds.LAUNCH_TEMPLATE, template(image, true, null))
             .watched();
     return ownImage ? List.of(image(), template.after(image)) : List.of(template);
   }
@@ -103,7 +161,7 @@ public final class PoolParts {
     return tags.of(part, ROLE, name, tags.kubernetesCluster());
   }
 
-  private PoolParams.LaunchTemplate template(String image, Boolean pinned) {
+  private PoolParams.LaunchTemplate template(String image, Boolean pinned, PoolParams.Ignition delivery) {
     AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
     List<String> groups =
         Stream.of(
@@ -148,13 +206,15 @@ public final class PoolParts {
         launch.getDataSecretName(),
         tags.of(PartKinds.KEY_LAUNCH_TEMPLATE, ROLE, name),
         instanceTags,
-        pinned);
+        pinned,
+        delivery);
   }
 
   /**
    * machine-svc keeps the replicas within the limits, but a surge or a first batch may leave them.
    */
-  private PoolParams.ScalingGroup group() {
+  private PoolParams.ScalingGroup group(Parts known) {
+    List<PoolParams.Hook> hooks = GroupOptions.hooks(spec.lifecycleHooks);
     int capacity = request.getCapacity();
     boolean autoscaled = request.getAutoscaled();
     int min = minSize(spec);
@@ -165,11 +225,16 @@ public final class PoolParts {
         autoscaled ? max : Math.max(max, capacity),
         autoscaled ? Math.max(min, Math.min(max, capacity)) : capacity,
         autoscaled,
-        unknownZone().isPresent() ? List.of() : subnets(),
+        subnetSearch()
+            .map(search -> withFoundSubnets(search, known))
+            .orElseGet(() -> unknownZone().isPresent() ? List.of() : subnets()),
         seconds(spec.defaultCoolDown),
         seconds(spec.defaultInstanceWarmup),
         request.getReleased(),
-        tagsOf(PartKinds.KEY_SCALING_GROUP));
+        tagsOf(PartKinds.KEY_SCALING_GROUP),
+        GroupOptions.mixed(spec.mixedInstancesPolicy),
+        hooks,
+        known.part(PartKinds.KEY_SCALING_GROUP).map(group -> GroupOptions.removedHooks(group, hooks)).orElse(null));
   }
 
   public static int minSize(AWSMachinePoolSpec spec) {
@@ -182,7 +247,7 @@ public final class PoolParts {
 
   /** Why the pool has no subnet, or none in one of its zones; empty if it has them. */
   public Optional<String> unknownZone() {
-    if (!ids(spec.subnets).isEmpty()) {
+    if (!ids(spec.subnets).isEmpty() || subnetSearch().isPresent()) {
       return Optional.empty();
     }
     String type =
@@ -247,7 +312,7 @@ public final class PoolParts {
   private static List<String> ids(List<AWSResourceReference> references) {
     return references == null
         ? List.of()
-        : references.stream().map(reference -> reference.id).toList();
+        : references.stream().map(reference -> reference.id).filter(id -> id != null && !id.isEmpty()).toList();
   }
 
   private static int seconds(String duration) {

@@ -22,6 +22,7 @@ class AwsDriversTest {
           PartKinds.SERVICES,
           PartKinds.DNS,
           PartKinds.IMAGE,
+          PartKinds.SUBNET_SEARCH,
           PartKinds.USER_DATA,
           PartKinds.BUCKET_SURVEY,
           PartKinds.BUCKET,

@@ -42,7 +42,7 @@ public class AWSMachinePoolSpec {
   @OneOf({"public", "private", "all"})
   public String availabilityZoneSubnetType;
 
-  @JsonPropertyDescription("Subnets of the instances, by ID. They take precedence over zones.")
+  @JsonPropertyDescription("Subnets of the instances, by ID or by filters. They take precedence over zones. A subnet must match the filters of all entries.")
   @Size(max = 100)
   public List<AWSResourceReference> subnets;
 
@@ -67,6 +67,16 @@ public class AWSMachinePoolSpec {
 
   @JsonPropertyDescription("Only false is supported.")
   public Boolean capacityRebalance;
+
+  @JsonPropertyDescription("Instance types and the share of spot instances, for new instances.")
+  public MixedInstancesPolicy mixedInstancesPolicy;
+
+  @JsonPropertyDescription("Hooks that hold an instance when it starts or ends.")
+  @Size(max = 50)
+  public List<AWSLifecycleHook> lifecycleHooks;
+
+  @JsonPropertyDescription("Delivery of the bootstrap data to Ignition. Default: as user data.")
+  public AWSMachineSpec.Ignition ignition;
 
   /** The seconds of a duration such as 1m30s; empty if the text is none. */
   public static Optional<Integer> seconds(String duration) {

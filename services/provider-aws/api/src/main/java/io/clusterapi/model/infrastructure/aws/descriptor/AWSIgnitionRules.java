@@ -6,7 +6,7 @@ import io.clusterapi.model.conversion.Durations;
 import java.time.Duration;
 import java.util.List;
 
-/** Rules for a cluster's bucket and for a machine's settings of Ignition. */
+/** Rules for a cluster's bucket and for the Ignition settings of a machine or pool. */
 final class AWSIgnitionRules {
   private static final long LONGEST_URL_SECONDS = Duration.ofDays(7).toSeconds();
 

@@ -1,5 +1,10 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
+import io.clusterapi.model.conversion.Durations;
+import io.clusterapi.model.schema.FieldError;
+import java.util.HashSet;
+import java.util.Set;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Problems;
@@ -12,12 +17,11 @@ import java.util.Optional;
 /** Upstream's webhook for AWSMachinePool, and the fields that this provider does not support. */
 final class AWSMachinePoolRules implements Rules {
   private static final String TEMPLATE = "spec.awsLaunchTemplate";
+  private static final int SHORTEST_HEARTBEAT = 30;
+  private static final int LONGEST_HEARTBEAT = 7200;
   private static final List<String> UNSUPPORTED =
       List.of(
-          "spec.mixedInstancesPolicy",
           "spec.suspendProcesses",
-          "spec.lifecycleHooks",
-          "spec.ignition",
           TEMPLATE + ".versionNumber",
           TEMPLATE + ".marketType",
           TEMPLATE + ".capacityReservationId",
@@ -40,7 +44,6 @@ final class AWSMachinePoolRules implements Rules {
           "spec.capacityRebalance",
           "not supported, because AWS would end instances without a drain; leave it out");
     }
-    refuseFilters(object, "spec.subnets", problems);
     refuseFilters(object, TEMPLATE + ".additionalSecurityGroups", problems);
   }
 
@@ -55,6 +58,22 @@ final class AWSMachinePoolRules implements Rules {
     }
   }
 
+  /** Charts write an entry with empty filters when their user gives none. It selects nothing. */
+  @Override
+  public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
+    if (Trees.at(object, "spec.subnets") instanceof ArrayNode subnets) {
+      for (int i = subnets.size() - 1; i >= 0; i--) {
+        if (subnets.get(i).isObject() && subnets.get(i).valueStream().allMatch(AWSMachinePoolRules::isUnset)) {
+          subnets.remove(i);
+        }
+      }
+    }
+  }
+
+  private static boolean isUnset(JsonNode value) {
+    return value.isNull() || "".equals(value.textValue()) || (value.isArray() && value.isEmpty());
+  }
+
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     JsonNode spec = object.path("spec");
@@ -67,12 +86,68 @@ final class AWSMachinePoolRules implements Rules {
     AWSFieldRules.tags(spec.path("additionalTags"), "spec.additionalTags", problems);
     AWSMachineSpecRules.check(Trees.at(object, TEMPLATE), TEMPLATE, problems);
     AWSMachineSpecRules.refuseMetadataTags(object, existing, TEMPLATE, problems);
+    AWSIgnitionRules.machine(spec, "spec", problems);
+    checkSubnets(spec.path("subnets"), problems);
+    checkMixedInstances(spec, problems);
+    checkHooks(spec.path("lifecycleHooks"), problems);
     for (String field : List.of("defaultCoolDown", "defaultInstanceWarmup")) {
       if (spec.has(field) && AWSMachinePoolSpec.seconds(spec.path(field).asText()).isEmpty()) {
         problems.invalid(
             "spec." + field,
             spec.path(field),
             "must be a duration of whole hours, minutes and seconds, such as 5m or 1m30s");
+      }
+    }
+  }
+
+  private static void checkSubnets(JsonNode subnets, Problems problems) {
+    for (int i = 0; i < subnets.size(); i++) {
+      if (!Trees.text(subnets.get(i), "id").isEmpty() && !subnets.get(i).path("filters").isEmpty()) {
+        problems.forbidden("spec.subnets[" + i + "]", "only one of id and filters may be set");
+      }
+    }
+  }
+
+  private static void checkMixedInstances(JsonNode spec, Problems problems) {
+    if (spec.has("mixedInstancesPolicy") && spec.path("awsLaunchTemplate").has("spotMarketOptions")) {
+      problems.forbidden(
+          TEMPLATE + ".spotMarketOptions",
+          "cannot be set with mixedInstancesPolicy; request spot instances in its instancesDistribution");
+    }
+    refuseDuplicates(
+        spec.at("/mixedInstancesPolicy/overrides"),
+        "spec.mixedInstancesPolicy.overrides",
+        "instanceType",
+        problems);
+  }
+
+  private static void checkHooks(JsonNode hooks, Problems problems) {
+    refuseDuplicates(hooks, "spec.lifecycleHooks", "name", problems);
+    for (int i = 0; i < hooks.size(); i++) {
+      JsonNode hook = hooks.get(i);
+      String at = "spec.lifecycleHooks[" + i + "].";
+      boolean target = !Trees.text(hook, "notificationTargetARN").isEmpty();
+      if (target == Trees.text(hook, "roleARN").isEmpty()) {
+        problems.required(
+            at + (target ? "roleARN" : "notificationTargetARN"),
+            "notificationTargetARN and roleARN come together");
+      }
+      String timeout = Trees.text(hook, "heartbeatTimeout");
+      if (!timeout.isEmpty()
+          && Durations.parse(timeout)
+              .filter(seconds -> seconds >= SHORTEST_HEARTBEAT && seconds <= LONGEST_HEARTBEAT)
+              .isEmpty()) {
+        problems.invalid(at + "heartbeatTimeout", timeout, "must be a duration from 30s to 2h");
+      }
+    }
+  }
+
+  private static void refuseDuplicates(JsonNode list, String path, String key, Problems problems) {
+    Set<JsonNode> seen = new HashSet<>();
+    for (int i = 0; i < list.size(); i++) {
+      JsonNode value = list.get(i).path(key);
+      if (!value.isMissingNode() && !seen.add(value)) {
+        problems.add(FieldError.duplicate(path + "[" + i + "]." + key, value));
       }
     }
   }

@@ -1,0 +1,40 @@
+package io.clusterapi.model.infrastructure.aws;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.OneOf;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+
+/** A lifecycle hook of an Auto Scaling group. */
+public class AWSLifecycleHook {
+  @JsonPropertyDescription("Name of the hook.")
+  @Required
+  @Size(max = 255)
+  @Pattern("^[A-Za-z0-9_/-]+$")
+  public String name;
+
+  @JsonPropertyDescription("Whether the hook holds instances that start or instances that end.")
+  @Required
+  @OneOf({"autoscaling:EC2_INSTANCE_LAUNCHING", "autoscaling:EC2_INSTANCE_TERMINATING"})
+  public String lifecycleTransition;
+
+  @JsonPropertyDescription("How long an instance waits for an answer, 30s to 2h. Default 1h.")
+  public String heartbeatTimeout;
+
+  @JsonPropertyDescription("The result if no answer comes. Default ABANDON.")
+  @OneOf({"CONTINUE", "ABANDON"})
+  public String defaultResult;
+
+  @JsonPropertyDescription("The SQS queue or SNS topic that AWS notifies.")
+  @Size(max = 255)
+  public String notificationTargetARN;
+
+  @JsonPropertyDescription("The role with which AWS notifies the target.")
+  @Size(max = 255)
+  public String roleARN;
+
+  @JsonPropertyDescription("Text that AWS adds to each notification.")
+  @Size(max = 4000)
+  public String notificationMetadata;
+}
