@@ -45,8 +45,8 @@ rules:
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: [
     awsmanagedclusters, awsmanagedclustertemplates, awsmanagedmachinepools, awsfargateprofiles,
-    awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools,
-    azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates, azuremachinepools, azuremachinepoolmachines,
+    awsclusters, awsclustertemplates, awsmachines, awsmachinetemplates, awsmachinepools, awsmachinepooltemplates,
+    azureclusters, azureclustertemplates, azuremachines, azuremachinetemplates, azuremachinepools, azuremachinepooltemplates, azuremachinepoolmachines,
     devclusters, devclustertemplates, devmachines, devmachinetemplates, devmachinepools, devmachinepooltemplates,
     maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,
     vsphereclusters, vsphereclustertemplates, vspheremachines, vspheremachinetemplates, vspherevms]

@@ -1,5 +1,6 @@
 package io.clusterapi.aws;
 
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolTemplate;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.PartKinds;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 /** Every optional field of the AWS kinds may be left out. */
 @Tag("long")
 class AwsOptionalFieldsTest extends OptionalFieldsContract {
+  private static final String POOL = "AWSMachinePoolTemplate spec.template.spec.";
+
   AwsOptionalFieldsTest() {
     super(
         new AwsService(),
@@ -35,6 +38,10 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
             AwsFixture.oneZone(),
             onHost(),
             AwsFixture.pool("pool"),
+            EksFixture.admit(
+                AWSMachinePoolTemplate.class,
+                "pools",
+                "{template: {spec: {maxSize: 10, awsLaunchTemplate: {instanceType: m5.large}}}}"),
             clusterTemplate(),
             controllerIdentity(),
             staticIdentity(),
@@ -149,10 +156,10 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
         "AWSClusterTemplate spec.template.spec.s3Bucket",
         "{\"name\":\"bucket\",\"presignedURLDuration\":\"1h\"}");
     String volume = "{\"deviceName\":\"/dev/sdb\",\"size\":20,\"type\":\"gp3\",\"throughput\":125}";
-    values.put("AWSMachinePool spec.awsLaunchTemplate.rootVolume", volume);
-    values.put("AWSMachinePool spec.awsLaunchTemplate.nonRootVolumes", "[" + volume + "]");
+    values.put(POOL + "awsLaunchTemplate.rootVolume", volume);
+    values.put(POOL + "awsLaunchTemplate.nonRootVolumes", "[" + volume + "]");
     values.put(
-        "AWSMachinePool spec.awsLaunchTemplate.additionalSecurityGroups", "[{\"id\":\"sg-0a11\"}]");
+        POOL + "awsLaunchTemplate.additionalSecurityGroups", "[{\"id\":\"sg-0a11\"}]");
     values.put(
         "AWSClusterTemplate spec.template.spec.network.vpc.secondaryCidrBlocks",
         "[{\"ipv4CidrBlock\":\"100.64.0.0/16\"}]");
@@ -163,17 +170,17 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
           "intervalSeconds":10,"timeoutSeconds":5,"thresholdCount":2,"unhealthyThresholdCount":2}}]
         """);
     values.put(
-        "AWSMachinePool spec.subnets",
+        POOL + "subnets",
         "[{\"id\":\"subnet-0b22\"},{\"filters\":[{\"name\":\"tag:a\",\"values\":[\"b\"]}]}]");
-    values.put("AWSMachinePool spec.ignition", "{\"version\":\"3.1\"}");
+    values.put(POOL + "ignition", "{\"version\":\"3.1\"}");
     values.put(
-        "AWSMachinePool spec.lifecycleHooks",
+        POOL + "lifecycleHooks",
         """
         [{"name":"a","lifecycleTransition":"autoscaling:EC2_INSTANCE_LAUNCHING","heartbeatTimeout":"5m",
           "defaultResult":"CONTINUE","notificationTargetARN":"a","roleARN":"a","notificationMetadata":"a"}]
         """);
-    values.put("AWSMachinePool spec.defaultCoolDown", "\"5m\"");
-    values.put("AWSMachinePool spec.defaultInstanceWarmup", "\"5m\"");
+    values.put(POOL + "defaultCoolDown", "\"5m\"");
+    values.put(POOL + "defaultInstanceWarmup", "\"5m\"");
     values.put("AWSMachine spec.cloudInit", "{\"secretCount\":1,\"secretPrefix\":\"demo\"}");
     return values;
   }
@@ -187,6 +194,8 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
     return Set.of(
         "AWSCluster spec.network.subnets",
         "AWSCluster spec.network.vpc.id",
+        POOL + "providerID",
+        POOL + "providerIDList",
         "AWSMachineTemplate spec.template.spec.cloudInit.secretCount",
         "AWSMachineTemplate spec.template.spec.cloudInit.secretPrefix",
         "AWSMachineTemplate spec.template.spec.providerID");

@@ -1,5 +1,7 @@
 package io.clusterapi.azure;
 
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplateSpec;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePoolMachine;
 import io.clusterapi.provider.contract.OptionalFieldsContract;
@@ -38,8 +40,18 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
     List<HasMetadata> all = new ArrayList<>(new AzureFixture().declared());
     all.add(AzureFixture.object(AzureClusterTemplate.class, CLUSTER_TEMPLATE));
     all.add(AzureFixture.pool("pool"));
+    all.add(poolTemplate());
     all.add(AzureFixture.object(AzureMachinePoolMachine.class, POOL_MACHINE));
     return all;
+  }
+
+  private static AzureMachinePoolTemplate poolTemplate() {
+    AzureMachinePoolTemplate template = new AzureMachinePoolTemplate();
+    template.setMetadata(AzureFixture.pool("pools").getMetadata());
+    template.setSpec(new AzureMachinePoolTemplateSpec());
+    template.getSpec().template = new AzureMachinePoolTemplateSpec.Template();
+    template.getSpec().template.spec = AzureFixture.pool("pools").getSpec();
+    return template;
   }
 
   /**
@@ -53,7 +65,8 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
         List.of(
             "AzureMachine spec",
             "AzureMachineTemplate spec.template.spec",
-            "AzureMachinePool spec.template")) {
+            "AzureMachinePool spec.template",
+"AzureMachinePoolTemplate spec.template.spec.template")) {
       for (String field :
           List.of(
               "id",
@@ -86,6 +99,8 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
     never.add(
         "AzureClusterTemplate spec.template.spec.networkSpec.apiServerLB.idleTimeoutInMinutes");
     never.add("AzureMachineTemplate spec.template.spec.providerID");
+    never.add("AzureMachinePoolTemplate spec.template.spec.providerID");
+    never.add("AzureMachinePoolTemplate spec.template.spec.providerIDList");
     never.add("AzureClusterIdentity spec.allowedNamespaces.selector.matchExpressions");
     never.add("AzureClusterIdentity spec.userAssignedIdentityCredentialsPath");
     return never;

@@ -1,5 +1,6 @@
 package io.clusterapi.model.admission;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +18,10 @@ class MachinePoolRulesTest {
         "MachinePool | spec.template.spec.clusterName | other | must be the same",
         "MachinePool | spec.template.spec.infrastructureRef.kind | AWSMachineTemplate | must not be a template",
         "MachinePool | spec.template.spec.bootstrap.configRef.kind | KubeadmConfigTemplate | must not be a template",
+        "AWSMachinePoolTemplate | spec.template.spec.minSize | 2 | spec.template.spec.minSize: Invalid",
+        "AWSMachinePoolTemplate | spec.template.spec.providerID | a | it belongs to one pool",
+        "AWSMachinePoolTemplate | spec.template.spec.awsLaunchTemplate.instanceMetadataOptions.instanceMetadataTags | enabled | EC2 starts no instance",
+        "AzureMachinePoolTemplate | spec.template.spec.orchestrationMode | Flexible | spec.template.spec.orchestrationMode: Forbidden",
         "AWSMachinePool | spec.minSize | 2 | must be at most spec.maxSize, which is 1",
         "AWSMachinePool | spec.defaultCoolDown | soon | must be a duration",
         "AWSMachinePool | spec.suspendProcesses | {all: true} | spec.suspendProcesses: Forbidden: not supported",
@@ -34,6 +39,17 @@ class MachinePoolRulesTest {
         .singleElement()
         .asString()
         .contains(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"AWSMachinePoolTemplate", "AzureMachinePoolTemplate"})
+  void aPoolTemplateCannotChange(String kind) {
+    assertThat(
+            Objects.refusals(
+                Objects.valid(kind), Objects.with(kind, "spec.template.spec.additionalTags", "{a: b}")))
+        .singleElement()
+        .asString()
+        .contains("templates are immutable");
   }
 
   @Test

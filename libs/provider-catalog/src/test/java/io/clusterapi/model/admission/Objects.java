@@ -108,6 +108,11 @@ final class Objects {
               metadata: {name: mp1, namespace: default}
               spec: {awsLaunchTemplate: {instanceType: m5.large}}
               ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: AWSMachinePoolTemplate
+              metadata: {name: mpt1, namespace: default}
+              spec: {template: {spec: {awsLaunchTemplate: {instanceType: m5.large}}}}
+              ---
               apiVersion: controlplane.cluster.x-k8s.io/v1beta2
               kind: AWSManagedControlPlane
               metadata: {name: eks.1, namespace: default}
@@ -359,6 +364,11 @@ final class Objects {
               kind: AzureMachinePool
               metadata: {name: mp1, namespace: default}
               spec: {location: westeurope, template: {vmSize: Standard_D2s_v3, osDisk: {osType: Linux}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+              kind: AzureMachinePoolTemplate
+              metadata: {name: mpt1, namespace: default}
+              spec: {template: {spec: {location: westeurope, template: {vmSize: Standard_D2s_v3, osDisk: {osType: Linux}}}}}
               ---
               apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
               kind: AzureMachinePoolMachine

@@ -41,7 +41,9 @@ public record Features(List<Feature> all) {
               Feature.field(2, "AWSMachinePool", "spec.subnets.filters"),
               Feature.field(2, "AWSMachinePool", "spec.mixedInstancesPolicy"),
               Feature.field(2, "AWSMachinePool", "spec.lifecycleHooks"),
-              Feature.field(2, "AWSMachinePool", "spec.ignition")));
+              Feature.field(2, "AWSMachinePool", "spec.ignition"),
+              Feature.kind(2, "AWSMachinePoolTemplate"),
+              Feature.kind(2, "AzureMachinePoolTemplate")));
 
   public Features {
     all = List.copyOf(all);

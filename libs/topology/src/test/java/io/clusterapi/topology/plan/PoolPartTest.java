@@ -1,5 +1,7 @@
 package io.clusterapi.topology.plan;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,6 +55,38 @@ class PoolPartTest {
     assertThat(world.all(KubeadmConfigTemplate.class))
         .allMatch(copy -> copy.getSpec().template.spec.preKubeadmCommands == null);
     assertThat(world.apply()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "AWSMachinePool | v1beta2 | /awsLaunchTemplate/ami/id | {maxSize: 9, awsLaunchTemplate: {instanceType: m5.large, ami: {id: a}}}",
+        "AzureMachinePool | v1beta1 | /template/vmSize | {location: westeurope, template: {vmSize: a, osDisk: {osType: Linux}}}"
+      })
+  void aCloudsPoolComesFromItsTemplateAndChangesInPlace(
+      String kind, String version, String field, String spec) throws IOException {
+    String api = "infrastructure.cluster.x-k8s.io/" + version;
+    ExampleClass cloud =
+        new ExampleClass(
+            Files.readString(Path.of("src/test/resources/io/clusterapi/topology/plan/pools.yaml"))
+                    .replace(
+                        "*infra, kind: DevMachinePoolTemplate",
+                        "%s, kind: %sTemplate".formatted(api, kind))
+                    .replace("/backend/docker/customImage", field)
+                    .replace("node:{{ .builtin.machinePool.version }}", "{{ .greeting }}")
+                + "---\napiVersion: %s\nkind: %sTemplate\nmetadata: {name: dev}\nspec: {template: {spec: %s}}\n"
+                    .formatted(api, kind, spec));
+    cloud.run();
+
+    assertThat(cloud.stored("MachinePool", "shop-pool-a").at("/spec/template/spec/infrastructureRef/kind").asText())
+        .isEqualTo(kind);
+    assertThat(cloud.stored(kind, "shop-pool-a").at("/spec" + field).asText()).isEqualTo("hi");
+    assertThat(cloud.apply()).isEmpty();
+
+    cloud.cluster.getSpec().topology.workers.machinePools.get(0).variables.overrides.get(0).value =
+        TextNode.valueOf("bye");
+    assertThat(cloud.apply()).containsExactlyInAnyOrder(kind + "/shop-pool-a", "KubeadmConfig/shop-pool-a");
   }
 
   @Test

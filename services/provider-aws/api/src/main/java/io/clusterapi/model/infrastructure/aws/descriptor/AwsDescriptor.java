@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
+import io.clusterapi.model.admission.PoolTemplateRules;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
@@ -52,6 +53,7 @@ public final class AwsDescriptor
         Map.entry("AWSMachine", new AWSMachineRules()),
         Map.entry("AWSMachineTemplate", new AWSMachineTemplateRules()),
         Map.entry("AWSMachinePool", new AWSMachinePoolRules()),
+        Map.entry("AWSMachinePoolTemplate", new PoolTemplateRules(new AWSMachinePoolRules())),
         Map.entry("AWSManagedMachinePool", new AWSManagedMachinePoolRules()),
         Map.entry("AWSFargateProfile", new AWSFargateProfileRules()),
         Map.entry("AWSClusterControllerIdentity", new AWSClusterControllerIdentityRules()),

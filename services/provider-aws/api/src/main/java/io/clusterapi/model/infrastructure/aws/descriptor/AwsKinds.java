@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolTemplate;
 import static io.clusterapi.model.KindEntry.AGE;
 import static io.clusterapi.model.KindEntry.column;
 import static io.clusterapi.model.KindEntry.entry;
@@ -81,6 +82,12 @@ final class AwsKinds {
                   column("MinSize", "integer", ".spec.minSize"),
                   column("MaxSize", "integer", ".spec.maxSize"),
                   column("LaunchTemplate ID", "string", ".status.launchTemplateID"))
+              .build(),
+          entry(AWSMachinePoolTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("awsmachinepooltemplates")
+              .onlyV1Beta2()
+              .specRequired()
+              .columns(AGE)
               .build(),
           entry(AWSManagedControlPlane.class, Groups.CONTROL_PLANE, OWNER)
               .plural("awsmanagedcontrolplanes")

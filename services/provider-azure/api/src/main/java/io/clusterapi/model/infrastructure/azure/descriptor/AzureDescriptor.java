@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.azure.descriptor;
 
+import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderDescriptor;
@@ -55,6 +56,8 @@ public final class AzureDescriptor
         new AzureMachineTemplateRules(),
         "AzureMachinePool",
         new AzureMachinePoolRules(),
+        "AzureMachinePoolTemplate",
+        new PoolTemplateRules(new AzureMachinePoolRules()),
         "AzureClusterIdentity",
         new AzureClusterIdentityRules());
   }

@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.azure.descriptor;
 
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplate;
 import static io.clusterapi.model.KindEntry.AGE;
 import static io.clusterapi.model.KindEntry.column;
 import static io.clusterapi.model.KindEntry.condition;
@@ -84,6 +85,12 @@ final class AzureKinds {
                   new Column("VMSS ID", "string", ".spec.providerID", 1),
                   new Column("VM Size", "string", ".spec.template.vmSize", 1),
                   AGE)
+              .build(),
+          entry(AzureMachinePoolTemplate.class, Groups.INFRASTRUCTURE, OWNER)
+              .plural("azuremachinepooltemplates")
+              .onlyV1Beta1()
+              .specRequired()
+              .columns(AGE)
               .build(),
           entry(AzureMachinePoolMachine.class, Groups.INFRASTRUCTURE, OWNER)
               .plural("azuremachinepoolmachines")

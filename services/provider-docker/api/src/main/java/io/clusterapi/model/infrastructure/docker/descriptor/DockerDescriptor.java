@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.docker.descriptor;
 
+import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
@@ -40,8 +41,8 @@ public final class DockerDescriptor implements ProviderDescriptor, ProviderRules
         "DevClusterTemplate", new DevClusterRules(true),
         "DevMachine", new DevMachineRules(false),
         "DevMachineTemplate", new DevMachineRules(true),
-        "DevMachinePool", new DevMachinePoolRules(false),
-        "DevMachinePoolTemplate", new DevMachinePoolRules(true));
+        "DevMachinePool", new DevMachinePoolRules(),
+        "DevMachinePoolTemplate", new PoolTemplateRules(new DevMachinePoolRules()));
   }
 
   /** Whoever knows the engine's address controls it, so the address counts as a credential. */

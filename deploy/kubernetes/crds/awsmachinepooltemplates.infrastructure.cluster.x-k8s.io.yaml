@@ -1,0 +1,504 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    cluster.x-k8s.io/v1beta1: v1beta2
+  name: awsmachinepooltemplates.infrastructure.cluster.x-k8s.io
+spec:
+  group: infrastructure.cluster.x-k8s.io
+  names:
+    kind: AWSMachinePoolTemplate
+    categories:
+      - cluster-api
+    listKind: AWSMachinePoolTemplateList
+    plural: awsmachinepooltemplates
+    singular: awsmachinepooltemplate
+  scope: Namespaced
+  versions:
+    - additionalPrinterColumns:
+        - jsonPath: .metadata.creationTimestamp
+          name: Age
+          type: date
+      name: v1beta2
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                template:
+                  description: The objects made from this template.
+                  properties:
+                    metadata:
+                      description: Labels and annotations of the objects made from this template.
+                      properties:
+                        annotations:
+                          additionalProperties:
+                            type: string
+                          description: Annotations to set.
+                          type: object
+                        labels:
+                          additionalProperties:
+                            type: string
+                          description: Labels to set.
+                          type: object
+                      type: object
+                    spec:
+                      description: Spec of the AWSMachinePools.
+                      properties:
+                        additionalTags:
+                          additionalProperties:
+                            type: string
+                          description: "Tags of the group, the launch template and new instances, besides those of the AWSCluster."
+                          type: object
+                        availabilityZoneSubnetType:
+                          description: The subnets to use in these zones. Default private.
+                          enum:
+                            - public
+                            - private
+                            - all
+                          type: string
+                        availabilityZones:
+                          description: "Zones of the instances. Default: the MachinePool's failure domains, else all zones of the cluster."
+                          items:
+                            type: string
+                          maxItems: 100
+                          type: array
+                        awsLaunchTemplate:
+                          description: Configuration of the instances. A change replaces them.
+                          properties:
+                            additionalSecurityGroups:
+                              description: "Further security groups, by ID."
+                              items:
+                                properties:
+                                  filters:
+                                    description: Filters of the EC2 API that select the resource.
+                                    items:
+                                      properties:
+                                        name:
+                                          description: Name of the filter.
+                                          type: string
+                                        values:
+                                          description: Values of the filter.
+                                          items:
+                                            type: string
+                                          type: array
+                                      required:
+                                        - name
+                                        - values
+                                      type: object
+                                    type: array
+                                  id:
+                                    description: ID of the resource.
+                                    type: string
+                                type: object
+                              type: array
+                            ami:
+                              description: "The image. Default: the newest image of the Kubernetes version."
+                              properties:
+                                eksLookupType:
+                                  description: Family of EKS images to look up in.
+                                  enum:
+                                    - AmazonLinux
+                                    - AmazonLinuxGPU
+                                    - AmazonLinux2023
+                                    - AmazonLinux2023GPU
+                                  type: string
+                                id:
+                                  description: ID of the image; looked up when absent.
+                                  type: string
+                              type: object
+                            iamInstanceProfile:
+                              description: Name of the IAM instance profile.
+                              type: string
+                            imageLookupBaseOS:
+                              description: Operating system in the image's name.
+                              type: string
+                            imageLookupFormat:
+                              description: "Pattern of the image's name, with {{.BaseOS}} and {{.K8sVersion}}."
+                              type: string
+                            imageLookupOrg:
+                              description: Account that owns the image.
+                              type: string
+                            instanceMetadataOptions:
+                              description: Options of the metadata service.
+                              properties:
+                                httpEndpoint:
+                                  default: enabled
+                                  description: Whether the service is enabled.
+                                  enum:
+                                    - enabled
+                                    - disabled
+                                  type: string
+                                httpProtocolIpv6:
+                                  default: disabled
+                                  description: Whether the service answers over IPv6.
+                                  enum:
+                                    - enabled
+                                    - disabled
+                                  type: string
+                                httpPutResponseHopLimit:
+                                  default: 1
+                                  description: "How many network hops an answer may take, 1 to 64."
+                                  format: int64
+                                  maximum: 64.0
+                                  minimum: 1.0
+                                  type: integer
+                                httpTokens:
+                                  default: optional
+                                  description: Whether a session token is required.
+                                  enum:
+                                    - optional
+                                    - required
+                                  type: string
+                                instanceMetadataTags:
+                                  default: disabled
+                                  description: Whether the service shows the instance's tags.
+                                  enum:
+                                    - enabled
+                                    - disabled
+                                  type: string
+                              type: object
+                            instanceType:
+                              description: "Type of the instances, such as m5.large."
+                              minLength: 2
+                              type: string
+                            name:
+                              description: "Has no effect: the launch template has the name of the group."
+                              type: string
+                            nonRootVolumes:
+                              description: Further volumes.
+                              items:
+                                properties:
+                                  deviceName:
+                                    description: "Device name, such as /dev/sdb; required for disks other than the root."
+                                    type: string
+                                  encrypted:
+                                    description: Whether it is encrypted.
+                                    type: boolean
+                                  encryptionKey:
+                                    description: KMS key; the account's default when absent.
+                                    type: string
+                                  iops:
+                                    description: Operations per second; required for io1 and io2.
+                                    format: int64
+                                    type: integer
+                                  size:
+                                    description: Size in GiB; at least 8.
+                                    format: int64
+                                    minimum: 8.0
+                                    type: integer
+                                  throughput:
+                                    description: Throughput in MiB/s; gp3 only.
+                                    format: int64
+                                    type: integer
+                                  type:
+                                    description: "Type of volume, such as gp3 or io2."
+                                    type: string
+                                required:
+                                  - size
+                                type: object
+                              type: array
+                            privateDnsName:
+                              description: The form of the instances' host names.
+                              properties:
+                                enableResourceNameDnsAAAARecord:
+                                  description: Whether the resource name resolves to IPv6.
+                                  type: boolean
+                                enableResourceNameDnsARecord:
+                                  description: Whether the resource name resolves to IPv4.
+                                  type: boolean
+                                hostnameType:
+                                  description: Whether names derive from the IP address or the instance ID.
+                                  enum:
+                                    - ip-name
+                                    - resource-name
+                                  type: string
+                              type: object
+                            rootVolume:
+                              description: The root volume.
+                              properties:
+                                deviceName:
+                                  description: "Device name, such as /dev/sdb; required for disks other than the root."
+                                  type: string
+                                encrypted:
+                                  description: Whether it is encrypted.
+                                  type: boolean
+                                encryptionKey:
+                                  description: KMS key; the account's default when absent.
+                                  type: string
+                                iops:
+                                  description: Operations per second; required for io1 and io2.
+                                  format: int64
+                                  type: integer
+                                size:
+                                  description: Size in GiB; at least 8.
+                                  format: int64
+                                  minimum: 8.0
+                                  type: integer
+                                throughput:
+                                  description: Throughput in MiB/s; gp3 only.
+                                  format: int64
+                                  type: integer
+                                type:
+                                  description: "Type of volume, such as gp3 or io2."
+                                  type: string
+                              required:
+                                - size
+                              type: object
+                            spotMarketOptions:
+                              description: Requests spot instances.
+                              properties:
+                                maxPrice:
+                                  description: Highest price per hour in US dollars; the on-demand price when absent.
+                                  type: string
+                              type: object
+                            sshKeyName:
+                              description: "Name of the SSH key; empty for none. Default: the key of the AWSCluster."
+                              type: string
+                          required:
+                            - instanceType
+                          type: object
+                        capacityRebalance:
+                          description: Only false is supported.
+                          type: boolean
+                        defaultCoolDown:
+                          description: "Time between two scaling activities of simple scaling policies, such as 5m. Default 300s."
+                          type: string
+                        defaultInstanceWarmup:
+                          description: "Time until a new instance counts in the group's metrics, such as 5m. Default 300s."
+                          type: string
+                        ignition:
+                          description: "Delivery of the bootstrap data to Ignition. Default: as user data."
+                          properties:
+                            proxy:
+                              description: Proxy for ignition; from version 3.1 on.
+                              properties:
+                                httpProxy:
+                                  description: Proxy for http.
+                                  type: string
+                                httpsProxy:
+                                  description: Proxy for https.
+                                  type: string
+                                noProxy:
+                                  description: Hosts reached without proxy.
+                                  items:
+                                    maxLength: 2048
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                              type: object
+                            storageType:
+                              default: ClusterObjectStore
+                              description: Where the bootstrap data is stored for the instance.
+                              enum:
+                                - ClusterObjectStore
+                                - UnencryptedUserData
+                              type: string
+                            tls:
+                              description: Certificate authorities that ignition trusts.
+                              properties:
+                                certificateAuthorities:
+                                  description: URLs of files with certificate authorities.
+                                  items:
+                                    maxLength: 65536
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                              type: object
+                            version:
+                              description: Version of the ignition format. Default 2.3.
+                              enum:
+                                - "2.3"
+                                - "3.0"
+                                - "3.1"
+                                - "3.2"
+                                - "3.3"
+                                - "3.4"
+                              type: string
+                          type: object
+                        lifecycleHooks:
+                          description: Hooks that hold an instance when it starts or ends.
+                          items:
+                            properties:
+                              defaultResult:
+                                description: The result if no answer comes. Default ABANDON.
+                                enum:
+                                  - CONTINUE
+                                  - ABANDON
+                                type: string
+                              heartbeatTimeout:
+                                description: "How long an instance waits for an answer, 30s to 2h. Default 1h."
+                                type: string
+                              lifecycleTransition:
+                                description: Whether the hook holds instances that start or instances that end.
+                                enum:
+                                  - autoscaling:EC2_INSTANCE_LAUNCHING
+                                  - autoscaling:EC2_INSTANCE_TERMINATING
+                                type: string
+                              name:
+                                description: Name of the hook.
+                                maxLength: 255
+                                pattern: "^[A-Za-z0-9_/-]+$"
+                                type: string
+                              notificationMetadata:
+                                description: Text that AWS adds to each notification.
+                                maxLength: 4000
+                                type: string
+                              notificationTargetARN:
+                                description: The SQS queue or SNS topic that AWS notifies.
+                                maxLength: 255
+                                type: string
+                              roleARN:
+                                description: The role with which AWS notifies the target.
+                                maxLength: 255
+                                type: string
+                            required:
+                              - lifecycleTransition
+                              - name
+                            type: object
+                          maxItems: 50
+                          type: array
+                        maxSize:
+                          default: 1
+                          description: The most replicas. A rollout may add its surge.
+                          format: int32
+                          maximum: 1000.0
+                          minimum: 1.0
+                          type: integer
+                        minSize:
+                          default: 1
+                          description: The fewest replicas.
+                          format: int32
+                          maximum: 1000.0
+                          minimum: 0.0
+                          type: integer
+                        mixedInstancesPolicy:
+                          description: "Instance types and the share of spot instances, for new instances."
+                          properties:
+                            instancesDistribution:
+                              description: The shares of on-demand and spot instances.
+                              properties:
+                                onDemandAllocationStrategy:
+                                  description: How AWS chooses an on-demand instance's type. Default prioritized.
+                                  enum:
+                                    - prioritized
+                                    - lowest-price
+                                  type: string
+                                onDemandBaseCapacity:
+                                  description: The number of instances that always run on demand. Default 0.
+                                  format: int32
+                                  minimum: 0.0
+                                  type: integer
+                                onDemandPercentageAboveBaseCapacity:
+                                  description: The share of further instances that run on demand. Default 100.
+                                  format: int32
+                                  maximum: 100.0
+                                  minimum: 0.0
+                                  type: integer
+                                spotAllocationStrategy:
+                                  description: How AWS chooses a spot instance's type. Default lowest-price.
+                                  enum:
+                                    - lowest-price
+                                    - capacity-optimized
+                                    - capacity-optimized-prioritized
+                                    - price-capacity-optimized
+                                  type: string
+                              type: object
+                            overrides:
+                              description: "Types that replace the launch template's, the preferred type first."
+                              items:
+                                properties:
+                                  instanceType:
+                                    description: "An instance type, such as m5.large, of the image's architecture."
+                                    maxLength: 255
+                                    minLength: 2
+                                    type: string
+                                required:
+                                  - instanceType
+                                type: object
+                              maxItems: 40
+                              type: array
+                          type: object
+                        providerID:
+                          description: ARN of the group. The provider writes it.
+                          type: string
+                        providerIDList:
+                          description: The providerIDs of the instances. The provider writes them.
+                          items:
+                            type: string
+                          type: array
+                        refreshPreferences:
+                          description: Limits of a rollout.
+                          properties:
+                            disable:
+                              description: True keeps outdated instances until their Machines are deleted.
+                              type: boolean
+                            instanceWarmup:
+                              description: "Has no effect: a rollout waits until the new Machine is Available."
+                              format: int64
+                              type: integer
+                            maxHealthyPercentage:
+                              description: "The most instances in a rollout, in percent of the replicas. Default: one more than the replicas."
+                              format: int32
+                              maximum: 200.0
+                              minimum: 100.0
+                              type: integer
+                            minHealthyPercentage:
+                              description: The share of the replicas that stays available in a rollout. Default 100.
+                              format: int32
+                              maximum: 100.0
+                              minimum: 0.0
+                              type: integer
+                            strategy:
+                              description: Only Rolling exists.
+                              enum:
+                                - Rolling
+                              type: string
+                          type: object
+                        subnets:
+                          description: "Subnets of the instances, by ID or by filters. They take precedence over zones. A subnet must match the filters of all entries."
+                          items:
+                            properties:
+                              filters:
+                                description: Filters of the EC2 API that select the resource.
+                                items:
+                                  properties:
+                                    name:
+                                      description: Name of the filter.
+                                      type: string
+                                    values:
+                                      description: Values of the filter.
+                                      items:
+                                        type: string
+                                      type: array
+                                  required:
+                                    - name
+                                    - values
+                                  type: object
+                                type: array
+                              id:
+                                description: ID of the resource.
+                                type: string
+                            type: object
+                          maxItems: 100
+                          type: array
+                      required:
+                        - awsLaunchTemplate
+                      type: object
+                  required:
+                    - spec
+                  type: object
+              required:
+                - template
+              type: object
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+          required:
+            - spec
+          type: object
+      served: true
+      storage: true

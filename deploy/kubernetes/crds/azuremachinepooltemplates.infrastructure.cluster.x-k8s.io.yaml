@@ -1,0 +1,518 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    cluster.x-k8s.io/v1beta1: v1beta1
+    cluster.x-k8s.io/v1beta2: v1beta1
+  name: azuremachinepooltemplates.infrastructure.cluster.x-k8s.io
+spec:
+  group: infrastructure.cluster.x-k8s.io
+  names:
+    kind: AzureMachinePoolTemplate
+    categories:
+      - cluster-api
+    listKind: AzureMachinePoolTemplateList
+    plural: azuremachinepooltemplates
+    singular: azuremachinepooltemplate
+  scope: Namespaced
+  versions:
+    - additionalPrinterColumns:
+        - jsonPath: .metadata.creationTimestamp
+          name: Age
+          type: date
+      name: v1beta1
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                template:
+                  description: The objects made from this template.
+                  properties:
+                    metadata:
+                      description: Labels and annotations of the objects made from this template.
+                      properties:
+                        annotations:
+                          additionalProperties:
+                            type: string
+                          description: Annotations to set.
+                          type: object
+                        labels:
+                          additionalProperties:
+                            type: string
+                          description: Labels to set.
+                          type: object
+                      type: object
+                    spec:
+                      description: Spec of the AzureMachinePools.
+                      properties:
+                        additionalTags:
+                          additionalProperties:
+                            type: string
+                          description: "Tags of the scale set, beside those of the AzureCluster."
+                          type: object
+                        identity:
+                          description: The kind of the instances' identity. SystemAssigned is not supported.
+                          enum:
+                            - None
+                            - SystemAssigned
+                            - UserAssigned
+                          type: string
+                        location:
+                          description: The region; it must be that of the AzureCluster.
+                          type: string
+                        orchestrationMode:
+                          description: How Azure manages the instances. Flexible is not supported.
+                          enum:
+                            - Flexible
+                            - Uniform
+                          type: string
+                        platformFaultDomainCount:
+                          description: Number of fault domains over which the instances are spread.
+                          format: int32
+                          maximum: 5.0
+                          minimum: 1.0
+                          type: integer
+                        providerID:
+                          description: Identifier of the scale set. The provider writes it.
+                          type: string
+                        providerIDList:
+                          description: The providerIDs of the instances. The provider writes them.
+                          items:
+                            type: string
+                          type: array
+                        strategy:
+                          description: How outdated instances are replaced.
+                          properties:
+                            rollingUpdate:
+                              description: The limits of a rollout.
+                              properties:
+                                deletePolicy:
+                                  description: Which instances go first. Only Oldest is supported.
+                                  enum:
+                                    - Random
+                                    - Newest
+                                    - Oldest
+                                  type: string
+                                maxSurge:
+                                  anyOf:
+                                    - type: integer
+                                    - type: string
+                                  description: "Instances that a rollout may add: a number or a percentage; 1."
+                                  x-kubernetes-int-or-string: true
+                                maxUnavailable:
+                                  anyOf:
+                                    - type: integer
+                                    - type: string
+                                  description: "Replicas that may be unavailable: a number or a percentage; 0."
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                            type:
+                              description: The kind of strategy.
+                              enum:
+                                - RollingUpdate
+                              type: string
+                          type: object
+                        template:
+                          description: The settings of the instances. A change replaces them.
+                          properties:
+                            acceleratedNetworking:
+                              description: "Deprecated: use networkInterfaces."
+                              type: boolean
+                            additionalCapabilities:
+                              description: Capabilities that the instances get.
+                              properties:
+                                ultraSSDEnabled:
+                                  description: Whether ultra disks may be attached.
+                                  type: boolean
+                              type: object
+                            dataDisks:
+                              description: Further disks of each instance.
+                              items:
+                                properties:
+                                  cachingType:
+                                    description: Caching. Default ReadWrite.
+                                    enum:
+                                      - None
+                                      - ReadOnly
+                                      - ReadWrite
+                                    type: string
+                                  diskSizeGB:
+                                    description: Size in GB.
+                                    format: int32
+                                    type: integer
+                                  lun:
+                                    description: "Logical unit number, 0 to 63. Assigned when absent."
+                                    format: int32
+                                    type: integer
+                                  managedDisk:
+                                    description: Storage of the disk.
+                                    properties:
+                                      diskEncryptionSet:
+                                        description: Disk encryption set.
+                                        properties:
+                                          id:
+                                            description: Azure's identifier.
+                                            type: string
+                                        type: object
+                                      securityProfile:
+                                        description: Encryption of a confidential machine's disk.
+                                        properties:
+                                          diskEncryptionSet:
+                                            description: Disk encryption set.
+                                            properties:
+                                              id:
+                                                description: Azure's identifier.
+                                                type: string
+                                            type: object
+                                          securityEncryptionType:
+                                            description: Which data is encrypted.
+                                            enum:
+                                              - VMGuestStateOnly
+                                              - DiskWithVMGuestState
+                                            type: string
+                                        type: object
+                                      storageAccountType:
+                                        description: "Type of storage, such as Premium_LRS."
+                                        type: string
+                                    type: object
+                                  nameSuffix:
+                                    description: Suffix of the disk's name after the machine's name.
+                                    type: string
+                                required:
+                                  - diskSizeGB
+                                  - nameSuffix
+                                type: object
+                              type: array
+                            diagnostics:
+                              description: Where Azure keeps the serial log.
+                              properties:
+                                boot:
+                                  description: Boot diagnostics.
+                                  properties:
+                                    storageAccountType:
+                                      description: Where the diagnostics are stored.
+                                      enum:
+                                        - Managed
+                                        - UserManaged
+                                        - Disabled
+                                      type: string
+                                    userManaged:
+                                      description: Your own storage account.
+                                      properties:
+                                        storageAccountURI:
+                                          description: URI of the storage account.
+                                          maxLength: 1024
+                                          pattern: ^https://
+                                          type: string
+                                      required:
+                                        - storageAccountURI
+                                      type: object
+                                  required:
+                                    - storageAccountType
+                                  type: object
+                              type: object
+                            disableVMBootstrapExtension:
+                              description: "Without effect: the provider never installs that extension."
+                              type: boolean
+                            image:
+                              description: The image; upstream's for the MachinePool's version when absent.
+                              properties:
+                                computeGallery:
+                                  description: An image of a compute gallery.
+                                  properties:
+                                    gallery:
+                                      description: Name of the gallery.
+                                      minLength: 1
+                                      type: string
+                                    name:
+                                      description: Name of the image.
+                                      minLength: 1
+                                      type: string
+                                    plan:
+                                      description: Purchase plan of the image.
+                                      properties:
+                                        offer:
+                                          description: Offer that contains the image.
+                                          minLength: 1
+                                          type: string
+                                        publisher:
+                                          description: Publisher of the image.
+                                          minLength: 1
+                                          type: string
+                                        sku:
+                                          description: SKU of the offer.
+                                          minLength: 1
+                                          type: string
+                                      required:
+                                        - offer
+                                        - publisher
+                                        - sku
+                                      type: object
+                                    resourceGroup:
+                                      description: Resource group of the gallery; a community gallery when absent.
+                                      type: string
+                                    subscriptionID:
+                                      description: Subscription of the gallery; a community gallery when absent.
+                                      type: string
+                                    version:
+                                      description: Version of the image.
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                    - gallery
+                                    - name
+                                    - version
+                                  type: object
+                                id:
+                                  description: Azure's identifier of a managed image.
+                                  type: string
+                                marketplace:
+                                  description: An image of the marketplace.
+                                  properties:
+                                    offer:
+                                      description: Offer that contains the image.
+                                      minLength: 1
+                                      type: string
+                                    publisher:
+                                      description: Publisher of the image.
+                                      minLength: 1
+                                      type: string
+                                    sku:
+                                      description: SKU of the offer.
+                                      minLength: 1
+                                      type: string
+                                    thirdPartyImage:
+                                      default: false
+                                      description: Whether the image needs a purchase plan of its publisher.
+                                      type: boolean
+                                    version:
+                                      description: Version of the image.
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                    - offer
+                                    - publisher
+                                    - sku
+                                    - version
+                                  type: object
+                                sharedGallery:
+                                  description: "Deprecated: an image of a shared gallery."
+                                  properties:
+                                    gallery:
+                                      description: Name of the gallery.
+                                      minLength: 1
+                                      type: string
+                                    name:
+                                      description: Name of the image.
+                                      minLength: 1
+                                      type: string
+                                    offer:
+                                      description: Offer of the plan.
+                                      type: string
+                                    publisher:
+                                      description: Publisher of the plan.
+                                      type: string
+                                    resourceGroup:
+                                      description: Resource group of the gallery.
+                                      minLength: 1
+                                      type: string
+                                    sku:
+                                      description: Plan.
+                                      type: string
+                                    subscriptionID:
+                                      description: Subscription of the gallery.
+                                      minLength: 1
+                                      type: string
+                                    version:
+                                      description: Version of the image.
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                    - gallery
+                                    - name
+                                    - resourceGroup
+                                    - subscriptionID
+                                    - version
+                                  type: object
+                              type: object
+                            networkInterfaces:
+                              description: "The network interfaces of each instance, the main one first."
+                              items:
+                                properties:
+                                  acceleratedNetworking:
+                                    description: Whether accelerated networking is enabled; depends on the size when absent.
+                                    type: boolean
+                                  privateIPConfigs:
+                                    description: Number of private addresses. Default 1.
+                                    format: int32
+                                    type: integer
+                                  subnetName:
+                                    description: Name of the subnet.
+                                    type: string
+                                type: object
+                              type: array
+                            osDisk:
+                              description: The disk of the operating system.
+                              properties:
+                                cachingType:
+                                  description: Caching. Default None.
+                                  enum:
+                                    - None
+                                    - ReadOnly
+                                    - ReadWrite
+                                  type: string
+                                diffDiskSettings:
+                                  description: "If set, the disk is an ephemeral one on the host."
+                                  properties:
+                                    option:
+                                      description: Only Local.
+                                      enum:
+                                        - Local
+                                      type: string
+                                    placement:
+                                      description: Place of the disk on the host.
+                                      enum:
+                                        - CacheDisk
+                                        - NvmeDisk
+                                        - ResourceDisk
+                                      type: string
+                                  required:
+                                    - option
+                                  type: object
+                                diskSizeGB:
+                                  description: Size in GB; that of the image when absent.
+                                  format: int32
+                                  type: integer
+                                managedDisk:
+                                  description: Storage of the disk.
+                                  properties:
+                                    diskEncryptionSet:
+                                      description: Disk encryption set.
+                                      properties:
+                                        id:
+                                          description: Azure's identifier.
+                                          type: string
+                                      type: object
+                                    securityProfile:
+                                      description: Encryption of a confidential machine's disk.
+                                      properties:
+                                        diskEncryptionSet:
+                                          description: Disk encryption set.
+                                          properties:
+                                            id:
+                                              description: Azure's identifier.
+                                              type: string
+                                          type: object
+                                        securityEncryptionType:
+                                          description: Which data is encrypted.
+                                          enum:
+                                            - VMGuestStateOnly
+                                            - DiskWithVMGuestState
+                                          type: string
+                                      type: object
+                                    storageAccountType:
+                                      description: "Type of storage, such as Premium_LRS."
+                                      type: string
+                                  type: object
+                                osType:
+                                  default: Linux
+                                  description: Linux or Windows.
+                                  type: string
+                              required:
+                                - osType
+                              type: object
+                            securityProfile:
+                              description: Encryption and trusted launch.
+                              properties:
+                                encryptionAtHost:
+                                  description: Whether the host encrypts its disks.
+                                  type: boolean
+                                securityType:
+                                  description: "Security type of the machine, such as TrustedLaunch."
+                                  enum:
+                                    - ConfidentialVM
+                                    - TrustedLaunch
+                                  type: string
+                                uefiSettings:
+                                  description: Checks of the firmware.
+                                  properties:
+                                    secureBootEnabled:
+                                      description: Whether secure boot is enabled.
+                                      type: boolean
+                                    vTpmEnabled:
+                                      description: Whether the machine has a virtual TPM.
+                                      type: boolean
+                                  type: object
+                              type: object
+                            spotVMOptions:
+                              description: Makes the instances spot instances.
+                              properties:
+                                evictionPolicy:
+                                  description: What happens to an evicted machine.
+                                  enum:
+                                    - Deallocate
+                                    - Delete
+                                  type: string
+                                maxPrice:
+                                  anyOf:
+                                    - type: integer
+                                    - type: string
+                                  description: Highest price per hour in US dollars; the usual price when absent.
+                                  pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                            sshPublicKey:
+                              description: "SSH public key of the user capi, in base64. When empty, nobody can log in."
+                              type: string
+                            subnetName:
+                              description: "Deprecated: use networkInterfaces."
+                              type: string
+                            terminateNotificationTimeout:
+                              description: Minutes for which Azure announces the end of an instance.
+                              format: int32
+                              maximum: 15.0
+                              minimum: 5.0
+                              type: integer
+                            vmSize:
+                              description: "Size of the instances, such as Standard_D2s_v3."
+                              type: string
+                          required:
+                            - osDisk
+                            - vmSize
+                          type: object
+                        userAssignedIdentities:
+                          description: "The identities of the instances, if identity is UserAssigned."
+                          items:
+                            properties:
+                              providerID:
+                                description: "Azure's identifier of the identity, with the prefix azure://."
+                                type: string
+                            required:
+                              - providerID
+                            type: object
+                          type: array
+                        zoneBalance:
+                          description: Whether Azure rather starts no instance than unbalance the zones.
+                          type: boolean
+                      required:
+                        - location
+                        - template
+                      type: object
+                  required:
+                    - spec
+                  type: object
+              required:
+                - template
+              type: object
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+          required:
+            - spec
+          type: object
+      served: true
+      storage: true
