@@ -1,5 +1,8 @@
 package io.clusterapi.clusterctl.generate;
 
+import io.clusterapi.model.ProviderCatalog;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,6 +41,24 @@ class BuiltInTemplatesTest {
             "AZURE_SUBSCRIPTION_ID", "s",
             "AZURE_TENANT_ID", "t",
             "AZURE_CLIENT_ID", "c"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"aws, AWSMachinePool", "azure, AzureMachinePool"})
+  void thePoolFlavorHasItsWorkersInAPool(String provider, String kind) {
+    Map<String, String> values =
+        ProviderCatalog.named(provider).orElseThrow().templateDefaults("v1.35.3");
+    List<ObjectNode> objects =
+        ClusterManifest.objects(
+            BuiltInTemplates.read(provider, "machinepool"),
+            new ClusterRequest("demo", "team", Optional.empty(), Optional.of(3), Optional.of(2)),
+            name -> Optional.ofNullable(values.get(name)));
+
+    objects.forEach(BuiltInTemplatesTest::isAdmittedAsItIs);
+    assertThat(objects)
+        .filteredOn(object -> object.at("/metadata/name").asText().equals("demo-mp-0"))
+        .extracting(object -> object.path("kind").asText() + object.at("/spec/replicas").asText())
+        .containsExactly("MachinePool2", kind, "KubeadmConfig");
   }
 
   private static void isAdmittedAsItIs(String provider, Map<String, String> values) {

@@ -89,6 +89,11 @@ public final class AwsDescriptor
   }
 
   @Override
+  public List<String> flavors() {
+    return List.of("", "topology", "machinepool");
+  }
+
+  @Override
   public Map<String, String> templateDefaults(String kubernetesVersion) {
     return Map.of(
         "AWS_REGION", "eu-central-1",

@@ -78,6 +78,11 @@ public final class AzureDescriptor
   }
 
   @Override
+  public List<String> flavors() {
+    return List.of("", "topology", "machinepool");
+  }
+
+  @Override
   public Map<String, String> templateDefaults(String kubernetesVersion) {
     return Map.of(
         "AZURE_LOCATION", "westeurope",

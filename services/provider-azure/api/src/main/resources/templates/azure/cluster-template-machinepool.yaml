@@ -1,0 +1,137 @@
+# The cluster of cluster-template.yaml, with a MachinePool for its workers.
+# The kubelets' provider-id needs a resource group in lower case.
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata:
+  name: "${CLUSTER_NAME}"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  clusterNetwork:
+    pods:
+      cidrBlocks: ["${POD_CIDR:=192.168.0.0/16}"]
+    services:
+      cidrBlocks: ["${SERVICE_CIDR:=10.96.0.0/12}"]
+  infrastructureRef:
+    apiGroup: infrastructure.cluster.x-k8s.io
+    kind: AzureCluster
+    name: "${CLUSTER_NAME}"
+  controlPlaneRef:
+    apiGroup: controlplane.cluster.x-k8s.io
+    kind: KubeadmControlPlane
+    name: "${CLUSTER_NAME}-control-plane"
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureCluster
+metadata:
+  name: "${CLUSTER_NAME}"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  location: "${AZURE_LOCATION}"
+  subscriptionID: "${AZURE_SUBSCRIPTION_ID}"
+  resourceGroup: "${AZURE_RESOURCE_GROUP:=${CLUSTER_NAME}}"
+  identityRef:
+    kind: AzureClusterIdentity
+    name: "${CLUSTER_IDENTITY_NAME:=${CLUSTER_NAME}}"
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureClusterIdentity
+metadata:
+  name: "${CLUSTER_IDENTITY_NAME:=${CLUSTER_NAME}}"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  type: WorkloadIdentity
+  tenantID: "${AZURE_TENANT_ID}"
+  clientID: "${AZURE_CLIENT_ID}"
+  allowedNamespaces:
+    list: ["${NAMESPACE:=default}"]
+---
+apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+kind: KubeadmControlPlane
+metadata:
+  name: "${CLUSTER_NAME}-control-plane"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  replicas: ${CONTROL_PLANE_MACHINE_COUNT:=1}
+  version: "${KUBERNETES_VERSION:=v1.35.3}"
+  machineTemplate:
+    spec:
+      infrastructureRef:
+        apiGroup: infrastructure.cluster.x-k8s.io
+        kind: AzureMachineTemplate
+        name: "${CLUSTER_NAME}-control-plane"
+  kubeadmConfigSpec:
+    initConfiguration:
+      nodeRegistration:
+        name: "{{ ds.meta_data.local_hostname }}"
+        kubeletExtraArgs:
+        - name: provider-id
+          value: "azure:///subscriptions/${AZURE_SUBSCRIPTION_ID}/resourceGroups/${AZURE_RESOURCE_GROUP:=${CLUSTER_NAME}}/providers/Microsoft.Compute/virtualMachines/{{ ds.meta_data.local_hostname }}"
+    joinConfiguration:
+      nodeRegistration:
+        name: "{{ ds.meta_data.local_hostname }}"
+        kubeletExtraArgs:
+        - name: provider-id
+          value: "azure:///subscriptions/${AZURE_SUBSCRIPTION_ID}/resourceGroups/${AZURE_RESOURCE_GROUP:=${CLUSTER_NAME}}/providers/Microsoft.Compute/virtualMachines/{{ ds.meta_data.local_hostname }}"
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureMachineTemplate
+metadata:
+  name: "${CLUSTER_NAME}-control-plane"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  template:
+    spec:
+      vmSize: "${AZURE_CONTROL_PLANE_MACHINE_TYPE:=Standard_D2s_v3}"
+      sshPublicKey: "${AZURE_SSH_PUBLIC_KEY_B64:=}"
+      osDisk:
+        osType: Linux
+        diskSizeGB: 128
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachinePool
+metadata:
+  name: "${CLUSTER_NAME}-mp-0"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  clusterName: "${CLUSTER_NAME}"
+  replicas: ${WORKER_MACHINE_COUNT:=0}
+  template:
+    spec:
+      clusterName: "${CLUSTER_NAME}"
+      version: "${KUBERNETES_VERSION:=v1.35.3}"
+      bootstrap:
+        configRef:
+          apiGroup: bootstrap.cluster.x-k8s.io
+          kind: KubeadmConfig
+          name: "${CLUSTER_NAME}-mp-0"
+      infrastructureRef:
+        apiGroup: infrastructure.cluster.x-k8s.io
+        kind: AzureMachinePool
+        name: "${CLUSTER_NAME}-mp-0"
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureMachinePool
+metadata:
+  name: "${CLUSTER_NAME}-mp-0"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  location: "${AZURE_LOCATION}"
+  template:
+    vmSize: "${AZURE_NODE_MACHINE_TYPE:=Standard_D2s_v3}"
+    sshPublicKey: "${AZURE_SSH_PUBLIC_KEY_B64:=}"
+    osDisk:
+      osType: Linux
+      diskSizeGB: 128
+---
+apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+kind: KubeadmConfig
+metadata:
+  name: "${CLUSTER_NAME}-mp-0"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  joinConfiguration:
+    nodeRegistration:
+      name: "{{ ds.meta_data.local_hostname }}"
+      kubeletExtraArgs:
+      - name: provider-id
+        value: "azure://{{ ds.meta_data.imds.compute.resourceId }}"
