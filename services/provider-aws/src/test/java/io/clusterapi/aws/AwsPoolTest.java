@@ -116,6 +116,37 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
         .hasSize(3);
   }
 
+  @Test
+  void tagsArriveChangeAndLeaveAndThoseOfOthersStay() {
+    ProviderRun run = cluster();
+    AWSMachinePool declared = AwsFixture.pool("workers");
+    declared.getSpec().additionalTags = Map.of("stage", "one", "old", "1");
+    PoolRun pool = new PoolRun(run, declared);
+    pool.start(1);
+    pool.untilRunning(1);
+    String name = group().autoScalingGroupName();
+    String template = group().launchTemplate().launchTemplateId();
+    scaling()
+        .createOrUpdateTags(
+            r -> r.tags(tag -> tag.resourceType("auto-scaling-group").resourceId(name).key("theirs").value("1").propagateAtLaunch(false)))
+        .join();
+    fixture.ec2(run).createTags(r -> r.resources(template).tags(tag -> tag.key("theirs").value("1"))).join();
+
+    pool.edit(
+        AWSMachinePool.class,
+        next -> next.getSpec().additionalTags = Map.of("stage", "two", "new", "1"));
+    pool.untilApplied();
+
+    List<String> ofGroup = group().tags().stream().map(tag -> tag.key() + "=" + tag.value()).toList();
+    List<String> ofTemplate =
+        fixture.ec2(run).describeLaunchTemplates(r -> r.launchTemplateIds(template)).join().launchTemplates().get(0).tags().stream()
+            .map(tag -> tag.key() + "=" + tag.value())
+            .toList();
+    assertThat(List.of(ofGroup, ofTemplate))
+        .allSatisfy(tags -> assertThat(tags).contains("stage=two", "new=1", "theirs=1").doesNotContain("old=1"));
+    assertThat(pool.outdated()).isEmpty();
+  }
+
   private void setCapacity(int capacity) {
     String name = group().autoScalingGroupName();
     scaling()

@@ -37,6 +37,7 @@ final class ScalingGroups {
         .read("DescribeScalingActivities", this::describeActivities)
         .write("SuspendProcesses", this::suspend)
         .write("CreateOrUpdateTags", this::tag)
+        .write("DeleteTags", this::untag)
         .write("TerminateInstanceInAutoScalingGroup", this::terminate)
         .write("DeleteAutoScalingGroup", this::delete);
   }
@@ -286,6 +287,16 @@ final class ScalingGroups {
       Map<String, String> tags = Tags.of(group.hidden().path("tags"));
       tags.put(tag.require("Key"), tag.get("Value", ""));
       Tags.check(tags, INVALID);
+      call.transaction().put(group.withHidden(hidden -> hidden.set("tags", Tags.set(tags))));
+    }
+    return object();
+  }
+
+  private ObjectNode untag(Call call) {
+    for (Parameters tag : call.parameters().groups("Tags")) {
+      Resource group = call.require(TYPE, tag.require("ResourceId"));
+      Map<String, String> tags = Tags.of(group.hidden().path("tags"));
+      tags.remove(tag.require("Key"));
       call.transaction().put(group.withHidden(hidden -> hidden.set("tags", Tags.set(tags))));
     }
     return object();

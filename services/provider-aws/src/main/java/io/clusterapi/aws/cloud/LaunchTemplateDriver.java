@@ -105,6 +105,11 @@ final class LaunchTemplateDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     PoolParams.LaunchTemplate wanted = attempt.parameters(PoolParams.LaunchTemplate.class);
+    // Tags come first: after a refusal of them, each further try would add a version.
+    return Retagging.ec2(calls, attempt, id, wanted.tags()).chain(() -> writeVersion(attempt, id, wanted));
+  }
+
+  private Uni<PartOutcome> writeVersion(PartTry attempt, String id, PoolParams.LaunchTemplate wanted) {
     return calls
         .ec2(
             attempt.account(),

@@ -143,6 +143,7 @@ final class ScalingGroupDriver implements PartDriver {
                     .flatMap(done -> suspendRebalancing(account, group))
                     .flatMap(done -> terminate(account, released(group, wanted.released())))
                     .flatMap(done -> hooks.apply(account, wanted))
+                    .flatMap(done -> untag(account, name, attempt.removedTags()))
                     .flatMap(done -> tag(account, group, wanted)))
         .replaceWith(PartOutcome.pending(name, LifecycleHooks.attributes(wanted)));
   }
@@ -184,6 +185,19 @@ final class ScalingGroupDriver implements PartDriver {
                 client ->
                     client.suspendProcesses(
                         r -> r.autoScalingGroupName(name).scalingProcesses(REBALANCING)))
+            .replaceWithVoid();
+  }
+
+  private Uni<Void> untag(Account account, String group, List<String> keys) {
+    List<Tag> tags = keys.stream().map(key -> tagOf(group, key).build()).toList();
+    return tags.isEmpty()
+        ? Uni.createFrom().voidItem()
+        : calls
+            .autoScaling(
+                account,
+                AwsCalls.WRITE,
+                "DeleteTags of " + group,
+                client -> client.deleteTags(r -> r.tags(tags)))
             .replaceWithVoid();
   }
 
@@ -338,14 +352,15 @@ final class ScalingGroupDriver implements PartDriver {
     return group.tags().entrySet().stream()
         .map(
             tag ->
-                Tag.builder()
-                    .resourceType("auto-scaling-group")
-                    .resourceId(group.name())
-                    .key(tag.getKey())
+                tagOf(group.name(), tag.getKey())
                     .value(tag.getValue())
                     .propagateAtLaunch(false)
                     .build())
         .toList();
+  }
+
+  private static Tag.Builder tagOf(String group, String key) {
+    return Tag.builder().resourceType("auto-scaling-group").resourceId(group).key(key);
   }
 
   private static Map<String, String> tags(AutoScalingGroup group) {
