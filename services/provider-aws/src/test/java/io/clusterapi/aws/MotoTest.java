@@ -1,5 +1,6 @@
 package io.clusterapi.aws;
 
+import io.clusterapi.aws.planning.PartKinds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.cloud.AwsClients;
@@ -171,6 +172,39 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     AWSMachineSpec.AMIReference image = new AWSMachineSpec.AMIReference();
     image.id = IMAGE;
     return image;
+  }
+
+  @Test
+  void aPoolGetsAndLosesItsFiltersPolicyHooksAndTags() {
+    ProviderRun run = start(AwsFixture.oneZone());
+    String plain = "{awsLaunchTemplate: {instanceType: m5.large, ami: {id: " + IMAGE + "}}, %s}";
+    String options =
+        """
+        subnets: [{filters: [{name: 'tag:kubernetes.io/role/elb', values: ['1']}]}],
+        mixedInstancesPolicy: {}, additionalTags: {old: a},
+        lifecycleHooks: [{name: end, lifecycleTransition: 'autoscaling:EC2_INSTANCE_TERMINATING'}]""";
+    PoolRun pool =
+        new PoolRun(run, EksFixture.admit(AWSMachinePool.class, "workers", plain.formatted(options)));
+    pool.start(0);
+    run.until("the group exists", () -> pool.parts().ready(PartKinds.KEY_SCALING_GROUP).isPresent());
+    var scaling = aws().autoScaling(AwsFixture.ACCOUNT);
+    var before = scaling.describeAutoScalingGroups().join().autoScalingGroups().get(0);
+    String name = before.autoScalingGroupName();
+    assertThat(before.vpcZoneIdentifier())
+        .isEqualTo(run.clusterParts().get(PartKinds.subnet(true, AwsFixture.ZONE)).id());
+    assertThat(before.mixedInstancesPolicy()).isNotNull();
+    assertThat(scaling.describeLifecycleHooks(r -> r.autoScalingGroupName(name)).join().lifecycleHooks()).hasSize(1);
+
+    AWSMachinePool without = EksFixture.admit(AWSMachinePool.class, "workers", plain.formatted(""));
+    pool.edit(AWSMachinePool.class, next -> next.setSpec(without.getSpec()));
+    pool.untilApplied();
+    var after = scaling.describeAutoScalingGroups().join().autoScalingGroups().get(0);
+    assertThat(after.vpcZoneIdentifier()).isNotEqualTo(before.vpcZoneIdentifier());
+    assertThat(after.mixedInstancesPolicy()).isNull();
+    assertThat(after.tags()).noneMatch(tag -> tag.key().equals("old"));
+    assertThat(scaling.describeLifecycleHooks(r -> r.autoScalingGroupName(name)).join().lifecycleHooks()).isEmpty();
+    pool.delete();
+    run.delete();
   }
 
   @Test
