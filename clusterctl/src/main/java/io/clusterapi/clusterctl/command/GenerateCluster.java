@@ -60,7 +60,8 @@ final class GenerateCluster implements Runnable {
       names = {"-f", "--flavor"},
       paramLabel = "NAME",
       defaultValue = "",
-      description = "topology for a cluster of a ClusterClass; on AWS and Azure, machinepool for workers in a pool. Default: a plain cluster.")
+      description =
+          "topology for a cluster of a ClusterClass; on AWS and Azure, machinepool for workers in a pool. Default: a plain cluster.")
   private String flavor;
 
   @Option(

@@ -1,12 +1,10 @@
 package io.clusterapi.clusterctl.generate;
 
-import io.clusterapi.model.ProviderCatalog;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.schema.FieldValidation;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BuiltInTemplatesTest {
 

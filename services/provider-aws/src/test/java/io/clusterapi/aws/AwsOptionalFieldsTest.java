@@ -1,6 +1,5 @@
 package io.clusterapi.aws;
 
-import io.clusterapi.model.infrastructure.aws.AWSMachinePoolTemplate;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
 import io.clusterapi.aws.planning.PartKinds;
@@ -14,6 +13,7 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterStaticIdentitySpec;
 import io.clusterapi.model.infrastructure.aws.AWSClusterTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSClusterTemplateSpec;
 import io.clusterapi.model.infrastructure.aws.AWSIdentityReference;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
 import io.clusterapi.model.infrastructure.aws.AllowedNamespaces;
 import io.clusterapi.provider.contract.OptionalFieldsContract;
@@ -158,8 +158,7 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
     String volume = "{\"deviceName\":\"/dev/sdb\",\"size\":20,\"type\":\"gp3\",\"throughput\":125}";
     values.put(POOL + "awsLaunchTemplate.rootVolume", volume);
     values.put(POOL + "awsLaunchTemplate.nonRootVolumes", "[" + volume + "]");
-    values.put(
-        POOL + "awsLaunchTemplate.additionalSecurityGroups", "[{\"id\":\"sg-0a11\"}]");
+    values.put(POOL + "awsLaunchTemplate.additionalSecurityGroups", "[{\"id\":\"sg-0a11\"}]");
     values.put(
         "AWSClusterTemplate spec.template.spec.network.vpc.secondaryCidrBlocks",
         "[{\"ipv4CidrBlock\":\"100.64.0.0/16\"}]");

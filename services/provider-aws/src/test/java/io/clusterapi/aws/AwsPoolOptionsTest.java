@@ -1,7 +1,5 @@
 package io.clusterapi.aws;
 
-import software.amazon.awssdk.core.async.AsyncResponseTransformer;
-import io.clusterapi.model.infrastructure.aws.SpotMarketOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -10,14 +8,16 @@ import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.SpotMarketOptions;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
-import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.clusterapi.simulator.cloud.Fault;
+import io.clusterapi.simulator.cloud.LedgerEntry;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.async.AsyncResponseTransformer;
 import software.amazon.awssdk.services.autoscaling.AutoScalingAsyncClient;
 import software.amazon.awssdk.services.autoscaling.model.AutoScalingGroup;
 import software.amazon.awssdk.services.autoscaling.model.Instance;
@@ -95,8 +95,7 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
   void aPolicyThatReplacesSpotOptionsWaitsForTheLaunchTemplate() {
     run = provisioned(AwsFixture.oneZone(), AwsFixture.template());
     AWSMachinePool spot = declared("");
-    spot.getSpec().awsLaunchTemplate.spotMarketOptions =
-        new SpotMarketOptions();
+    spot.getSpec().awsLaunchTemplate.spotMarketOptions = new SpotMarketOptions();
     pool = new PoolRun(run, spot);
     pool.start(1);
     pool.untilRunning(1);
@@ -126,7 +125,10 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
     complete("start", first.instanceId());
     scaling()
         .putLifecycleHook(
-            r -> r.autoScalingGroupName(name).lifecycleHookName("theirs").lifecycleTransition(LAUNCHING))
+            r ->
+                r.autoScalingGroupName(name)
+                    .lifecycleHookName("theirs")
+                    .lifecycleTransition(LAUNCHING))
         .join();
     assertThat(hooks())
         .extracting(
@@ -144,7 +146,8 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
             LifecycleHook::heartbeatTimeout,
             LifecycleHook::notificationMetadata,
             LifecycleHook::roleARN)
-        .containsExactlyInAnyOrder(tuple("end", 3600, null, null), tuple("theirs", 3600, null, null));
+        .containsExactlyInAnyOrder(
+            tuple("end", 3600, null, null), tuple("theirs", 3600, null, null));
 
     List<String> released = pool.ids();
     pool.change(request -> request.setReleased(released));
@@ -153,7 +156,9 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
         () ->
             pool.instances().size() == 2
                 && pool.instances().stream().anyMatch(PoolInstance::getTerminating));
-    assertThat(group().instances()).extracting(Instance::lifecycleStateAsString).contains("Terminating:Wait");
+    assertThat(group().instances())
+        .extracting(Instance::lifecycleStateAsString)
+        .contains("Terminating:Wait");
     complete("end", first.instanceId());
     pool.untilRunning(1);
 
@@ -288,7 +293,10 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
 
   private List<LifecycleHook> hooks() {
     String name = group().autoScalingGroupName();
-    return scaling().describeLifecycleHooks(r -> r.autoScalingGroupName(name)).join().lifecycleHooks();
+    return scaling()
+        .describeLifecycleHooks(r -> r.autoScalingGroupName(name))
+        .join()
+        .lifecycleHooks();
   }
 
   private void complete(String hook, String instance) {
@@ -305,7 +313,11 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
 
   private AutoScalingGroup group() {
     String name = pool.parts().id(PartKinds.KEY_SCALING_GROUP).orElseThrow();
-    return scaling().describeAutoScalingGroups(r -> r.autoScalingGroupNames(name)).join().autoScalingGroups().get(0);
+    return scaling()
+        .describeAutoScalingGroups(r -> r.autoScalingGroupNames(name))
+        .join()
+        .autoScalingGroups()
+        .get(0);
   }
 
   private AutoScalingAsyncClient scaling() {

@@ -128,22 +128,44 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
     String template = group().launchTemplate().launchTemplateId();
     scaling()
         .createOrUpdateTags(
-            r -> r.tags(tag -> tag.resourceType("auto-scaling-group").resourceId(name).key("theirs").value("1").propagateAtLaunch(false)))
+            r ->
+                r.tags(
+                    tag ->
+                        tag.resourceType("auto-scaling-group")
+                            .resourceId(name)
+                            .key("theirs")
+                            .value("1")
+                            .propagateAtLaunch(false)))
         .join();
-    fixture.ec2(run).createTags(r -> r.resources(template).tags(tag -> tag.key("theirs").value("1"))).join();
+    fixture
+        .ec2(run)
+        .createTags(r -> r.resources(template).tags(tag -> tag.key("theirs").value("1")))
+        .join();
 
     pool.edit(
         AWSMachinePool.class,
         next -> next.getSpec().additionalTags = Map.of("stage", "two", "new", "1"));
     pool.untilApplied();
 
-    List<String> ofGroup = group().tags().stream().map(tag -> tag.key() + "=" + tag.value()).toList();
+    List<String> ofGroup =
+        group().tags().stream().map(tag -> tag.key() + "=" + tag.value()).toList();
     List<String> ofTemplate =
-        fixture.ec2(run).describeLaunchTemplates(r -> r.launchTemplateIds(template)).join().launchTemplates().get(0).tags().stream()
+        fixture
+            .ec2(run)
+            .describeLaunchTemplates(r -> r.launchTemplateIds(template))
+            .join()
+            .launchTemplates()
+            .get(0)
+            .tags()
+            .stream()
             .map(tag -> tag.key() + "=" + tag.value())
             .toList();
     assertThat(List.of(ofGroup, ofTemplate))
-        .allSatisfy(tags -> assertThat(tags).contains("stage=two", "new=1", "theirs=1").doesNotContain("old=1"));
+        .allSatisfy(
+            tags ->
+                assertThat(tags)
+                    .contains("stage=two", "new=1", "theirs=1")
+                    .doesNotContain("old=1"));
     assertThat(pool.outdated()).isEmpty();
   }
 

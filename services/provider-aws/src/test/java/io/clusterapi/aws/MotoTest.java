@@ -1,10 +1,10 @@
 package io.clusterapi.aws;
 
-import io.clusterapi.aws.planning.PartKinds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.cloud.AwsClients;
 import io.clusterapi.aws.planning.EksKinds;
+import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
@@ -184,16 +184,23 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
         mixedInstancesPolicy: {}, additionalTags: {old: a},
         lifecycleHooks: [{name: end, lifecycleTransition: 'autoscaling:EC2_INSTANCE_TERMINATING'}]""";
     PoolRun pool =
-        new PoolRun(run, EksFixture.admit(AWSMachinePool.class, "workers", plain.formatted(options)));
+        new PoolRun(
+            run, EksFixture.admit(AWSMachinePool.class, "workers", plain.formatted(options)));
     pool.start(0);
-    run.until("the group exists", () -> pool.parts().ready(PartKinds.KEY_SCALING_GROUP).isPresent());
+    run.until(
+        "the group exists", () -> pool.parts().ready(PartKinds.KEY_SCALING_GROUP).isPresent());
     var scaling = aws().autoScaling(AwsFixture.ACCOUNT);
     var before = scaling.describeAutoScalingGroups().join().autoScalingGroups().get(0);
     String name = before.autoScalingGroupName();
     assertThat(before.vpcZoneIdentifier())
         .isEqualTo(run.clusterParts().get(PartKinds.subnet(true, AwsFixture.ZONE)).id());
     assertThat(before.mixedInstancesPolicy()).isNotNull();
-    assertThat(scaling.describeLifecycleHooks(r -> r.autoScalingGroupName(name)).join().lifecycleHooks()).hasSize(1);
+    assertThat(
+            scaling
+                .describeLifecycleHooks(r -> r.autoScalingGroupName(name))
+                .join()
+                .lifecycleHooks())
+        .hasSize(1);
 
     AWSMachinePool without = EksFixture.admit(AWSMachinePool.class, "workers", plain.formatted(""));
     pool.edit(AWSMachinePool.class, next -> next.setSpec(without.getSpec()));
@@ -202,7 +209,12 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     assertThat(after.vpcZoneIdentifier()).isNotEqualTo(before.vpcZoneIdentifier());
     assertThat(after.mixedInstancesPolicy()).isNull();
     assertThat(after.tags()).noneMatch(tag -> tag.key().equals("old"));
-    assertThat(scaling.describeLifecycleHooks(r -> r.autoScalingGroupName(name)).join().lifecycleHooks()).isEmpty();
+    assertThat(
+            scaling
+                .describeLifecycleHooks(r -> r.autoScalingGroupName(name))
+                .join()
+                .lifecycleHooks())
+        .isEmpty();
     pool.delete();
     run.delete();
   }

@@ -1,9 +1,9 @@
 package io.clusterapi.azure;
 
-import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplateSpec;
-import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePoolMachine;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplate;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplateSpec;
 import io.clusterapi.provider.contract.OptionalFieldsContract;
 import io.clusterapi.provider.part.PartRequest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -66,7 +66,7 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
             "AzureMachine spec",
             "AzureMachineTemplate spec.template.spec",
             "AzureMachinePool spec.template",
-"AzureMachinePoolTemplate spec.template.spec.template")) {
+            "AzureMachinePoolTemplate spec.template.spec.template")) {
       for (String field :
           List.of(
               "id",

@@ -65,9 +65,16 @@ final class LifecycleHooks {
     ObjectNode hook =
         earlier instanceof ObjectNode found
             ? found.deepCopy()
-            : object(NAME, name, "AutoScalingGroupName", group.id(), TIMEOUT, 3600, RESULT, "ABANDON");
+            : object(
+                NAME, name, "AutoScalingGroupName", group.id(), TIMEOUT, 3600, RESULT, "ABANDON");
     for (String field :
-        List.of(TRANSITION, TIMEOUT, RESULT, "NotificationTargetARN", "RoleARN", "NotificationMetadata")) {
+        List.of(
+            TRANSITION,
+            TIMEOUT,
+            RESULT,
+            "NotificationTargetARN",
+            "RoleARN",
+            "NotificationMetadata")) {
       given.find(field).ifPresent(value -> hook.put(field, value));
     }
     if (!List.of(LAUNCHING, TERMINATING).contains(hook.path(TRANSITION).asText())) {
@@ -79,7 +86,8 @@ final class LifecycleHooks {
     if (hook.has("NotificationTargetARN") != hook.has("RoleARN")) {
       throw new AwsError(INVALID, "'NotificationTargetARN' and 'RoleARN' must be given together");
     }
-    call.transaction().put(group.withHidden(hidden -> hidden.withObjectProperty(HOOKS).set(name, hook)));
+    call.transaction()
+        .put(group.withHidden(hidden -> hidden.withObjectProperty(HOOKS).set(name, hook)));
   }
 
   private static ObjectNode describe(Call call) {
@@ -87,7 +95,10 @@ final class LifecycleHooks {
     return object(
         "LifecycleHooks",
         Documents.arrayOf(
-            group(call).hidden().path(HOOKS).valueStream()
+            group(call)
+                .hidden()
+                .path(HOOKS)
+                .valueStream()
                 .filter(hook -> names.isEmpty() || names.contains(hook.path(NAME).asText()))
                 .toList()));
   }
@@ -98,9 +109,11 @@ final class LifecycleHooks {
     String name = call.parameters().require(NAME);
     if (!group.hidden().path(HOOKS).has(name)) {
       throw new AwsError(
-          INVALID, "No Lifecycle Hook found with name '%s' for group '%s'".formatted(name, group.id()));
+          INVALID,
+          "No Lifecycle Hook found with name '%s' for group '%s'".formatted(name, group.id()));
     }
-    call.transaction().put(group.withHidden(hidden -> hidden.withObjectProperty(HOOKS).remove(name)));
+    call.transaction()
+        .put(group.withHidden(hidden -> hidden.withObjectProperty(HOOKS).remove(name)));
     for (Resource member : ScalingActivities.members(call, group.id())) {
       if (member.hidden().path(WAITS).has(name)) {
         answer(call, member, name, isHeld(member, LAUNCHING) ? "ABANDON" : "CONTINUE");
@@ -117,7 +130,9 @@ final class LifecycleHooks {
             .filter(member -> member.id().equals(id) && member.hidden().path(WAITS).has(name))
             .findFirst()
             .orElseThrow(
-                () -> new AwsError(INVALID, "No active Lifecycle Action found with instance ID " + id));
+                () ->
+                    new AwsError(
+                        INVALID, "No active Lifecycle Action found with instance ID " + id));
     answer(call, instance, name, call.parameters().require("LifecycleActionResult"));
     return object();
   }
@@ -133,7 +148,9 @@ final class LifecycleHooks {
     }
     if (!waits.isEmpty()) {
       call.transaction()
-          .put(call.require(ResourceType.INSTANCE, id).withHidden(hidden -> hidden.set(WAITS, waits)));
+          .put(
+              call.require(ResourceType.INSTANCE, id)
+                  .withHidden(hidden -> hidden.set(WAITS, waits)));
     }
     return !waits.isEmpty();
   }
@@ -172,7 +189,8 @@ final class LifecycleHooks {
     if (result.equals("ABANDON") || (last && isHeld(instance, TERMINATING))) {
       end(call, instance);
     } else {
-      call.transaction().put(instance.withHidden(hidden -> hidden.withObjectProperty(WAITS).remove(hook)));
+      call.transaction()
+          .put(instance.withHidden(hidden -> hidden.withObjectProperty(WAITS).remove(hook)));
     }
   }
 }

@@ -51,12 +51,21 @@ final class MixedInstances {
     if (given.hasGroup("LaunchTemplate.Overrides")) {
       ArrayNode overrides = launch.putArray("Overrides");
       for (Parameters override : given.groups("LaunchTemplate.Overrides")) {
-        overrides.add(object("InstanceType", InstanceLaunch.type(override.require("InstanceType")).name()));
+        overrides.add(
+            object("InstanceType", InstanceLaunch.type(override.require("InstanceType")).name()));
       }
     }
     policy.putIfAbsent(
         SHARES,
-        object("OnDemandAllocationStrategy", "prioritized", "SpotAllocationStrategy", "lowest-price", BASE, 0, PERCENTAGE, 100));
+        object(
+            "OnDemandAllocationStrategy",
+            "prioritized",
+            "SpotAllocationStrategy",
+            "lowest-price",
+            BASE,
+            0,
+            PERCENTAGE,
+            100));
     given.group(SHARES).values().forEach(policy.withObjectProperty(SHARES)::put);
   }
 
@@ -73,7 +82,8 @@ final class MixedInstances {
     int base = policy.path(SHARES).path(BASE).asInt();
     int above = Math.max(0, members.size() + 1 - base);
     long wanted = base + (above * policy.path(SHARES).path(PERCENTAGE).asLong() + 99) / 100;
-    if (members.stream().filter(member -> !member.shown().has("instanceLifecycle")).count() >= wanted) {
+    if (members.stream().filter(member -> !member.shown().has("instanceLifecycle")).count()
+        >= wanted) {
       parameters.put(MARKET, "spot");
     }
   }

@@ -59,7 +59,8 @@ final class ScalingActivities {
   }
 
   static boolean isLeaving(Resource instance) {
-    return InstanceStates.name(instance).equals("shutting-down") || LifecycleHooks.isHeld(instance, LifecycleHooks.TERMINATING);
+    return InstanceStates.name(instance).equals("shutting-down")
+        || LifecycleHooks.isHeld(instance, LifecycleHooks.TERMINATING);
   }
 
   static boolean isProtected(Resource instance) {

@@ -52,7 +52,11 @@ final class ScalingGroups {
               + name
               + " already exists");
     }
-    List.of("MinSize", "MaxSize", "VPCZoneIdentifier", templateParameter(given) + ".LaunchTemplateId")
+    List.of(
+            "MinSize",
+            "MaxSize",
+            "VPCZoneIdentifier",
+            templateParameter(given) + ".LaunchTemplateId")
         .forEach(given::require);
     Map<String, String> tags = Tags.read(given.groups("Tags"), INVALID);
     ObjectNode shown =
@@ -150,7 +154,8 @@ final class ScalingGroups {
                                   "You must use a valid fully-formed launch template. The specified launch template with ID "
                                       + id
                                       + " does not exist."));
-              ObjectNode reference = object(
+              ObjectNode reference =
+                  object(
                       "LaunchTemplateId",
                       id,
                       "LaunchTemplateName",
@@ -158,7 +163,11 @@ final class ScalingGroups {
                       "Version",
                       version);
               if (given.hasGroup(MixedInstances.POLICY)) {
-                MixedInstances.configure(given, group, reference, LaunchTemplates.contents(template, version).orElseThrow());
+                MixedInstances.configure(
+                    given,
+                    group,
+                    reference,
+                    LaunchTemplates.contents(template, version).orElseThrow());
               } else {
                 group.remove(MixedInstances.POLICY);
                 group.set("LaunchTemplate", reference);
@@ -169,7 +178,8 @@ final class ScalingGroups {
   private static String templateParameter(Parameters given) {
     boolean mixed = given.hasGroup(MixedInstances.POLICY);
     if (mixed && given.hasGroup("LaunchTemplate")) {
-      throw new AwsError(INVALID, "Valid requests must contain either LaunchTemplate or MixedInstancesPolicy");
+      throw new AwsError(
+          INVALID, "Valid requests must contain either LaunchTemplate or MixedInstancesPolicy");
     }
     return mixed ? MixedInstances.TEMPLATE : "LaunchTemplate";
   }

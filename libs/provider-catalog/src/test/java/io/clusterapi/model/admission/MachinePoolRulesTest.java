@@ -1,12 +1,12 @@
 package io.clusterapi.model.admission;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MachinePoolRulesTest {
   @ParameterizedTest
@@ -46,7 +46,8 @@ class MachinePoolRulesTest {
   void aPoolTemplateCannotChange(String kind) {
     assertThat(
             Objects.refusals(
-                Objects.valid(kind), Objects.with(kind, "spec.template.spec.additionalTags", "{a: b}")))
+                Objects.valid(kind),
+                Objects.with(kind, "spec.template.spec.additionalTags", "{a: b}")))
         .singleElement()
         .asString()
         .contains("templates are immutable");

@@ -1,7 +1,5 @@
 package io.clusterapi.topology.plan;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PoolPartTest {
   private final ExampleClass world;
@@ -79,14 +79,19 @@ class PoolPartTest {
                     .formatted(api, kind, spec));
     cloud.run();
 
-    assertThat(cloud.stored("MachinePool", "shop-pool-a").at("/spec/template/spec/infrastructureRef/kind").asText())
+    assertThat(
+            cloud
+                .stored("MachinePool", "shop-pool-a")
+                .at("/spec/template/spec/infrastructureRef/kind")
+                .asText())
         .isEqualTo(kind);
     assertThat(cloud.stored(kind, "shop-pool-a").at("/spec" + field).asText()).isEqualTo("hi");
     assertThat(cloud.apply()).isEmpty();
 
     cloud.cluster.getSpec().topology.workers.machinePools.get(0).variables.overrides.get(0).value =
         TextNode.valueOf("bye");
-    assertThat(cloud.apply()).containsExactlyInAnyOrder(kind + "/shop-pool-a", "KubeadmConfig/shop-pool-a");
+    assertThat(cloud.apply())
+        .containsExactlyInAnyOrder(kind + "/shop-pool-a", "KubeadmConfig/shop-pool-a");
   }
 
   @Test

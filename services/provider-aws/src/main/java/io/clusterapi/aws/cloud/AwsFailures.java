@@ -133,7 +133,8 @@ final class AwsFailures {
   /**
    * Some errors have no code of their own for "not known yet", so the message decides: that of EC2
    * about an instance profile or a new subnet's IPv6 range, that of load balancing about a VPC,
-   * that of EKS about an update that a late description did not show, that of Auto Scaling about a launch template whose next version drops the spot options.
+   * that of EKS about an update that a late description did not show, that of Auto Scaling about a
+   * launch template whose next version drops the spot options.
    */
   private static final Pattern UNKNOWN_YET =
       Pattern.compile(
@@ -151,7 +152,8 @@ final class AwsFailures {
 
   /** Auto Scaling has one code for all wrong values. */
   private static final Pattern NO_GROUP_OR_MEMBER =
-      Pattern.compile("AutoScalingGroup name not found|Instance Id not found|No Lifecycle Hook found");
+      Pattern.compile(
+          "AutoScalingGroup name not found|Instance Id not found|No Lifecycle Hook found");
 
   private AwsFailures() {}
 

@@ -16,8 +16,9 @@ import software.amazon.awssdk.core.async.AsyncRequestBody;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /**
- * Stores the Ignition config of a machine or pool in the cluster's bucket. Planners do not see the bootstrap
- * data, so every machine of such a cluster has this part. It stores nothing for a cloud-config.
+ * Stores the Ignition config of a machine or pool in the cluster's bucket. Planners do not see the
+ * bootstrap data, so every machine of such a cluster has this part. It stores nothing for a
+ * cloud-config.
  */
 final class IgnitionObjectDriver implements PartDriver {
   /** Attribute with the version of the config; absent for data of another format. */

@@ -106,10 +106,12 @@ final class LaunchTemplateDriver implements PartDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     PoolParams.LaunchTemplate wanted = attempt.parameters(PoolParams.LaunchTemplate.class);
     // Tags come first: after a refusal of them, each further try would add a version.
-    return Retagging.ec2(calls, attempt, id, wanted.tags()).chain(() -> writeVersion(attempt, id, wanted));
+    return Retagging.ec2(calls, attempt, id, wanted.tags())
+        .chain(() -> writeVersion(attempt, id, wanted));
   }
 
-  private Uni<PartOutcome> writeVersion(PartTry attempt, String id, PoolParams.LaunchTemplate wanted) {
+  private Uni<PartOutcome> writeVersion(
+      PartTry attempt, String id, PoolParams.LaunchTemplate wanted) {
     return calls
         .ec2(
             attempt.account(),
@@ -227,7 +229,8 @@ final class LaunchTemplateDriver implements PartDriver {
       throw otherFormat();
     }
     return InstanceUserData.limited(
-        IgnitionPointer.of("s3://" + attempt.input(ignition.object()), version, ignition.declared()),
+        IgnitionPointer.of(
+            "s3://" + attempt.input(ignition.object()), version, ignition.declared()),
         "shorten spec.ignition.tls.certificateAuthorities");
   }
 
@@ -241,7 +244,8 @@ final class LaunchTemplateDriver implements PartDriver {
       throw otherFormat();
     }
     return InstanceUserData.limited(
-        data.length > UserData.LIMIT ? UserData.gzip(data) : data, "move large files into the image");
+        data.length > UserData.LIMIT ? UserData.gzip(data) : data,
+        "move large files into the image");
   }
 
   private static CloudException otherFormat() {

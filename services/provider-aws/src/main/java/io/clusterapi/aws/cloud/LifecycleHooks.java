@@ -44,7 +44,8 @@ final class LifecycleHooks {
   static Map<String, String> attributes(PoolParams.ScalingGroup group) {
     if (group.hooks() != null) {
       return Map.of(
-          PoolParams.HOOKS, group.hooks().stream().map(Hook::name).collect(Collectors.joining(",")));
+          PoolParams.HOOKS,
+          group.hooks().stream().map(Hook::name).collect(Collectors.joining(",")));
     }
     return group.removedHooks() == null ? Map.of() : Map.of(PoolParams.HOOKS, "");
   }
@@ -132,7 +133,8 @@ final class LifecycleHooks {
             AwsCalls.WRITE,
             "DeleteLifecycleHook " + hook + " of " + group,
             client ->
-                client.deleteLifecycleHook(r -> r.autoScalingGroupName(group).lifecycleHookName(hook)))
+                client.deleteLifecycleHook(
+                    r -> r.autoScalingGroupName(group).lifecycleHookName(hook)))
         .replaceWithVoid()
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .recoverWithNull();

@@ -1,7 +1,5 @@
 package io.clusterapi.aws.cloud;
 
-import software.amazon.awssdk.services.autoscaling.model.LaunchTemplateOverrides;
-import software.amazon.awssdk.services.autoscaling.model.MixedInstancesPolicy;
 import io.clusterapi.aws.planning.AwsNames;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
@@ -26,7 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 import software.amazon.awssdk.services.autoscaling.model.AutoScalingGroup;
 import software.amazon.awssdk.services.autoscaling.model.Instance;
+import software.amazon.awssdk.services.autoscaling.model.LaunchTemplateOverrides;
 import software.amazon.awssdk.services.autoscaling.model.LaunchTemplateSpecification;
+import software.amazon.awssdk.services.autoscaling.model.MixedInstancesPolicy;
 import software.amazon.awssdk.services.autoscaling.model.Tag;
 
 /**
@@ -106,7 +106,8 @@ final class ScalingGroupDriver implements PartDriver {
                 client.createAutoScalingGroup(
                     r ->
                         r.autoScalingGroupName(wanted.name())
-                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null).mixedInstancesPolicy(policy(attempt, wanted.mixed()))
+                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null)
+                            .mixedInstancesPolicy(policy(attempt, wanted.mixed()))
                             .minSize(wanted.minSize())
                             .maxSize(wanted.maxSize())
                             .desiredCapacity(wanted.capacity())
@@ -114,14 +115,14 @@ final class ScalingGroupDriver implements PartDriver {
                             .defaultCooldown(wanted.coolDown())
                             .defaultInstanceWarmup(wanted.warmup())
                             .newInstancesProtectedFromScaleIn(true)
-.lifecycleHookSpecificationList(LifecycleHooks.specifications(wanted))
-.tags(tags(wanted))))
+                            .lifecycleHookSpecificationList(LifecycleHooks.specifications(wanted))
+                            .tags(tags(wanted))))
         .replaceWith(wanted.name());
   }
 
   /**
-   * The capacity comes first, or AWS would replace an instance that leaves for good. Hooks and tags come last, so that a refusal of them holds back no instance. The observer
-   * lists the instances.
+   * The capacity comes first, or AWS would replace an instance that leaves for good. Hooks and tags
+   * come last, so that a refusal of them holds back no instance. The observer lists the instances.
    */
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
@@ -158,7 +159,8 @@ final class ScalingGroupDriver implements PartDriver {
                 client.updateAutoScalingGroup(
                     r ->
                         r.autoScalingGroupName(wanted.name())
-                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null).mixedInstancesPolicy(policy(attempt, wanted.mixed()))
+                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null)
+                            .mixedInstancesPolicy(policy(attempt, wanted.mixed()))
                             .minSize(wanted.minSize())
                             .maxSize(wanted.maxSize())
                             .desiredCapacity(wanted.autoscaled() ? null : wanted.capacity())
@@ -336,7 +338,8 @@ final class ScalingGroupDriver implements PartDriver {
             .map(type -> LaunchTemplateOverrides.builder().instanceType(type).build())
             .toList();
     return MixedInstancesPolicy.builder()
-        .launchTemplate(launch -> launch.launchTemplateSpecification(template(attempt)).overrides(types))
+        .launchTemplate(
+            launch -> launch.launchTemplateSpecification(template(attempt)).overrides(types))
         .instancesDistribution(
             shares ->
                 shares

@@ -14,7 +14,10 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 final class SubnetSearchDriver extends LookedUpDriver {
   /** Marks the subnets of a secondary range, which are for Pods and not for instances. */
   private static final Tag FOR_PODS =
-      Tag.builder().key("sigs.k8s.io/cluster-api-provider-aws/association").value("secondary").build();
+      Tag.builder()
+          .key("sigs.k8s.io/cluster-api-provider-aws/association")
+          .value("secondary")
+          .build();
 
   private final AwsCalls calls;
 

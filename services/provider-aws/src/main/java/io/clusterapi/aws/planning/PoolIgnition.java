@@ -1,7 +1,5 @@
 package io.clusterapi.aws.planning;
 
-import java.util.Map;
-import java.util.Comparator;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec.S3Bucket;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
@@ -10,7 +8,9 @@ import io.clusterapi.planning.ChildNames;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,7 +40,8 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
     String field = "spec.ignition.storageType: ClusterObjectStore ";
     if (bucket == null) {
       return Optional.of(
-          field + "needs a bucket: set spec.s3Bucket of the AWSCluster, or use UnencryptedUserData");
+          field
+              + "needs a bucket: set spec.s3Bucket of the AWSCluster, or use UnencryptedUserData");
     }
     if (BucketParts.urlSeconds(bucket) != null) {
       return Optional.of(
@@ -100,7 +101,8 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
 
   /**
    * The earlier objects, while an instance may still fetch one: the launch template is not applied
-   * yet, or an outdated instance exists and may be booting. They count as looked up, so they are neither changed nor deleted.
+   * yet, or an outdated instance exists and may be booting. They count as looked up, so they are
+   * neither changed nor deleted.
    */
   static List<PartSpec> earlierObjects(PartSpec template, String revision, Parts known) {
     List<PartSpec> earlier =
@@ -127,7 +129,9 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
                     PoolParams.read(group.attribute(PoolParams.STATE), PoolParams.GroupState.class))
             .map(PoolParams.GroupState::members)
             .orElse(List.of());
-    return applied && members.stream().allMatch(member -> member.revision().equals(revision)) ? List.of() : earlier;
+    return applied && members.stream().allMatch(member -> member.revision().equals(revision))
+        ? List.of()
+        : earlier;
   }
 
   private static Stream<PartState> objects(Parts known) {

@@ -1,8 +1,8 @@
 package io.clusterapi.aws.planning;
 
-import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

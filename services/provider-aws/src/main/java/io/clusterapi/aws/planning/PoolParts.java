@@ -1,6 +1,5 @@
 package io.clusterapi.aws.planning;
 
-import java.util.ArrayList;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.Mapper;
@@ -15,6 +14,7 @@ import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,10 @@ public final class PoolParts {
     parts.add(
         PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group(known))
             .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
-            .after(subnetSearch().filter(search -> !exists).stream().map(PartSpec::key).toArray(String[]::new))
+            .after(
+                subnetSearch().filter(search -> !exists).stream()
+                    .map(PartSpec::key)
+                    .toArray(String[]::new))
             .watched());
     if (ignition.obstacle().isPresent()) {
       return DesiredParts.soFar(parts);
@@ -113,14 +116,18 @@ public final class PoolParts {
     List<String> present =
         clusterParts.ofKind(PartKinds.SUBNET).filter(PartState::ready).map(PartState::id).toList();
     return Optional.of(
-        PartSpec.of("subnets-" + hash(search, String.join(",", present)), PartKinds.SUBNET_SEARCH, search)
+        PartSpec.of(
+                "subnets-" + hash(search, String.join(",", present)),
+                PartKinds.SUBNET_SEARCH,
+                search)
             .lookedUp());
   }
 
   /** Empty until the search has found subnets. */
   private List<String> withFoundSubnets(PartSpec search, Parts known) {
     return known.ready(search.key()).stream()
-        .flatMap(found -> Stream.concat(Stream.of(found.id().split(",")), ids(spec.subnets).stream()))
+        .flatMap(
+            found -> Stream.concat(Stream.of(found.id().split(",")), ids(spec.subnets).stream()))
         .distinct()
         .sorted()
         .toList();
@@ -152,7 +159,10 @@ public final class PoolParts {
   List<PartSpec> ofNodeGroup(boolean ownImage) {
     String image = ownImage ? image().key() : null;
     PartSpec template =
-        PartSpec.of(PartKinds.KEY_LAUNCH_TEMPLATE, PartKinds.LAUNCH_TEMPLATE, template(image, true, null))
+        PartSpec.of(
+                PartKinds.KEY_LAUNCH_TEMPLATE,
+                PartKinds.LAUNCH_TEMPLATE,
+                template(image, true, null))
             .watched();
     return ownImage ? List.of(image(), template.after(image)) : List.of(template);
   }
@@ -161,7 +171,8 @@ public final class PoolParts {
     return tags.of(part, ROLE, name, tags.kubernetesCluster());
   }
 
-  private PoolParams.LaunchTemplate template(String image, Boolean pinned, PoolParams.Ignition delivery) {
+  private PoolParams.LaunchTemplate template(
+      String image, Boolean pinned, PoolParams.Ignition delivery) {
     AWSMachinePoolSpec.LaunchTemplate declared = spec.awsLaunchTemplate;
     List<String> groups =
         Stream.of(
@@ -234,7 +245,10 @@ public final class PoolParts {
         tagsOf(PartKinds.KEY_SCALING_GROUP),
         GroupOptions.mixed(spec.mixedInstancesPolicy),
         hooks,
-        known.part(PartKinds.KEY_SCALING_GROUP).map(group -> GroupOptions.removedHooks(group, hooks)).orElse(null));
+        known
+            .part(PartKinds.KEY_SCALING_GROUP)
+            .map(group -> GroupOptions.removedHooks(group, hooks))
+            .orElse(null));
   }
 
   public static int minSize(AWSMachinePoolSpec spec) {
@@ -312,7 +326,10 @@ public final class PoolParts {
   private static List<String> ids(List<AWSResourceReference> references) {
     return references == null
         ? List.of()
-        : references.stream().map(reference -> reference.id).filter(id -> id != null && !id.isEmpty()).toList();
+        : references.stream()
+            .map(reference -> reference.id)
+            .filter(id -> id != null && !id.isEmpty())
+            .toList();
   }
 
   private static int seconds(String duration) {

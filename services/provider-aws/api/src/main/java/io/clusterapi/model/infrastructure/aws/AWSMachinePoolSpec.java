@@ -42,7 +42,8 @@ public class AWSMachinePoolSpec {
   @OneOf({"public", "private", "all"})
   public String availabilityZoneSubnetType;
 
-  @JsonPropertyDescription("Subnets of the instances, by ID or by filters. They take precedence over zones. A subnet must match the filters of all entries.")
+  @JsonPropertyDescription(
+      "Subnets of the instances, by ID or by filters. They take precedence over zones. A subnet must match the filters of all entries.")
   @Size(max = 100)
   public List<AWSResourceReference> subnets;
 

@@ -1,18 +1,18 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
-import io.clusterapi.model.conversion.Durations;
-import io.clusterapi.model.schema.FieldError;
-import java.util.HashSet;
-import java.util.Set;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
+import io.clusterapi.model.schema.FieldError;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Upstream's webhook for AWSMachinePool, and the fields that this provider does not support. */
 final class AWSMachinePoolRules implements Rules {
@@ -63,7 +63,8 @@ final class AWSMachinePoolRules implements Rules {
   public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
     if (Trees.at(object, "spec.subnets") instanceof ArrayNode subnets) {
       for (int i = subnets.size() - 1; i >= 0; i--) {
-        if (subnets.get(i).isObject() && subnets.get(i).valueStream().allMatch(AWSMachinePoolRules::isUnset)) {
+        if (subnets.get(i).isObject()
+            && subnets.get(i).valueStream().allMatch(AWSMachinePoolRules::isUnset)) {
           subnets.remove(i);
         }
       }
@@ -102,14 +103,16 @@ final class AWSMachinePoolRules implements Rules {
 
   private static void checkSubnets(JsonNode subnets, Problems problems) {
     for (int i = 0; i < subnets.size(); i++) {
-      if (!Trees.text(subnets.get(i), "id").isEmpty() && !subnets.get(i).path("filters").isEmpty()) {
+      if (!Trees.text(subnets.get(i), "id").isEmpty()
+          && !subnets.get(i).path("filters").isEmpty()) {
         problems.forbidden("spec.subnets[" + i + "]", "only one of id and filters may be set");
       }
     }
   }
 
   private static void checkMixedInstances(JsonNode spec, Problems problems) {
-    if (spec.has("mixedInstancesPolicy") && spec.path("awsLaunchTemplate").has("spotMarketOptions")) {
+    if (spec.has("mixedInstancesPolicy")
+        && spec.path("awsLaunchTemplate").has("spotMarketOptions")) {
       problems.forbidden(
           TEMPLATE + ".spotMarketOptions",
           "cannot be set with mixedInstancesPolicy; request spot instances in its instancesDistribution");

@@ -1,10 +1,10 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
+import java.util.Optional;
 import java.util.Set;
 
 /** Rules for the spec of an AWSMachine, in the object and in its template. */

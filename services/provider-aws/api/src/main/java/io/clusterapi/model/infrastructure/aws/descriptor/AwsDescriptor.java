@@ -1,6 +1,5 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
-import io.clusterapi.model.admission.PoolTemplateRules;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
@@ -8,6 +7,7 @@ import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.conversion.ProviderConversions;

@@ -1,6 +1,5 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
-import io.clusterapi.model.infrastructure.aws.AWSMachinePoolTemplate;
 import static io.clusterapi.model.KindEntry.AGE;
 import static io.clusterapi.model.KindEntry.column;
 import static io.clusterapi.model.KindEntry.entry;
@@ -17,6 +16,7 @@ import io.clusterapi.model.infrastructure.aws.AWSClusterTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSFargateProfile;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
+import io.clusterapi.model.infrastructure.aws.AWSMachinePoolTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSManagedCluster;
 import io.clusterapi.model.infrastructure.aws.AWSManagedClusterTemplate;

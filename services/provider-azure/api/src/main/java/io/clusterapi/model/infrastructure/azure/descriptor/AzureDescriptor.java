@@ -1,11 +1,11 @@
 package io.clusterapi.model.infrastructure.azure.descriptor;
 
-import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.move.UpstreamLayout;

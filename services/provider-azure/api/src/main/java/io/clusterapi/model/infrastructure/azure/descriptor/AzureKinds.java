@@ -1,6 +1,5 @@
 package io.clusterapi.model.infrastructure.azure.descriptor;
 
-import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplate;
 import static io.clusterapi.model.KindEntry.AGE;
 import static io.clusterapi.model.KindEntry.column;
 import static io.clusterapi.model.KindEntry.condition;
@@ -16,6 +15,7 @@ import io.clusterapi.model.infrastructure.azure.AzureClusterTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePoolMachine;
+import io.clusterapi.model.infrastructure.azure.AzureMachinePoolTemplate;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import java.util.List;
 

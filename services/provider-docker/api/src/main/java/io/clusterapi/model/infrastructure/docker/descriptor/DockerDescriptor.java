@@ -1,9 +1,9 @@
 package io.clusterapi.model.infrastructure.docker.descriptor;
 
-import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import java.util.List;
