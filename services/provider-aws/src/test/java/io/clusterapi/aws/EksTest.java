@@ -156,6 +156,32 @@ class EksTest extends OnSimulator<EksFixture> {
         .isEmpty();
   }
 
+  @Test
+  void eksRefusesATokenOf32CharactersAndTakesOurs() {
+    ProviderRun run = ready("addons: [{name: coredns, version: v1.11.4-eksbuild.2}]");
+    String tooShort = "a".repeat(32);
+
+    assertThat(live())
+        .filteredOn(entry -> entry.type().matches("eks-(cluster|addon)"))
+        .hasSize(2)
+        .allSatisfy(entry -> assertThat(entry.token()).hasSizeBetween(33, 64));
+    assertThatThrownBy(
+            () ->
+                fixture
+                    .eks(run)
+                    .createCluster(r -> r.name("other").clientRequestToken(tooShort))
+                    .join())
+        .hasMessageContaining("between 33 and 126");
+    assertThatThrownBy(
+            () ->
+                fixture
+                    .eks(run)
+                    .updateClusterVersion(
+                        r -> r.name(NAME).version("1.36").clientRequestToken(tooShort))
+                    .join())
+        .hasMessageContaining("between 33 and 126");
+  }
+
   private static String dataSecret(ProviderRun run) {
     NodeadmConfigStatus status = run.object(NodeadmConfig.class, "pool").getStatus();
     return status == null ? null : status.dataSecretName;

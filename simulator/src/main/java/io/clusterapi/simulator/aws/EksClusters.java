@@ -93,7 +93,7 @@ final class EksClusters {
   /** Creates a resource with the tags and the token of the call. */
   static Resource createTagged(Call call, ResourceType type, String id, ObjectNode shown) {
     Map<String, String> tags = readTags(call.json());
-    String token = call.json().path("clientRequestToken").asText();
+    String token = EksProtocol.readToken(call);
     shown.put("createdAt", call.now().getEpochSecond());
     tags.forEach(shown.putObject("tags")::put);
     return call.transaction()
@@ -111,7 +111,7 @@ final class EksClusters {
    */
   static Optional<Resource> findRepeated(Call call, ResourceType type, String id) {
     Optional<Resource> found = call.find(type, id);
-    String token = call.json().path("clientRequestToken").asText();
+    String token = EksProtocol.readToken(call);
     if (found.isPresent() && (token.isEmpty() || !found.get().secret("token").equals(token))) {
       throw EksProtocol.inUse("A resource already exists with name: " + id);
     }

@@ -91,6 +91,15 @@ final class EksProtocol {
     return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
+  /** The call's client token; empty without one. */
+  static String readToken(Call call) {
+    String token = call.json().path("clientRequestToken").asText();
+    if (!token.isEmpty() && (token.length() < 33 || token.length() > 126)) {
+      throw invalid("The client request token parameter must be between 33 and 126 characters.");
+    }
+    return token;
+  }
+
   static AwsError invalid(String message) {
     return new AwsError("InvalidParameterException", message);
   }

@@ -45,7 +45,8 @@ final class EksUpdates {
    * @param change checks the call, and returns the fields of the target that the update replaces
    */
   ObjectNode begin(Call call, Resource target, String type, Supplier<ObjectNode> change) {
-    String token = call.json().path("clientRequestToken").asText(Ids.hex(32));
+    String given = EksProtocol.readToken(call);
+    String token = given.isEmpty() ? Ids.hex(32) : given;
     String id =
         UUID.nameUUIDFromBytes((target.sequence() + "/" + token).getBytes(StandardCharsets.UTF_8))
             .toString();

@@ -88,8 +88,12 @@ abstract class EksDriver implements PartDriver {
             .replaceWithVoid();
   }
 
-  /** A client token for one step of one operation. It is the same in every try. */
+  /**
+   * A client token for one step of one operation. It is the same in every try. EKS wants 33 to 126
+   * characters, which its model does not say.
+   */
   static String token(PartTry attempt, String step) {
-    return ChildNames.token(attempt.token(), Integer.toString(attempt.request().serial()), step);
+    return "capi-"
+        + ChildNames.token(attempt.token(), Integer.toString(attempt.request().serial()), step);
   }
 }
