@@ -16,6 +16,7 @@ import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.simulator.Simulator;
+import io.clusterapi.simulator.cloud.Fault;
 import io.clusterapi.simulator.workload.WorkloadClusters;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.api.WorkloadSettings;
@@ -172,6 +173,11 @@ class EksFixture extends AwsFixture {
                         .resourcesVpcConfig()
                         .publicAccessCidrs()
                         .equals(List.of("0.0.0.0/0"))));
+  }
+
+  /** The answer to an action that the caller's policy lacks. */
+  static Fault denied(String action) {
+    return new Fault(action, Fault.Kind.ERROR, null, 0, null, 0, 403, "AccessDenied", null, null);
   }
 
   EksAsyncClient eks(ProviderRun run) {

@@ -257,6 +257,20 @@ class EksTest extends OnSimulator<EksFixture> {
         .doesNotContain("k8s-aws-v1");
   }
 
+  @Test
+  void anUpgradeOverTwoVersionsEndsWithoutTheRightToDescribeUpdates() {
+    AWSManagedControlPlane old = EksFixture.controlPlane("demo", "");
+    old.getSpec().version = "1.33";
+    ProviderRun run = provisioned(old, AwsFixture.template());
+    faults(EksFixture.denied("eks:DescribeUpdate"));
+
+    edit(run, "", "v1.35.3");
+
+    run.until("it is upgraded", () -> plane(run).getStatus().version.equals("v1.35.3"));
+    settle(run);
+    assertThat(fixture.describe(run).version()).isEqualTo("1.35");
+  }
+
   private static String backdate(String token) {
     String prefix = "k8s-aws-v1.";
     String url =

@@ -3,6 +3,8 @@ package io.clusterapi.aws.cloud;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksParams;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
+import io.clusterapi.provider.driver.CloudException;
+import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
@@ -100,7 +102,7 @@ final class EksSettingsDriver extends EksDriver {
 
   /**
    * The cluster stays ACTIVE for a moment after a call, so the update itself tells when it has
-   * ended.
+   * ended. Upstream's IAM policy does not allow reading it: then the cluster's state must do.
    */
   @Override
   protected Uni<Sighting> sight(Account account, PartWatchRequest part) {
@@ -134,7 +136,9 @@ final class EksSettingsDriver extends EksDriver {
                                               .toList())));
                   default ->
                       Uni.createFrom().item(Sighting.of(part.id(), Presence.PENDING, Map.of()));
-                });
+                })
+        .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
+        .recoverWithUni(() -> compare(account, part));
   }
 
   private Uni<Sighting> compare(Account account, PartWatchRequest part) {
@@ -156,7 +160,11 @@ final class EksSettingsDriver extends EksDriver {
                           Sighting.of(
                               part.id(),
                               active ? Presence.READY : Presence.PENDING,
-                              attributes(cluster, "")));
+                              attributes(
+                                  cluster,
+                                  active
+                                      ? ""
+                                      : part.attributes().getOrDefault(EksParams.UPDATE, ""))));
             });
   }
 
