@@ -36,9 +36,55 @@ final class EksAccessEntries {
                     items(require(call).hidden().path("policies")).toList()));
   }
 
+  /** Gives the role of each node group an entry, if the cluster's mode has entries. */
+  static void admitNodeGroups(Call call, Resource cluster) {
+    if (!hasEntries(cluster)) {
+      return;
+    }
+    for (Resource group : EksClusters.children(call, ResourceType.EKS_NODE_GROUP, cluster.id())) {
+      String id = cluster.id() + "/" + group.text("nodeRole");
+      if (call.find(ResourceType.EKS_ACCESS_ENTRY, id).isEmpty()) {
+        Records.createPart(
+            call,
+            ResourceType.EKS_ACCESS_ENTRY,
+            id,
+            describe(call, cluster.id(), group.text("nodeRole"), "EC2_LINUX"));
+      }
+    }
+  }
+
+  /** Deletes the entry of a deleted group's role, unless another node group has that role. */
+  static void dismiss(Call call, Resource deleted) {
+    String cluster = deleted.text("clusterName");
+    String role = deleted.text("nodeRole");
+    if (EksClusters.children(call, ResourceType.EKS_NODE_GROUP, cluster).stream()
+        .noneMatch(group -> group.text("nodeRole").equals(role))) {
+      call.find(ResourceType.EKS_ACCESS_ENTRY, cluster + "/" + role)
+          .ifPresent(entry -> Records.delete(call, ResourceType.EKS_ACCESS_ENTRY, entry));
+    }
+  }
+
+  private static boolean hasEntries(Resource cluster) {
+    return !cluster.shown().at("/accessConfig/authenticationMode").asText().equals("CONFIG_MAP");
+  }
+
+  private static ObjectNode describe(Call call, String cluster, String principal, String type) {
+    return object(
+        "clusterName",
+        cluster,
+        "principalArn",
+        principal,
+        "type",
+        type,
+        "username",
+        principal,
+        "accessEntryArn",
+        EksClusters.arn(call, "access-entry/" + cluster + "/" + Ids.hex(16)));
+  }
+
   private static String cluster(Call call) {
     Resource cluster = EksClusters.requireRunning(call);
-    if (cluster.shown().at("/accessConfig/authenticationMode").asText().equals("CONFIG_MAP")) {
+    if (!hasEntries(cluster)) {
       throw new AwsError(
           "InvalidRequestException",
           "The cluster's authentication mode must be set to one of [API, API_AND_CONFIG_MAP] to perform this operation.");
@@ -74,19 +120,7 @@ final class EksAccessEntries {
       throw EksProtocol.invalid("The specified principalArn is invalid: " + principal);
     }
     String type = call.json().path("type").asText("STANDARD");
-    ObjectNode shown =
-        object(
-                "clusterName",
-                cluster(call),
-                "principalArn",
-                principal,
-                "type",
-                type,
-                "username",
-                principal,
-                "accessEntryArn",
-                EksClusters.arn(call, "access-entry/" + cluster(call) + "/" + Ids.hex(16)))
-            .setAll(readUser(call, type));
+    ObjectNode shown = describe(call, cluster(call), principal, type).setAll(readUser(call, type));
     return object(
         "accessEntry",
         EksClusters.findRepeated(call, ResourceType.EKS_ACCESS_ENTRY, id(call))

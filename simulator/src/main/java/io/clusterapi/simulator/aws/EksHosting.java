@@ -70,7 +70,21 @@ final class EksHosting {
             cluster.secret("authority"),
             cluster.secret("authorityKey"),
             cluster.hidden().path("addons").asBoolean(),
+            world.read(view -> findMappedRoles(view, cluster)),
             new Gate(cluster)));
+  }
+
+  private static Set<String> findMappedRoles(View view, Resource cluster) {
+    return view
+        .mentioning(cluster.key().scope(), ResourceType.EKS_NODE_GROUP.type(), cluster.id())
+        .stream()
+        .filter(group -> readsMappings(cluster) && group.text("clusterName").equals(cluster.id()))
+        .map(group -> group.text("nodeRole"))
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean readsMappings(Resource cluster) {
+    return !cluster.shown().at("/accessConfig/authenticationMode").asText().equals("API");
   }
 
   void end(Resource cluster) {
@@ -156,21 +170,10 @@ final class EksHosting {
                               .replace(":instance-profile/", ":role/"))
                   .filter(
                       role ->
-                          isRoleOfNodeGroup(view, role)
-                              || findUser(view, role, mappings)
-                                  .filter(user -> user.groups().contains("system:nodes"))
-                                  .isPresent())
+                          findUser(view, role, mappings)
+                              .filter(user -> user.groups().contains("system:nodes"))
+                              .isPresent())
                   .isPresent());
-    }
-
-    private boolean isRoleOfNodeGroup(View view, String role) {
-      return view
-          .mentioning(cluster.key().scope(), ResourceType.EKS_NODE_GROUP.type(), cluster.id())
-          .stream()
-          .anyMatch(
-              group ->
-                  group.text("clusterName").equals(cluster.id())
-                      && group.text("nodeRole").equals(role));
     }
 
     private Optional<HostedCluster.Identity> findUser(
@@ -178,14 +181,12 @@ final class EksHosting {
       if (principal.equals(cluster.secret("administrator"))) {
         return Optional.of(new HostedCluster.Identity("kubernetes-admin", Set.of(MASTERS)));
       }
-      boolean mapped =
-          !cluster.shown().at("/accessConfig/authenticationMode").asText().equals("API");
       return view.find(
               cluster.key().scope(),
               ResourceType.EKS_ACCESS_ENTRY.type(),
               cluster.id() + "/" + principal)
           .map(EksHosting::userOf)
-          .or(() -> mapped ? findMapped(principal, mappings) : Optional.empty());
+          .or(() -> readsMappings(cluster) ? findMapped(principal, mappings) : Optional.empty());
     }
   }
 

@@ -129,6 +129,7 @@ final class EksNodeGroups {
     checkVersion(
         cluster, shown.path("amiType").asText(), version, shown.path("releaseVersion").asText());
     Resource group = EksClusters.createTagged(call, TYPE, id(call), shown);
+    EksAccessEntries.admitNodeGroups(call, cluster);
     nodes.schedule(call, group.id());
     return group;
   }

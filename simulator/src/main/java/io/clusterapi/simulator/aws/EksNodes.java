@@ -98,10 +98,12 @@ final class EksNodes {
     }
   }
 
-  /** Passes a finished update on to the instances. */
+  /** Passes a finished update on to the instances, and a cluster's new mode on to their roles. */
   void updated(Call call, Resource target) {
     if (target.key().type().equals(TYPE.type())) {
       step(call, configure(call, target, "UpdateAutoScalingGroup"));
+    } else if (target.key().type().equals(ResourceType.EKS_CLUSTER.type())) {
+      EksAccessEntries.admitNodeGroups(call, target);
     }
   }
 
@@ -109,7 +111,15 @@ final class EksNodes {
     world
         .everywhere(AwsCloud.CLOUD, TYPE.type())
         .forEach(
-            group -> later.resume(group.key(), Duration.ZERO, call -> schedule(call, group.id())));
+            group ->
+                later.resume(
+                    group.key(),
+                    Duration.ZERO,
+                    call -> {
+                      call.find(ResourceType.EKS_CLUSTER, group.text("clusterName"))
+                          .ifPresent(cluster -> EksAccessEntries.admitNodeGroups(call, cluster));
+                      schedule(call, group.id());
+                    }));
   }
 
   private void step(Call call, Resource group) {
@@ -167,6 +177,7 @@ final class EksNodes {
     call.find(ResourceType.LAUNCH_TEMPLATE, group.secret("template"))
         .ifPresent(template -> Records.delete(call, ResourceType.LAUNCH_TEMPLATE, template));
     Records.delete(call, TYPE, group);
+    EksAccessEntries.dismiss(call, group);
   }
 
   private void callScaling(Call call, String action, Map<String, String> parameters) {

@@ -11,6 +11,7 @@ import java.util.Set;
  * @param authority the certificate of its CA, PEM
  * @param authorityKey the CA's key, PEM
  * @param addons whether a new cluster gets a network plug-in, kube-proxy and CoreDNS
+ * @param nodeRoles the roles of its node groups, which the cloud enters in aws-auth
  */
 public record HostedCluster(
     String name,
@@ -21,6 +22,7 @@ public record HostedCluster(
     String authority,
     String authorityKey,
     boolean addons,
+    Set<String> nodeRoles,
     Gate gate) {
   /** A user of the Kubernetes API. */
   public record Identity(String name, Set<String> groups) {}

@@ -272,6 +272,8 @@ final class WorkloadCluster implements ServedCluster {
     if (!initialized()) {
       ClusterObjects.createHosted(writer, described);
     }
+    HostedPlane.mapNodeRoles(
+        writer, hosting().map(HostedCluster::nodeRoles).orElse(Set.of()), described.nodeRoles());
     synchronized (etcd) {
       hosting = described;
       initialized = true;
