@@ -11,6 +11,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
+import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
@@ -21,8 +22,14 @@ import io.clusterapi.simulator.workload.WorkloadClusters;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.smallrye.mutiny.Uni;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -173,6 +180,46 @@ class EksFixture extends AwsFixture {
                         .resourcesVpcConfig()
                         .publicAccessCidrs()
                         .equals(List.of("0.0.0.0/0"))));
+  }
+
+  static void settle(ProviderRun run) {
+    run.tick();
+    run.until(
+        "all is applied", () -> run.complaints().isEmpty() && run.snapshot().operations.isEmpty());
+  }
+
+  static AWSManagedControlPlane plane(ProviderRun run) {
+    return run.object(AWSManagedControlPlane.class, "demo");
+  }
+
+  static void edit(ProviderRun run, String more, String version) {
+    AWSManagedControlPlaneSpec spec = controlPlane("demo", more).getSpec();
+    spec.network = plane(run).getSpec().network;
+    spec.version = version;
+    plane(run).setSpec(spec);
+    run.restart();
+  }
+
+  static Optional<String> secret(ProviderRun run, String name) {
+    return run.surroundings()
+        .secrets()
+        .secret("default", name)
+        .await()
+        .indefinitely()
+        .map(
+            found ->
+                new String(
+                    Base64.getDecoder().decode(found.getData().get("value")),
+                    StandardCharsets.UTF_8));
+  }
+
+  static KubernetesClient connect(String kubeconfig) {
+    return new KubernetesClientBuilder()
+        .withConfig(
+            new ConfigBuilder(Config.fromKubeconfig(kubeconfig))
+                .withRequestRetryBackoffLimit(0)
+                .build())
+        .build();
   }
 
   /** The answer to an action that the caller's policy lacks. */

@@ -1,5 +1,10 @@
 package io.clusterapi.aws;
 
+import static io.clusterapi.aws.EksFixture.connect;
+import static io.clusterapi.aws.EksFixture.edit;
+import static io.clusterapi.aws.EksFixture.plane;
+import static io.clusterapi.aws.EksFixture.secret;
+import static io.clusterapi.aws.EksFixture.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +14,6 @@ import io.clusterapi.events.Reference;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
-import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
 import io.clusterapi.provider.contract.OnSimulator;
@@ -18,16 +22,13 @@ import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,46 +48,6 @@ class EksTest extends OnSimulator<EksFixture> {
     ProviderRun run = provisioned(EksFixture.controlPlane("demo", spec), AwsFixture.template());
     settle(run);
     return run;
-  }
-
-  private static void settle(ProviderRun run) {
-    run.tick();
-    run.until(
-        "all is applied", () -> run.complaints().isEmpty() && run.snapshot().operations.isEmpty());
-  }
-
-  private static AWSManagedControlPlane plane(ProviderRun run) {
-    return run.object(AWSManagedControlPlane.class, "demo");
-  }
-
-  private static void edit(ProviderRun run, String more, String version) {
-    AWSManagedControlPlaneSpec spec = EksFixture.controlPlane("demo", more).getSpec();
-    spec.network = plane(run).getSpec().network;
-    spec.version = version;
-    plane(run).setSpec(spec);
-    run.restart();
-  }
-
-  private static Optional<String> secret(ProviderRun run, String name) {
-    return run.surroundings()
-        .secrets()
-        .secret("default", name)
-        .await()
-        .indefinitely()
-        .map(
-            found ->
-                new String(
-                    Base64.getDecoder().decode(found.getData().get("value")),
-                    StandardCharsets.UTF_8));
-  }
-
-  private static KubernetesClient connect(String kubeconfig) {
-    return new KubernetesClientBuilder()
-        .withConfig(
-            new ConfigBuilder(Config.fromKubeconfig(kubeconfig))
-                .withRequestRetryBackoffLimit(0)
-                .build())
-        .build();
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -20,6 +21,14 @@ public final class SystemObjects {
 
   public SystemObjects(ApiConnection connection) {
     this.connection = connection;
+  }
+
+  public Optional<ConfigMap> findConfigMap(String name) {
+    return connection.call(
+        "read ConfigMap kube-system/" + name,
+        () ->
+            Optional.ofNullable(
+                connection.client().configMaps().inNamespace(NAMESPACE).withName(name).get()));
   }
 
   /**

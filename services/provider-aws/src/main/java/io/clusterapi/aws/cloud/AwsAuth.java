@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.clusterapi.aws.planning.EksWorkers;
 import io.clusterapi.aws.planning.NodeadmData;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
@@ -28,22 +29,28 @@ final class AwsAuth {
 
   private AwsAuth() {}
 
-  /** Lets a role register Nodes. EKS matches roles here without their path. */
+  /** Lets a role register Nodes, unless it has an entry. */
   static void admitNodes(ConfigMap map, String roleArn) {
-    String arn = roleArn.replaceFirst(":role/.*/", ":role/");
     ObjectNode entry =
         YAML.createObjectNode()
-            .put("rolearn", arn)
+            .put("rolearn", EksWorkers.withoutPath(roleArn))
             .put("username", "system:node:{{EC2PrivateDNSName}}");
-    entry.putArray("groups").add("system:bootstrappers").add("system:nodes");
-    edit(
-        map,
-        "mapRoles",
-        entries -> {
-          if (entries.stream().noneMatch(one -> one.path("rolearn").asText().equals(arn))) {
-            entries.add(entry);
-          }
-        });
+    EksWorkers.GROUPS.forEach(entry.putArray("groups")::add);
+    if (findEntries(map, roleArn).isEmpty()) {
+      edit(map, "mapRoles", entries -> entries.add(entry));
+    }
+  }
+
+  /** Whether an entry lets the role register Nodes. */
+  static boolean admitsNodes(ConfigMap map, String roleArn) {
+    return findEntries(map, roleArn).stream()
+        .flatMap(entry -> entry.path("groups").valueStream())
+        .anyMatch(group -> group.asText().equals(EksWorkers.NODES));
+  }
+
+  private static List<JsonNode> findEntries(ConfigMap map, String roleArn) {
+    String arn = EksWorkers.withoutPath(roleArn);
+    return read(map, "mapRoles").stream().filter(entry -> principal(entry).equals(arn)).toList();
   }
 
   /** Replaces the entries that were declared before by those that are declared now. */

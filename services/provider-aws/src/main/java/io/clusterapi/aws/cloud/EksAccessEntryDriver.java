@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud;
 
+import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksParams;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
@@ -196,13 +197,13 @@ final class EksAccessEntryDriver implements PartDriver {
             });
   }
 
-  /** Only an entry that the provider has made is deleted. */
+  /** Only an entry that this part has made is deleted, not that of a node role. */
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String principal) {
     return describe(attempt, principal)
         .call(
             found ->
-                EksDriver.isMine(found.tags(), attempt)
+                isOfPart(found, attempt)
                     ? calls.eks(
                         attempt.account(),
                         AwsCalls.WRITE,
@@ -212,5 +213,10 @@ final class EksAccessEntryDriver implements PartDriver {
                                 r -> r.clusterName(cluster(attempt)).principalArn(principal)))
                     : Uni.createFrom().voidItem())
         .replaceWith(PartOutcome.gone());
+  }
+
+  private static boolean isOfPart(AccessEntry entry, PartTry attempt) {
+    return EksDriver.isMine(entry.tags(), attempt)
+        && attempt.key().equals(entry.tags().get(AwsTags.PART));
   }
 }

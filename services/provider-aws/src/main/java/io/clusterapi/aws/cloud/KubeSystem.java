@@ -14,6 +14,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Calls the Kubernetes API of an EKS cluster with the provider's own kubeconfig. */
 final class KubeSystem {
@@ -34,20 +35,27 @@ final class KubeSystem {
   }
 
   Uni<Void> change(PartTry attempt, Consumer<SystemObjects> change) {
-    ClusterKey cluster = attempt.clusterKey();
+    return call(
+        attempt.clusterKey(),
+        objects -> {
+          change.accept(objects);
+          return null;
+        });
+  }
+
+  <T> Uni<T> call(ClusterKey cluster, Function<SystemObjects, T> call) {
     return kubeconfigs
         .read(cluster.namespace(), cluster.cluster() + "-" + EksKinds.KEY_KUBECONFIG, "value")
         .emitOn(blocking)
-        .invoke(
+        .map(
             found -> {
               try (WorkloadConnection connection =
                   clients.connect(cluster.toString(), found.text("value").orElse(""))) {
-                change.accept(connection.systemObjects());
+                return call.apply(connection.systemObjects());
               } catch (WorkloadException e) {
                 throw OperationFailure.transientProblem(
                     "WorkloadCluster" + e.problem().name(), e.getMessage(), null);
               }
-            })
-        .replaceWithVoid();
+            });
   }
 }

@@ -3,6 +3,7 @@ package io.clusterapi.aws.lifecycle;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.EksParts;
+import io.clusterapi.aws.planning.EksWorkers;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -88,7 +89,14 @@ public final class EksControlPlaneController
                     .map(pool -> pool.getSpec().awsLaunchTemplate.iamInstanceProfile))
             .filter(profile -> profile != null && !profile.isEmpty())
             .collect(Collectors.toSet());
-    return new EksParts(plane, cluster, parts).desired(profiles, snapshot.now());
+    List<Parts> members =
+        Stream.<HasMetadata>concat(
+                snapshot.all(AWSManagedMachinePool.class).stream(),
+                snapshot.all(AWSFargateProfile.class).stream())
+            .flatMap(member -> snapshot.memory(member, Parts.class).stream())
+            .toList();
+    return new EksParts(plane, cluster, parts)
+        .desired(new EksWorkers(profiles, members), snapshot.now());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.clusterapi.aws.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigSpec;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -33,6 +34,14 @@ public final class EksParams {
 
   /** Attribute of the kubeconfig: when its token must be renewed, in epoch milliseconds. */
   public static final String RENEW_AT = "renewAt";
+
+  /** Attribute of a node role: the role's ARN. */
+  public static final String ROLE = "role";
+
+  /**
+   * Attribute of a node role: namespace and name of the Cluster, whose kubeconfig reads aws-auth.
+   */
+  public static final String CLUSTER_KEY = "clusterKey";
 
   private EksParams() {}
 
@@ -94,8 +103,14 @@ public final class EksParams {
    * Lets the role of an instance profile register Nodes.
    *
    * @param byEntry with an access entry instead of aws-auth
+   * @param leaving identifiers of the node groups and access entries that are being deleted. Each
+   *     may take the right with it, so the part is applied again when one has gone
    */
-  public record NodeRole(String profile, boolean byEntry, Map<String, String> tags) {}
+  public record NodeRole(
+      String profile,
+      boolean byEntry,
+      Map<String, String> tags,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> leaving) {}
 
   /**
    * Changes in kube-system.

@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -75,10 +74,7 @@ public final class EksParts {
         .map(text -> Instant.ofEpochMilli(Long.parseLong(text)));
   }
 
-  /**
-   * @param profiles the instance profiles of the cluster's machines and pools
-   */
-  public DesiredParts desired(Set<String> profiles, Instant now) {
+  public DesiredParts desired(EksWorkers workers, Instant now) {
     DesiredParts ofNetwork =
         new ClusterParts(network, cluster.getMeta().getName(), 0, known).desired();
     List<PartSpec> specs = new ArrayList<>(ofNetwork.parts());
@@ -121,8 +117,12 @@ public final class EksParts {
             0));
     orNone(spec.addons).forEach(addon -> specs.add(addon(addon)));
     orNone(spec.accessEntries).forEach(entry -> specs.add(accessEntry(entry)));
-    profiles.forEach(profile -> specs.add(nodeRole(profile)));
-    workload().ifPresent(specs::add);
+    workers
+        .keepEntries(known, orNone(spec.accessEntries))
+        .forEach(entry -> specs.add(accessEntry(entry)));
+    List<String> leaving = workers.findLeaving(known);
+    workers.profiles().forEach(profile -> specs.add(nodeRole(profile, leaving)));
+    workload(workers).ifPresent(specs::add);
     if (isTrue(spec.associateOIDCProvider)) {
       specs.add(
           PartSpec.of(
@@ -257,18 +257,19 @@ public final class EksParts {
         .after(EksKinds.KEY_SETTINGS);
   }
 
-  private PartSpec nodeRole(String profile) {
+  private PartSpec nodeRole(String profile, List<String> leaving) {
     String key = "node-role-" + ChildNames.suffix(10, profile, "");
     return PartSpec.of(
             key,
             EksKinds.NODE_ROLE,
-            new EksParams.NodeRole(profile, !mode().equals(CONFIG_MAP), tagsOf(key)))
+            new EksParams.NodeRole(profile, !mode().equals(CONFIG_MAP), tagsOf(key), leaving))
         .dependsOn(EksKinds.KEY_CLUSTER)
-        .after(EksKinds.KEY_KUBECONFIG);
+        .after(EksKinds.KEY_KUBECONFIG)
+        .watched();
   }
 
   /** The part stays once it exists, so that it removes mappings that are no longer declared. */
-  private Optional<PartSpec> workload() {
+  private Optional<PartSpec> workload(EksWorkers workers) {
     var cni = Objects.requireNonNullElseGet(spec.vpcCni, AWSManagedControlPlaneSpec.VpcCni::new);
     Optional<String> cniVersion =
         orNone(spec.addons).stream()
@@ -277,7 +278,7 @@ public final class EksParts {
             .findFirst();
     EksParams.Workload wanted =
         new EksParams.Workload(
-            spec.iamAuthenticatorConfig,
+            workers.keepMappings(known, spec.iamAuthenticatorConfig),
             orNone(cni.env),
             cniVersion.orElse(null),
             isTrue(cni.disable),
