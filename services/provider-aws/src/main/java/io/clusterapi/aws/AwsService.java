@@ -4,6 +4,7 @@ import io.clusterapi.aws.lifecycle.AwsClusterController;
 import io.clusterapi.aws.lifecycle.AwsMachineCloning;
 import io.clusterapi.aws.lifecycle.AwsMachineController;
 import io.clusterapi.aws.lifecycle.AwsPoolController;
+import io.clusterapi.aws.lifecycle.EksAsInfrastructure;
 import io.clusterapi.aws.lifecycle.EksClusterController;
 import io.clusterapi.aws.lifecycle.EksControlPlaneController;
 import io.clusterapi.aws.lifecycle.EksPublishing;
@@ -114,6 +115,7 @@ public class AwsService extends ProviderService<AWSCluster, AWSMachine, AWSMachi
             AWSManagedControlPlaneTemplate.class,
             AWSManagedControlPlane.class));
     all.add(new NodeadmAdoption());
+    all.add(new EksAsInfrastructure());
     return List.copyOf(all);
   }
 }

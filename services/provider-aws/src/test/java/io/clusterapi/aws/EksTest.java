@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.events.Reference;
 import io.clusterapi.model.Groups;
@@ -247,6 +250,38 @@ class EksTest extends OnSimulator<EksFixture> {
             .encodeToString(
                 url.replaceFirst("X-Amz-Date=[0-9]{4}", "X-Amz-Date=2020")
                     .getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void aControlPlaneThatBothReferencesNameIsTheInfrastructureToo() {
+    ProviderRun run = ready("");
+    assertThat(run.snapshot().views(InfraClusterObserved.class)).isEmpty();
+    ClusterDesired cluster = run.snapshot().view(ClusterDesired.class).orElseThrow();
+
+    run.snapshot()
+        .view(
+            "Cluster",
+            "demo",
+            ClusterDesired.newBuilder(cluster)
+                .setInfrastructureRef(cluster.getControlPlaneRef())
+                .build());
+    run.tick();
+
+    InfraClusterObserved infrastructure =
+        run.snapshot()
+            .view(InfraClusterObserved.class, "AWSManagedControlPlane", "demo")
+            .orElseThrow();
+    assertThat(infrastructure.getProvisioned()).isTrue();
+    assertThat(infrastructure.getFailureDomains()).hasSize(2);
+    assertThat(fixture.describe(run).endpoint())
+        .startsWith(infrastructure.getControlPlaneEndpoint().getHost());
+    assertThat(infrastructure.getConditions())
+        .anyMatch(
+            condition ->
+                condition.getType().equals("Ready")
+                    && condition.getStatus() == ConditionStatus.TRUE);
+    run.delete();
+    assertThat(run.snapshot().views(InfraClusterObserved.class)).isEmpty();
   }
 
   @Test
