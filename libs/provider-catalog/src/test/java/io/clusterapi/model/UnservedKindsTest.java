@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Admission;
+import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.schema.FieldValidation;
 import java.util.Optional;
@@ -24,6 +25,15 @@ class UnservedKindsTest {
   void theRefusalNamesKindAndFeature(String group, String name, String feature) {
     assertThat(UnservedKinds.refusal(group, name).orElseThrow())
         .startsWith(name + " belongs to " + feature);
+  }
+
+  @Test
+  void theConditionOfAReferenceGivesTheAdvice() {
+    assertThat(Referenced.unserved(Groups.BOOTSTRAP, "EKSConfig"))
+        .contains("use a NodeadmConfig", "or run its provider");
+    assertThat(Referenced.unserved(Groups.BOOTSTRAP, "OddConfig"))
+        .isEqualTo(
+            "no provider serves OddConfig; run its provider and bridge-svc in a host cluster");
   }
 
   @Test

@@ -89,4 +89,23 @@ class EksRulesTest {
         .asString()
         .contains(path, "immutable");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Machine, spec",
+    "MachineSet, spec.template.spec",
+    "MachineDeployment, spec.template.spec",
+    "MachinePool, spec.template.spec"
+  })
+  void aReferenceToAnEksConfigGetsAWarning(String kind, String spec) {
+    String path = spec + ".bootstrap.configRef";
+    ObjectNode workers =
+        Objects.with(
+            kind, path, "{apiGroup: bootstrap.cluster.x-k8s.io, kind: EKSConfig, name: a}");
+
+    assertThat(Objects.create(workers).warnings())
+        .singleElement()
+        .asString()
+        .contains(path, "use a NodeadmConfig");
+  }
 }

@@ -3,10 +3,12 @@ package io.clusterapi.model.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.NameTemplate;
+import io.clusterapi.model.UnservedKinds;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.HashMap;
 import java.util.Map;
@@ -105,6 +107,17 @@ final class MachineSpecRules {
     if (!bootstrap.has("configRef") && !bootstrap.has("dataSecretName")) {
       problems.required(
           specPath + ".bootstrap", "configRef or dataSecretName must be set, found neither");
+    }
+    warnOfUnserved(object, specPath + ".bootstrap.configRef", problems);
+    warnOfUnserved(object, specPath + ".infrastructureRef", problems);
+  }
+
+  /** kubectl sends no object of an unknown kind, so only a reference lets the server say why. */
+  private static void warnOfUnserved(ObjectNode object, String path, Problems problems) {
+    if (!ForeignKinds.areBridged()) {
+      JsonNode reference = Trees.at(object, path);
+      UnservedKinds.refusal(reference.path("apiGroup").asText(), reference.path("kind").asText())
+          .ifPresent(advice -> problems.warn(path + ": " + advice));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.model.conditions;
 
+import io.clusterapi.model.UnservedKinds;
 import io.fabric8.kubernetes.api.model.Condition;
 
 /** Conditions about a referenced object that does not exist. */
@@ -30,9 +31,11 @@ public final class Referenced {
   }
 
   /** The message about a foreign kind for which bridge-svc has published nothing. */
-  public static String unserved(String kind) {
-    return "no provider serves %s; run its provider and bridge-svc in a host cluster"
-        .formatted(kind);
+  public static String unserved(String group, String kind) {
+    return UnservedKinds.refusal(group, kind)
+            .map(advice -> advice + ", or ")
+            .orElse("no provider serves " + kind + "; ")
+        + "run its provider and bridge-svc in a host cluster";
   }
 
   /** Whether the condition says that the referenced object does not exist. */

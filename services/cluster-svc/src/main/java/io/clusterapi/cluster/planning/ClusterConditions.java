@@ -88,11 +88,15 @@ final class ClusterConditions {
     ClusterSpec spec = cluster.getSpec();
     if (isInfrastructureUnserved(cluster, summary)) {
       return Optional.of(
-          Fault.of(Fault.KIND_NOT_SERVED, Referenced.unserved(spec.infrastructureRef.kind)));
+          Fault.of(
+              Fault.KIND_NOT_SERVED,
+              Referenced.unserved(spec.infrastructureRef.apiGroup, spec.infrastructureRef.kind)));
     }
     if (isControlPlaneUnserved(cluster, summary)) {
       return Optional.of(
-          Fault.of(Fault.KIND_NOT_SERVED, Referenced.unserved(spec.controlPlaneRef.kind)));
+          Fault.of(
+              Fault.KIND_NOT_SERVED,
+              Referenced.unserved(spec.controlPlaneRef.apiGroup, spec.controlPlaneRef.kind)));
     }
     return summary
         .workers()
@@ -123,7 +127,11 @@ final class ClusterConditions {
     boolean provisioned =
         Boolean.TRUE.equals(ClusterController.initialization(cluster).infrastructureProvisioned);
     if (isInfrastructureUnserved(cluster, summary)) {
-      return Conditions.of(type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(kind));
+      return Conditions.of(
+          type,
+          false,
+          Referenced.DOES_NOT_EXIST,
+          Referenced.unserved(cluster.getSpec().infrastructureRef.apiGroup, kind));
     }
     if (!summary.infrastructureExists()) {
       return Referenced.missing(type, kind, provisioned, kindUnlessDeleting(cluster));
@@ -185,7 +193,11 @@ final class ClusterConditions {
     }
     String kind = cluster.getSpec().controlPlaneRef.kind;
     if (isControlPlaneUnserved(cluster, summary)) {
-      return Conditions.of(type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(kind));
+      return Conditions.of(
+          type,
+          false,
+          Referenced.DOES_NOT_EXIST,
+          Referenced.unserved(cluster.getSpec().controlPlaneRef.apiGroup, kind));
     }
     if (!summary.controlPlaneExists()) {
       return Referenced.missing(type, kind, initialized, kindUnlessDeleting(cluster));

@@ -86,7 +86,10 @@ final class MachineConditions {
     }
     if (isBootstrapUnserved(machine, summary)) {
       return Conditions.of(
-          type, false, Referenced.DOES_NOT_EXIST, Referenced.unserved(config.kind));
+          type,
+          false,
+          Referenced.DOES_NOT_EXIST,
+          Referenced.unserved(config.apiGroup, config.kind));
     }
     if (!summary.bootstrapExists()) {
       // A Machine that has its bootstrap data no longer needs the configuration.
@@ -121,7 +124,9 @@ final class MachineConditions {
           type,
           false,
           Referenced.DOES_NOT_EXIST,
-          Referenced.unserved(kind) + ", or use one of " + Providers.servedKinds());
+          Referenced.unserved(machine.getSpec().infrastructureRef.apiGroup, kind)
+              + ", or use one of "
+              + Providers.servedKinds());
     }
     boolean provisioned =
         machine.getStatus().initialization != null

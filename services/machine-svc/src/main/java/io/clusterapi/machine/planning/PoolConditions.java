@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ReportedCondition;
+import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Referenced;
@@ -201,8 +202,10 @@ final class PoolConditions {
         type,
         false,
         Referenced.DOES_NOT_EXIST,
-        "%s %s does not exist, or belongs to another object"
-            .formatted(reference.kind, reference.name));
+        UnservedKinds.refusal(reference.apiGroup, reference.kind)
+            .orElse(
+                "%s %s does not exist, or belongs to another object"
+                    .formatted(reference.kind, reference.name)));
   }
 
   private static Condition available(PoolScope scope, Replicas replicas) {
