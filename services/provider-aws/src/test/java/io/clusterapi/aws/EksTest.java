@@ -9,13 +9,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.aws.lifecycle.EksPublishing;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.events.Endpoint;
 import io.clusterapi.events.InfraClusterObserved;
+import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.events.Reference;
+import io.clusterapi.loop.plan.Published;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.infrastructure.aws.AWSManagedCluster;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
@@ -24,14 +29,17 @@ import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -282,6 +290,52 @@ class EksTest extends OnSimulator<EksFixture> {
                     && condition.getStatus() == ConditionStatus.TRUE);
     run.delete();
     assertThat(run.snapshot().views(InfraClusterObserved.class)).isEmpty();
+  }
+
+  @Test
+  void theClusterHearsOnlyOfTheEndpointOfEks() {
+    String declared = "controlPlaneEndpoint: {host: declared.example, port: 6443}";
+    AWSManagedCluster managed =
+        EksFixture.admit(AWSManagedCluster.class, "demo", "{" + declared + "}");
+    ProviderRun run =
+        run(EksFixture.controlPlane("demo", declared), managed, AwsFixture.template());
+    ClusterDesired cluster = run.snapshot().view(ClusterDesired.class).orElseThrow();
+    run.snapshot()
+        .view(
+            "Cluster",
+            "demo",
+            ClusterDesired.newBuilder(cluster)
+                .setInfrastructureRef(
+                    new Reference(Groups.INFRASTRUCTURE, "AWSManagedCluster", "demo"))
+                .build());
+    List<String> hosts = new ArrayList<>();
+
+    run.until(
+        "both kinds publish an endpoint",
+        () -> {
+          List<String> published =
+              Stream.<HasMetadata>of(plane(run), run.object(AWSManagedCluster.class, "demo"))
+                  .flatMap(object -> findPublishedHost(object, cluster.getMeta()).stream())
+                  .toList();
+          hosts.addAll(published);
+          return published.size() == 2;
+        });
+
+    assertThat(hosts).doesNotContain("declared.example");
+    assertThat(hosts).allMatch(fixture.describe(run).endpoint()::startsWith);
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Optional<String> findPublishedHost(HasMetadata object, Meta meta) {
+    return EksPublishing.rows().stream()
+        .filter(row -> row.type().isInstance(object))
+        .map(row -> ((Published<HasMetadata>) row).observed().map(object, meta, List.of()))
+        .flatMap(
+            state ->
+                Stream.ofNullable(
+                    (Endpoint) state.get(state.getSchema().getField("controlPlaneEndpoint").pos())))
+        .map(Endpoint::getHost)
+        .findFirst();
   }
 
   @Test

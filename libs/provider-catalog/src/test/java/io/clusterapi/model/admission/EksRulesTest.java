@@ -108,4 +108,19 @@ class EksRulesTest {
         .asString()
         .contains(path, "use a NodeadmConfig");
   }
+
+  @Test
+  void aDeclaredEndpointGetsAWarning() {
+    String path = "spec.controlPlaneEndpoint";
+
+    assertThat(
+            Objects.create(Objects.with(PLANE, path, "{host: api.example, port: 443}")).warnings())
+        .singleElement()
+        .asString()
+        .contains(path, "EKS chooses the address");
+    assertThat(
+            Objects.create(Objects.with(PLANE, path, "{host: 'https://a.example', port: 443}"))
+                .warnings())
+        .isEmpty();
+  }
 }

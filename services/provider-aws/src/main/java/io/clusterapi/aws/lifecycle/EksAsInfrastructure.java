@@ -57,9 +57,12 @@ public final class EksAsInfrastructure implements ClusterPlanner {
             .setMessage(
                 "Cluster %s refers to it as its infrastructure".formatted(snapshot.cluster()))
             .build();
-    return (InfraClusterObserved)
-        InfraPublishing.cluster(AWSManagedControlPlane.class, "aws")
-            .observed()
-            .map(plane, Metas.identity(plane, snapshot.cluster()), List.of(act));
+    InfraClusterObserved observed =
+        (InfraClusterObserved)
+            InfraPublishing.cluster(AWSManagedControlPlane.class, "aws")
+                .observed()
+                .map(plane, Metas.identity(plane, snapshot.cluster()), List.of(act));
+    observed.setControlPlaneEndpoint(EksPublishing.endpoint(plane));
+    return observed;
   }
 }

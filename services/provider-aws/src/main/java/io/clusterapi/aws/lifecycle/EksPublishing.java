@@ -8,6 +8,8 @@ import io.clusterapi.events.Condition;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.ControlPlaneObserved;
+import io.clusterapi.events.Endpoint;
+import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.loop.plan.Published;
@@ -29,8 +31,18 @@ public final class EksPublishing {
   private EksPublishing() {}
 
   public static List<Published<?>> rows() {
+    Published<AWSManagedCluster> cluster = InfraPublishing.cluster(AWSManagedCluster.class, "aws");
     return List.of(
-        InfraPublishing.cluster(AWSManagedCluster.class, "aws"),
+        new Published<>(
+            AWSManagedCluster.class,
+            cluster.desiredTopic(),
+            cluster.desired(),
+            cluster.observedTopic(),
+            (object, meta, acts) ->
+                InfraClusterObserved.newBuilder(
+                        (InfraClusterObserved) cluster.observed().map(object, meta, acts))
+                    .setControlPlaneEndpoint(endpoint(object))
+                    .build()),
         new Published<>(
             AWSManagedControlPlane.class,
             Topics.CONTROLPLANE_DESIRED,
@@ -50,6 +62,23 @@ public final class EksPublishing {
                 BootstrapDesired.newBuilder().setMeta(meta).setActs(acts).build(),
             Topics.BOOTSTRAP_OBSERVED,
             EksPublishing::observed));
+  }
+
+  /**
+   * Null until the endpoint is that of EKS. A Cluster keeps the first one that it hears of, so it
+   * must not hear of a declared one.
+   */
+  static Endpoint endpoint(AWSManagedControlPlane plane) {
+    return plane.getStatus() != null && Boolean.TRUE.equals(plane.getStatus().initialized)
+        ? InfraContract.endpoint(plane)
+        : null;
+  }
+
+  /** The endpoint is copied from the control plane together with the failure domains. */
+  private static Endpoint endpoint(AWSManagedCluster cluster) {
+    return cluster.getStatus() != null && cluster.getStatus().failureDomains != null
+        ? InfraContract.endpoint(cluster)
+        : null;
   }
 
   /** A version with v and a patch number; empty for none. */
@@ -86,7 +115,7 @@ public final class EksPublishing {
                 : "")
         .setCounts(ReplicaCounts.newBuilder().build())
         .setVersion(normalize(status.version))
-        .setControlPlaneEndpoint(InfraContract.endpoint(plane))
+        .setControlPlaneEndpoint(endpoint(plane))
         .setConditions(conditions)
         .build();
   }
