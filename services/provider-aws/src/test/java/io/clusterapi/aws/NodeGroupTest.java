@@ -10,6 +10,7 @@ import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,24 @@ class NodeGroupTest extends PoolContract<NodeGroupFixture> {
     second.untilSaid("spec.eksNodegroupName");
     second.delete();
     assertThat(count("eks-node-group")).isEqualTo(1);
+  }
+
+  @Test
+  void changedZonesShowInTheConditionAndTheGroupStillScales() {
+    ProviderRun run = cluster();
+    PoolRun pool = new PoolRun(run, NodeGroupFixture.nodeGroup("workers", ""));
+    pool.change(request -> request.setFailureDomains(List.of("eu-central-1a")));
+    pool.start(1);
+    pool.untilRunning(1);
+
+    pool.change(request -> request.setFailureDomains(List.of("eu-central-1b")).setCapacity(2));
+    pool.untilRunning(2);
+    assertThat(pool.report().orElseThrow().getReady().getMessage())
+        .contains("spec.failureDomains", "wanted eu-central-1b", "first zones, eu-central-1a");
+
+    pool.change(request -> request.setFailureDomains(List.of("eu-central-1a")));
+    pool.untilApplied();
+    assertThat(pool.report().orElseThrow().getReady().getMessage()).isEmpty();
   }
 
   @Test

@@ -90,7 +90,9 @@ public final class NodeGroupController
   @Override
   protected Optional<String> problem(
       AWSManagedMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
-    return state(parts).map(NodeGroupParams.State::problem);
+    return state(parts)
+        .map(NodeGroupParams.State::problem)
+        .or(() -> new NodeGroupParts(pool, context).findChangedZones(parts));
   }
 
   @Override

@@ -19,7 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The parts of an AWSManagedMachinePool: role, node group, and on request a launch template. */
@@ -110,6 +112,37 @@ public final class NodeGroupParts {
     specs.add(
         spec.awsLaunchTemplate == null ? group : group.dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE));
     return DesiredParts.all(specs);
+  }
+
+  /** Says so if the MachinePool has come to name other zones than those of the existing group. */
+  public Optional<String> findChangedZones(Parts known) {
+    Set<String> wanted = new TreeSet<>(request.getFailureDomains());
+    boolean ownZones = spec.availabilityZones != null && !spec.availabilityZones.isEmpty();
+    if (wanted.isEmpty() || ownZones || hasSubnets()) {
+      return Optional.empty();
+    }
+    return known
+        .id(NodeGroupParams.KEY)
+        .flatMap(id -> applied(known))
+        .map(group -> findZones(group.fixed().subnets()))
+        .filter(kept -> !kept.isEmpty() && !kept.equals(wanted))
+        .map(
+            kept ->
+                "spec.failureDomains of the MachinePool: wanted %s, but EKS keeps a node group in its first zones, %s: name those again, or create another pool"
+                    .formatted(String.join(", ", wanted), String.join(", ", kept)));
+  }
+
+  private Set<String> findZones(List<String> subnets) {
+    Set<String> zones = new TreeSet<>();
+    for (String prefix : List.of(PartKinds.subnet(false, ""), PartKinds.subnet(true, ""))) {
+      clusterParts
+          .ofKind(PartKinds.SUBNET)
+          .filter(
+              part ->
+                  part.id() != null && subnets.contains(part.id()) && part.key().startsWith(prefix))
+          .forEach(part -> zones.add(part.key().substring(prefix.length())));
+    }
+    return zones;
   }
 
   private static Optional<NodeGroupParams> applied(Parts known) {
