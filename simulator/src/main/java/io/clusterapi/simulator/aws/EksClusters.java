@@ -30,6 +30,7 @@ final class EksClusters {
       List.of(
           ResourceType.EKS_CLUSTER,
           ResourceType.EKS_ADDON,
+          ResourceType.EKS_ACCESS_ENTRY,
           ResourceType.EKS_NODE_GROUP,
           ResourceType.EKS_FARGATE_PROFILE);
 
@@ -63,7 +64,8 @@ final class EksClusters {
                     "clusters",
                     call.list(ResourceType.EKS_CLUSTER).stream().map(Resource::id).toList()))
         .write("DeleteCluster", this::delete)
-        .write("TagResource", this::tag);
+        .write("TagResource", this::tag)
+        .write("UntagResource", this::tag);
   }
 
   /** The cluster that the path names. */
@@ -413,6 +415,7 @@ final class EksClusters {
         .size();
   }
 
+  /** Adds the call's tags, and removes its tagKeys. */
   private ObjectNode tag(Call call) {
     String arn = call.json().path("resourceArn").asText();
     Resource resource =
@@ -428,8 +431,11 @@ final class EksClusters {
             .findFirst()
             .orElseThrow(
                 () -> new AwsError(404, "NotFoundException", "Resource not found: " + arn));
-    call.transaction()
-        .put(resource.with(shown -> readTags(call.json()).forEach(shown.withObject("/tags")::put)));
+    Map<String, String> tags = readTags(resource.shown());
+    tags.putAll(readTags(call.json()));
+    items(call.json().path("tagKeys")).forEach(key -> tags.remove(key.asText()));
+    Tags.check(tags, "BadRequestException");
+    call.transaction().put(resource.with(shown -> tags.forEach(shown.putObject("tags")::put)));
     return object();
   }
 

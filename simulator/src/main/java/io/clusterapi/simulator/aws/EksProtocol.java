@@ -22,6 +22,7 @@ final class EksProtocol {
       AssociateEncryptionConfig POST /clusters/{clusterName}/encryption-config/associate
       DescribeUpdate GET /clusters/{clusterName}/updates/{updateId}
       TagResource POST /tags/{resourceArn}
+      UntagResource DELETE /tags/{resourceArn}
       CreateAddon POST /clusters/{clusterName}/addons
       ListAddons GET /clusters/{clusterName}/addons
       DescribeAddon GET /clusters/{clusterName}/addons/{addonName}
@@ -68,7 +69,17 @@ final class EksProtocol {
         IntStream.range(0, steps.length)
             .filter(i -> pattern[i].startsWith("{"))
             .forEach(i -> input.put(pattern[i].replaceAll("[{}]", ""), decode(steps[i])));
-        readQuery(request.query()).forEach(input::put);
+        for (String parameter : request.query().split("&", -1)) {
+          readQuery(parameter)
+              .forEach(
+                  (name, value) -> {
+                    if (name.equals("tagKeys")) {
+                      input.withArrayProperty(name).add(value);
+                    } else {
+                      input.put(name, value);
+                    }
+                  });
+        }
         return route[0];
       }
     }

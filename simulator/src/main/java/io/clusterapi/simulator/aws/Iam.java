@@ -29,6 +29,8 @@ final class Iam {
         .read("GetInstanceProfile", this::profile)
         .write("CreateOpenIDConnectProvider", this::createProvider)
         .read("GetOpenIDConnectProvider", call -> provider(call).shown())
+        .write("TagOpenIDConnectProvider", call -> tag(call, provider(call)))
+        .write("UntagOpenIDConnectProvider", call -> tag(call, provider(call)))
         .write("DeleteOpenIDConnectProvider", this::deleteProvider);
   }
 
@@ -94,6 +96,17 @@ final class Iam {
 
   private ObjectNode deleteProvider(Call call) {
     Records.delete(call, ResourceType.OIDC_PROVIDER, provider(call));
+    return object();
+  }
+
+  /** Adds the call's Tags, and removes its TagKeys. */
+  private static ObjectNode tag(Call call, Resource resource) {
+    Map<String, String> tags = Tags.of(resource.shown().path("Tags"), "Key", "Value");
+    tags.putAll(Tags.read(call.parameters().groups("Tags"), "InvalidInput"));
+    call.parameters().list("TagKeys").forEach(tags::remove);
+    Tags.check(tags, "LimitExceeded");
+    call.transaction()
+        .put(resource.with(shown -> shown.set("Tags", Tags.set(tags, "Key", "Value"))));
     return object();
   }
 }

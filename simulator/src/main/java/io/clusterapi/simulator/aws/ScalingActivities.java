@@ -4,7 +4,6 @@ import static io.clusterapi.simulator.cloud.Documents.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.simulator.cloud.Documents;
 import io.clusterapi.simulator.cloud.Resource;
 import io.clusterapi.simulator.cloud.ResourceKey;
 import io.clusterapi.simulator.cloud.World;
@@ -192,10 +191,7 @@ final class ScalingActivities {
     call.transaction()
         .put(
             instance
-                .with(
-                    shown ->
-                        Documents.list(shown, "tagSet")
-                            .add(object("key", GROUP_TAG, "value", name)))
+                .with(shown -> shown.set("tagSet", launchTags(group, instance)))
                 .withHidden(
                     hidden ->
                         hidden
@@ -214,6 +210,16 @@ final class ScalingActivities {
     states.begin(call, instance);
     hooks.hold(call, group, instance.id(), LifecycleHooks.LAUNCHING);
     schedule(call, name);
+  }
+
+  /** A tag of the group takes precedence over one of the launch template. */
+  private static JsonNode launchTags(Resource group, Resource instance) {
+    Map<String, String> tags = Tags.of(instance.shown().path("tagSet"));
+    Tags.of(group.hidden().path("tags")).entrySet().stream()
+        .filter(tag -> ScalingGroups.isPropagated(group, tag.getKey()))
+        .forEach(tag -> tags.put(tag.getKey(), tag.getValue()));
+    tags.put(GROUP_TAG, group.id());
+    return Tags.set(tags);
   }
 
   private void recordFailure(Call call, String name, AwsError error) {

@@ -238,7 +238,7 @@ final class ScalingGroups {
                         "Value",
                         value,
                         "PropagateAtLaunch",
-                        false)));
+                        isPropagated(group, key))));
     ArrayNode instances = document.putArray("Instances");
     for (Resource instance : ScalingActivities.members(call, group.id())) {
       instances.add(
@@ -263,6 +263,11 @@ final class ScalingGroups {
               ScalingActivities.isProtected(instance)));
     }
     return document;
+  }
+
+  /** Whether new instances get the group's tag. */
+  static boolean isPropagated(Resource group, String key) {
+    return group.hidden().path("propagated").path(key).asBoolean();
   }
 
   /** Only a failed launch is kept as an activity. */
@@ -293,7 +298,13 @@ final class ScalingGroups {
 
   private ObjectNode tag(Call call) {
     for (Parameters tag : call.parameters().groups("Tags")) {
-      Resource group = call.require(TYPE, tag.require("ResourceId"));
+      Resource group =
+          call.require(TYPE, tag.require("ResourceId"))
+              .withHidden(
+                  hidden ->
+                      hidden
+                          .withObjectProperty("propagated")
+                          .put(tag.require("Key"), tag.flag("PropagateAtLaunch", false)));
       Map<String, String> tags = Tags.of(group.hidden().path("tags"));
       tags.put(tag.require("Key"), tag.get("Value", ""));
       Tags.check(tags, INVALID);

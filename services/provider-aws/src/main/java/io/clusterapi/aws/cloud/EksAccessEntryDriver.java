@@ -100,6 +100,16 @@ final class EksAccessEntryDriver implements PartDriver {
     return describe(attempt, principal)
         .call(found -> updateUser(attempt, found))
         .call(found -> updatePolicies(attempt, found))
+        .call(
+            found ->
+                isOfPart(found, attempt)
+                    ? EksDriver.tag(
+                        calls,
+                        attempt,
+                        found.accessEntryArn(),
+                        found.tags(),
+                        attempt.parameters(EksParams.AccessEntry.class).tags())
+                    : Uni.createFrom().voidItem())
         .replaceWith(PartOutcome.ready(principal, Map.of()));
   }
 
@@ -215,7 +225,7 @@ final class EksAccessEntryDriver implements PartDriver {
         .replaceWith(PartOutcome.gone());
   }
 
-  private static boolean isOfPart(AccessEntry entry, PartTry attempt) {
+  static boolean isOfPart(AccessEntry entry, PartTry attempt) {
     return EksDriver.isMine(entry.tags(), attempt)
         && attempt.key().equals(entry.tags().get(AwsTags.PART));
   }

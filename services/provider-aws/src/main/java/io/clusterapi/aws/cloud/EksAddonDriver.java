@@ -84,7 +84,7 @@ final class EksAddonDriver extends EksDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     EksParams.Addon wanted = attempt.parameters(EksParams.Addon.class);
     return describe(attempt.account(), id)
-        .call(addon -> tag(attempt.account(), addon.addonArn(), addon.tags(), wanted.tags()))
+        .call(addon -> tag(calls, attempt, addon.addonArn(), addon.tags(), wanted.tags()))
         .flatMap(
             addon ->
                 isSettled(addon) && differs(addon, wanted.declared())

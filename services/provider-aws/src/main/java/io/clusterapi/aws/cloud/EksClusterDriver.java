@@ -112,7 +112,8 @@ final class EksClusterDriver extends EksDriver {
         .call(
             cluster ->
                 tag(
-                    attempt.account(),
+                    calls,
+                    attempt,
                     cluster.arn(),
                     cluster.tags(),
                     attempt.parameters(EksParams.Cluster.class).tags()))

@@ -74,18 +74,36 @@ abstract class EksDriver implements PartDriver {
     return attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID));
   }
 
-  /** Adds tags that are missing or differ. */
-  final Uni<Void> tag(
-      Account account, String arn, Map<String, String> found, Map<String, String> wanted) {
-    return found.entrySet().containsAll(wanted.entrySet())
-        ? Uni.createFrom().voidItem()
-        : calls
-            .eks(
-                account,
-                AwsCalls.WRITE,
-                "TagResource " + arn,
-                eks -> eks.tagResource(r -> r.resourceArn(arn).tags(wanted)))
-            .replaceWithVoid();
+  /** Removes the tags that have left the declaration, and adds those that are missing or differ. */
+  static Uni<Void> tag(
+      AwsCalls calls,
+      PartTry attempt,
+      String arn,
+      Map<String, String> found,
+      Map<String, String> wanted) {
+    List<String> removed = attempt.removedTags(found);
+    Uni<?> steps = Uni.createFrom().voidItem();
+    if (!removed.isEmpty()) {
+      steps =
+          steps.call(
+              () ->
+                  calls.eks(
+                      attempt.account(),
+                      AwsCalls.WRITE,
+                      "UntagResource " + arn,
+                      eks -> eks.untagResource(r -> r.resourceArn(arn).tagKeys(removed))));
+    }
+    if (!found.entrySet().containsAll(wanted.entrySet())) {
+      steps =
+          steps.call(
+              () ->
+                  calls.eks(
+                      attempt.account(),
+                      AwsCalls.WRITE,
+                      "TagResource " + arn,
+                      eks -> eks.tagResource(r -> r.resourceArn(arn).tags(wanted))));
+    }
+    return steps.replaceWithVoid();
   }
 
   /**

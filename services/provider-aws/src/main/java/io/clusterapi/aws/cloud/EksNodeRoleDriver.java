@@ -76,7 +76,17 @@ final class EksNodeRoleDriver extends EksDriver {
                     "spec.accessEntries: workers with the role %s need an entry of the type ec2_linux, found %s: remove that entry, and the provider makes the right one"
                         .formatted(role, entry.type().toLowerCase(Locale.ROOT)));
               }
-            });
+            })
+        .call(
+            entry ->
+                EksAccessEntryDriver.isOfPart(entry, attempt)
+                    ? tag(
+                        calls,
+                        attempt,
+                        entry.accessEntryArn(),
+                        entry.tags(),
+                        attempt.parameters(EksParams.NodeRole.class).tags())
+                    : Uni.createFrom().voidItem());
   }
 
   /** Null if the role has none. */

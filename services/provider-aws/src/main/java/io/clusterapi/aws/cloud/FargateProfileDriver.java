@@ -103,7 +103,7 @@ final class FargateProfileDriver extends EksDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Profile wanted = attempt.parameters(Profile.class);
     return describe(attempt.account(), wanted, id)
-        .call(found -> tag(attempt.account(), id, found.tags(), wanted.tags()))
+        .call(found -> tag(calls, attempt, id, found.tags(), wanted.tags()))
         .map(found -> new PartOutcome(id, found.status() == FargateProfileStatus.ACTIVE, Map.of()));
   }
 

@@ -100,13 +100,21 @@ final class NodeGroupDriver extends EksDriver {
     NodeGroupParams wanted = attempt.parameters(NodeGroupParams.class);
     Account account = attempt.account();
     return describe(account, wanted, id)
-        .call(found -> tag(account, id, found.tags(), wanted.tags()))
+        .call(found -> tag(calls, attempt, id, found.tags(), wanted.tags()))
         .call(found -> release(account, found, wanted))
-        .flatMap(found -> beginUpdate(account, found, wanted))
+        .flatMap(
+            found ->
+                beginUpdate(account, found, wanted).call(() -> tagGroups(attempt, found, wanted)))
         .map(
             update ->
                 PartOutcome.pending(
                     id, update == null ? Map.of() : Map.of(NodeGroupParams.UPDATE, update.id())));
+  }
+
+  /** It comes last, so that a tag that Auto Scaling refuses holds no update back. */
+  private Uni<?> tagGroups(PartTry attempt, Nodegroup found, NodeGroupParams wanted) {
+    return groups(attempt.account(), found)
+        .call(groups -> NodeGroupTags.apply(calls, attempt, groups, wanted));
   }
 
   private Uni<Void> release(Account account, Nodegroup found, NodeGroupParams wanted) {

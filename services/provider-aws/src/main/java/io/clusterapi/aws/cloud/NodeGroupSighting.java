@@ -79,9 +79,11 @@ record NodeGroupSighting(
             && groups.stream()
                 .anyMatch(
                     group -> !ScalingGroupDriver.released(group, wanted.released()).isEmpty());
+    boolean untagged =
+        groups.stream().anyMatch(group -> !NodeGroupTags.findMissing(group, wanted).isEmpty());
     boolean drifted =
         (resting && differs && !freshFailure)
-            || (releasing && found.status() != NodegroupStatus.DELETING);
+            || ((releasing || untagged) && found.status() != NodegroupStatus.DELETING);
     int capacity = found.scalingConfig().desiredSize();
     boolean steady =
         resting

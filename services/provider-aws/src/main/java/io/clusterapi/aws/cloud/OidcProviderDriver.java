@@ -1,6 +1,5 @@
 package io.clusterapi.aws.cloud;
 
-import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.EksKinds;
 import io.clusterapi.aws.planning.EksParams;
 import io.clusterapi.aws.planning.Regions;
@@ -48,34 +47,30 @@ final class OidcProviderDriver implements PartDriver {
                     .formatted(Regions.partition(attempt.account().scope()), account, issuer))
         .flatMap(
             arn ->
-                LimitedCalls.absentIfUnknown(
-                        calls.iam(
-                            attempt.account(),
-                            AwsCalls.READ,
-                            "GetOpenIDConnectProvider " + issuer,
-                            iam ->
-                                iam.getOpenIDConnectProvider(r -> r.openIDConnectProviderArn(arn))))
+                LimitedCalls.absentIfUnknown(readTags(attempt, arn))
                     .map(
                         found ->
                             Optional.of(arn)
                                 .filter(
                                     any ->
                                         found != null
-                                            && found
-                                                .tags()
-                                                .contains(
-                                                    tag(
-                                                        AwsTags.OWNER_UID,
-                                                        attempt.owner().mark())))));
+                                            && EksDriver.isMine(IamTags.map(found), attempt))));
+  }
+
+  private Uni<List<Tag>> readTags(PartTry attempt, String arn) {
+    return calls
+        .iam(
+            attempt.account(),
+            AwsCalls.READ,
+            "GetOpenIDConnectProvider " + arn,
+            iam -> iam.getOpenIDConnectProvider(r -> r.openIDConnectProviderArn(arn)))
+        .map(answer -> answer.tags());
   }
 
   @Override
   public Uni<String> create(PartTry attempt) {
     EksParams.OidcProvider wanted = attempt.parameters(EksParams.OidcProvider.class);
-    List<Tag> tags =
-        wanted.tags().entrySet().stream()
-            .map(entry -> tag(entry.getKey(), entry.getValue()))
-            .toList();
+    List<Tag> tags = IamTags.list(wanted.tags());
     return calls
         .iam(
             attempt.account(),
@@ -87,13 +82,32 @@ final class OidcProviderDriver implements PartDriver {
         .map(answer -> answer.openIDConnectProviderArn());
   }
 
-  private static Tag tag(String key, String value) {
-    return Tag.builder().key(key).value(value).build();
-  }
-
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String arn) {
-    return Uni.createFrom().item(PartOutcome.ready(arn, Map.of()));
+    return readTags(attempt, arn)
+        .call(
+            found ->
+                IamTags.apply(
+                    attempt,
+                    found,
+                    attempt.parameters(EksParams.OidcProvider.class).tags(),
+                    keys ->
+                        calls.iam(
+                            attempt.account(),
+                            AwsCalls.WRITE,
+                            "UntagOpenIDConnectProvider " + arn,
+                            iam ->
+                                iam.untagOpenIDConnectProvider(
+                                    r -> r.openIDConnectProviderArn(arn).tagKeys(keys))),
+                    tags ->
+                        calls.iam(
+                            attempt.account(),
+                            AwsCalls.WRITE,
+                            "TagOpenIDConnectProvider " + arn,
+                            iam ->
+                                iam.tagOpenIDConnectProvider(
+                                    r -> r.openIDConnectProviderArn(arn).tags(tags)))))
+        .replaceWith(PartOutcome.ready(arn, Map.of()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.clusterapi.aws.planning;
 
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -77,6 +78,13 @@ public final class AwsTags {
     tags.put(OWNER_UID, ownerUid);
     tags.put(PART, part);
     return tags;
+  }
+
+  /** Whether the provider chooses the value of this key on a pool's parts. */
+  public static boolean isOfProvider(String key) {
+    return Set.of("Name", ROLE, OWNER_UID, PART).contains(key)
+        || key.startsWith(CLUSTER)
+        || key.startsWith("kubernetes.io/cluster/");
   }
 
   /** The tag by which the cloud controller manager finds the cluster's resources. */
