@@ -739,9 +739,10 @@ spec:
                           description: Whether the control plane uses only the private subnets.
                           type: boolean
                         roleAdditionalPolicies:
-                          description: Policies of a role that the provider creates. Not supported.
+                          description: ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.
                           items:
                             type: string
+                          maxItems: 20
                           type: array
                         roleName:
                           description: Existing IAM role of the cluster. Default eks-controlplane.cluster-api-provider-aws.sigs.k8s.io.

@@ -319,6 +319,12 @@ spec:
                       description: "Name of the SSH key. Default: the key of the control plane."
                       type: string
                   type: object
+                roleAdditionalPolicies:
+                  description: ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.
+                  items:
+                    type: string
+                  maxItems: 20
+                  type: array
                 roleName:
                   description: "The existing IAM role of the nodes. Default: eks-nodegroup.cluster-api-provider-aws.sigs.k8s.io. Immutable."
                   type: string

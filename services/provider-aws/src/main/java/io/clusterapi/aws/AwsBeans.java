@@ -6,6 +6,7 @@ import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.aws.cloud.AwsInheritance;
 import io.clusterapi.aws.cloud.AwsSettings;
 import io.clusterapi.aws.cloud.EksDrivers;
+import io.clusterapi.aws.cloud.OwnRoleDriver;
 import io.clusterapi.aws.cloud.ProxiedHttpClient;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.persistence.ResourceStore;
@@ -63,6 +64,7 @@ public class AwsBeans {
   @Produces
   @Singleton
   PartDrivers drivers(
+      AwsSettingsMapping settings,
       AwsClients clients,
       RateLimiter limiter,
       BootstrapData bootstrap,
@@ -88,6 +90,7 @@ public class AwsBeans {
             workloads,
             blocking,
             Clock.systemUTC()));
+    all.add(new OwnRoleDriver(calls, settings.rolePolicies().orElse(List.of())));
     return new PartDrivers(all, new AwsInheritance(calls));
   }
 }

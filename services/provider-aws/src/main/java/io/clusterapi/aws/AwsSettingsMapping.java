@@ -5,6 +5,7 @@ import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithName;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** {@code capi.aws.*}: addresses and identities of AWS. */
@@ -37,6 +38,10 @@ public interface AwsSettingsMapping {
   @WithName("identity-namespace")
   @WithDefault("capa-system")
   String identityNamespace();
+
+  /** The IAM policies that roleAdditionalPolicies may name. Without any, no role is made. */
+  @WithName("role-policies")
+  Optional<List<String>> rolePolicies();
 
   /** Time after which the outcome of an unanswered call counts as unknown. */
   @WithName("call-timeout")

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.clusterapi.aws.cloud.AwsCalls;
 import io.clusterapi.aws.cloud.EksDrivers;
+import io.clusterapi.aws.cloud.OwnRoleDriver;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -49,6 +50,9 @@ class EksFixture extends AwsFixture {
   /** The regions in which other namespaces declare the same eksClusterName. */
   volatile Set<String> regionsOfNamesakes = Set.of();
 
+  /** The setting capi.aws.role-policies of the next process. */
+  volatile List<String> rolePolicies = List.of();
+
   @Override
   public List<PartDriver> drivers(Surroundings around) {
     List<PartDriver> all = new ArrayList<>(super.drivers(around));
@@ -60,6 +64,9 @@ class EksFixture extends AwsFixture {
             WORKLOADS,
             around.blocking(),
             around.clock()));
+    all.add(
+        new OwnRoleDriver(
+            new AwsCalls(clients(around.simulator()), around.limiter()), rolePolicies));
     return all;
   }
 

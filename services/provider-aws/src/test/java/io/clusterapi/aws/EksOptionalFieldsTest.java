@@ -94,6 +94,8 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
             "{\"kind\":\"AWSClusterControllerIdentity\",\"name\":\"default\"}",
             "encryptionConfig",
             "{\"provider\":\"alias/key\",\"resources\":[\"secrets\"]}",
+            "roleAdditionalPolicies",
+            "[\"arn:aws:iam::aws:policy/A\"]",
             "endpointAccess",
             "{\"public\":true,\"private\":true,\"publicCIDRs\":[\"192.0.2.0/24\"]}",
             "accessEntries",

@@ -49,6 +49,8 @@ class NodeGroupOptionalFieldsTest extends OptionalFieldsContract {
         "[" + volume + "]",
         POOL + "awsLaunchTemplate.additionalSecurityGroups",
         "[{\"id\":\"sg-0a11\"}]",
+        POOL + "roleAdditionalPolicies",
+        "[\"arn:aws:iam::aws:policy/A\"]",
         POOL + "updateConfig",
         "{\"maxUnavailable\":2}");
   }

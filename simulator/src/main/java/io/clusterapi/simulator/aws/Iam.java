@@ -24,8 +24,9 @@ final class Iam {
           .toList();
 
   void addTo(Actions actions) {
+    new IamRoles().addTo(actions);
     actions
-        .read("GetRole", call -> object("Role", role(call, require(call, "RoleName", ROLES))))
+        .read("GetRole", this::describeRole)
         .read("GetInstanceProfile", this::profile)
         .write("CreateOpenIDConnectProvider", this::createProvider)
         .read("GetOpenIDConnectProvider", call -> provider(call).shown())
@@ -41,7 +42,18 @@ final class Iam {
 
   /** Whether the caller's account has this role. */
   static boolean isRole(Call call, String arn) {
-    return ROLES.stream().anyMatch(name -> roleArn(call.account(), name).equals(arn));
+    return ROLES.stream().anyMatch(name -> roleArn(call.account(), name).equals(arn))
+        || IamRoles.find(call, arn.replaceFirst(".*/", ""))
+            .filter(role -> role.text("Arn").equals(arn))
+            .isPresent();
+  }
+
+  private ObjectNode describeRole(Call call) {
+    return object(
+        "Role",
+        IamRoles.find(call, call.parameters().require("RoleName"))
+            .map(Resource::shown)
+            .orElseGet(() -> role(call, require(call, "RoleName", ROLES))));
   }
 
   private static String require(Call call, String parameter, List<String> known) {
@@ -100,7 +112,7 @@ final class Iam {
   }
 
   /** Adds the call's Tags, and removes its TagKeys. */
-  private static ObjectNode tag(Call call, Resource resource) {
+  static ObjectNode tag(Call call, Resource resource) {
     Map<String, String> tags = Tags.of(resource.shown().path("Tags"), "Key", "Value");
     tags.putAll(Tags.read(call.parameters().groups("Tags"), "InvalidInput"));
     call.parameters().list("TagKeys").forEach(tags::remove);

@@ -126,7 +126,8 @@ final class InstanceLaunch {
         given.find("Name").or(() -> given.find("Arn").map(arn -> arn.replaceFirst(".*/", "")));
     name.ifPresent(
         one -> {
-          if (!Inventory.instanceProfiles().contains(one)) {
+          // EKS makes the profile for the role of a node group.
+          if (!Inventory.instanceProfiles().contains(one) && IamRoles.find(call, one).isEmpty()) {
             throw AwsError.invalid(
                 "Value ("
                     + one

@@ -81,6 +81,7 @@ enum ResourceType {
       "",
       "ResourceNotFoundException",
       "No Fargate Profile found with name: %s."),
+  IAM_ROLE("iam-role", "", "NoSuchEntity", "The role with name %s cannot be found."),
   OIDC_PROVIDER("oidc-provider", "", "NoSuchEntity", "OpenIDConnect Provider not found for arn %s"),
   PARAMETER("parameter", "", "ParameterNotFound", "Parameter %s not found."),
   SECRET(
@@ -112,7 +113,7 @@ enum ResourceType {
 
   AwsError notFound(String id) {
     return new AwsError(
-        type.startsWith("eks-") || this == OIDC_PROVIDER ? 404 : 400,
+        type.startsWith("eks-") || this == OIDC_PROVIDER || this == IAM_ROLE ? 404 : 400,
         notFoundCode,
         String.format(notFoundMessage, id));
   }

@@ -123,4 +123,21 @@ class EksRulesTest {
                 .warnings())
         .isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({"AWSManagedControlPlane", "AWSManagedMachinePool"})
+  void rolePoliciesAreArnsAndMayLeaveButNotComeLater(String kind) {
+    String path = "spec.roleAdditionalPolicies";
+    ObjectNode with = Objects.with(kind, path, "['arn:aws:iam::aws:policy/service-role/A']");
+
+    assertThat(Objects.refusals(Objects.with(kind, path, "[A]")))
+        .singleElement()
+        .asString()
+        .contains("must be the ARN of an IAM policy");
+    assertThat(Objects.refusals(with, Objects.valid(kind))).isEmpty();
+    assertThat(Objects.refusals(Objects.valid(kind), with))
+        .singleElement()
+        .asString()
+        .contains(path, "cannot be added later");
+  }
 }

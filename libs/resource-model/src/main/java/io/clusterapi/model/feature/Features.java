@@ -43,7 +43,10 @@ public record Features(List<Feature> all) {
               Feature.field(2, "AWSMachinePool", "spec.lifecycleHooks"),
               Feature.field(2, "AWSMachinePool", "spec.ignition"),
               Feature.kind(2, "AWSMachinePoolTemplate"),
-              Feature.kind(2, "AzureMachinePoolTemplate")));
+              Feature.kind(2, "AzureMachinePoolTemplate"),
+              Feature.field(2, "AWSManagedControlPlane", "spec.roleAdditionalPolicies"),
+              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.roleAdditionalPolicies"),
+              Feature.field(2, "AWSManagedMachinePool", "spec.roleAdditionalPolicies")));
 
   public Features {
     all = List.copyOf(all);

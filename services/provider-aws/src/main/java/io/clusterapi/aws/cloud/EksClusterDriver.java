@@ -54,11 +54,12 @@ final class EksClusterDriver extends EksDriver {
   public Uni<String> create(PartTry attempt) {
     EksParams.Cluster wanted = attempt.parameters(EksParams.Cluster.class);
     EksParams.Settings settings = wanted.settings();
+    boolean ownRole = attempt.request().inputs().containsKey(EksKinds.KEY_OWN_ROLE);
     CreateClusterRequest.Builder request =
         CreateClusterRequest.builder()
             .name(wanted.name())
             .version(settings.version())
-            .roleArn(attempt.input(EksKinds.KEY_ROLE))
+            .roleArn(attempt.input(ownRole ? EksKinds.KEY_OWN_ROLE : EksKinds.KEY_ROLE))
             .clientRequestToken(token(attempt, "create"))
             .tags(wanted.tags())
             .resourcesVpcConfig(

@@ -43,7 +43,10 @@ final class EksReporting {
 
   private static final List<Step> STEPS =
       List.of(
-          new Step("IAMControlPlaneRolesReady", "the IAM role", List.of(EksKinds.ROLE)),
+          new Step(
+              "IAMControlPlaneRolesReady",
+              "the IAM role",
+              List.of(EksKinds.ROLE, EksKinds.OWN_ROLE)),
           new Step(
               CONTROL_PLANE, "the EKS cluster", List.of(EksKinds.CLUSTER, EksKinds.KUBECONFIG)),
           new Step(

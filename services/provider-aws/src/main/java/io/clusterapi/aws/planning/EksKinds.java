@@ -4,6 +4,9 @@ package io.clusterapi.aws.planning;
 public final class EksKinds {
   public static final String ROLE = "aws/iam-role";
 
+  /** A role that the provider makes. */
+  public static final String OWN_ROLE = "aws/own-iam-role";
+
   /** The check that the cluster's name in EKS is free. */
   public static final String FREE_NAME = "free-eks-name";
 
@@ -18,6 +21,7 @@ public final class EksKinds {
   public static final String NODEADM = "aws/nodeadm-data";
 
   public static final String KEY_ROLE = "role";
+  public static final String KEY_OWN_ROLE = "own-role";
 
   /** The identifier of this part is the cluster's name in EKS. */
   public static final String KEY_CLUSTER = "eks-cluster";

@@ -49,6 +49,20 @@ public final class EksParams {
   public record Role(String name) {}
 
   /**
+   * An IAM role that the provider makes. The part's identifier is its ARN.
+   *
+   * @param service the principal that may assume it
+   * @param required names of AWS' policies that EKS demands of it
+   * @param additional ARNs of the user's policies
+   */
+  public record OwnRole(
+      String name,
+      String service,
+      List<String> required,
+      List<String> additional,
+      Map<String, String> tags) {}
+
+  /**
    * @param subnets keys of their parts
    * @param securityGroup key of its part
    * @param addons whether EKS installs its usual add-ons

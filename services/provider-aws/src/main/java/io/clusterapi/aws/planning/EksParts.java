@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  * cluster.
  */
 public final class EksParts {
-  private static final String DEFAULT_ROLE =
-      "eks-controlplane.cluster-api-provider-aws.sigs.k8s.io";
   private static final String CONFIG_MAP = "CONFIG_MAP";
   private static final Duration TOKEN_LIFE = Duration.ofMinutes(15);
 
@@ -78,12 +76,10 @@ public final class EksParts {
     DesiredParts ofNetwork =
         new ClusterParts(network, cluster.getMeta().getName(), 0, known).desired();
     List<PartSpec> specs = new ArrayList<>(ofNetwork.parts());
-    specs.add(
-        PartSpec.of(
-                EksKinds.KEY_ROLE,
-                EksKinds.ROLE,
-                new EksParams.Role(Objects.requireNonNullElse(spec.roleName, DEFAULT_ROLE)))
-            .lookedUp());
+    PartSpec role =
+        EksRole.CONTROL_PLANE.part(
+            spec.roleName, spec.roleAdditionalPolicies, tagsOf(EksKinds.KEY_OWN_ROLE), known);
+    specs.add(role);
     List<String> subnets =
         specs.stream()
             .filter(part -> part.kind().equals(PartKinds.SUBNET))
@@ -99,7 +95,7 @@ public final class EksParts {
             .part(EksKinds.KEY_CLUSTER)
             .filter(part -> !part.attribute(EksParams.ENDPOINT).isEmpty());
     if (ofNetwork.complete() || !subnets.isEmpty()) {
-      specs.add(eksCluster(subnets));
+      specs.add(EksRole.assumedBy(eksCluster(subnets), role));
     }
     if (made.isEmpty()) {
       return DesiredParts.soFar(specs);
@@ -159,7 +155,6 @@ public final class EksParts {
         PartSpec.of(EksKinds.KEY_CLUSTER, EksKinds.CLUSTER, wanted)
             .dependsOn(subnets.toArray(String[]::new))
             .dependsOn(group)
-            .after(EksKinds.KEY_ROLE)
             .watched();
     // A second cluster would have another endpoint and CA, and none of the first one's objects.
     return network.getStatus().ready ? part.irreplaceable() : part;

@@ -112,7 +112,11 @@ public record EksWorkers(Set<String> profiles, List<Parts> members) {
   private Set<String> findRoles(Parts plane) {
     return Stream.concat(
             plane.ofKind(EksKinds.NODE_ROLE).map(part -> part.attribute(EksParams.ROLE)),
-            members.stream().flatMap(parts -> parts.ofKind(EksKinds.ROLE)).map(PartState::id))
+            members.stream()
+                .flatMap(
+                    parts ->
+                        Stream.concat(parts.ofKind(EksKinds.ROLE), parts.ofKind(EksKinds.OWN_ROLE)))
+                .map(PartState::id))
         .filter(role -> role != null && !role.isEmpty())
         .map(EksWorkers::withoutPath)
         .collect(Collectors.toSet());

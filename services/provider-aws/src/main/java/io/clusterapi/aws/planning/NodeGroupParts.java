@@ -26,9 +26,6 @@ import java.util.stream.Stream;
 
 /** The parts of an AWSManagedMachinePool: role, node group, and on request a launch template. */
 public final class NodeGroupParts {
-  private static final String DEFAULT_ROLE = "eks-nodegroup.cluster-api-provider-aws.sigs.k8s.io";
-  private static final String KEY_ROLE = "role";
-
   private final AWSManagedMachinePoolSpec spec;
   private final EksNetwork cluster;
   private final Parts clusterParts;
@@ -66,8 +63,13 @@ public final class NodeGroupParts {
 
   public DesiredParts desired(Parts known) {
     List<PartSpec> specs = new ArrayList<>();
-    String role = spec.roleName == null || spec.roleName.isEmpty() ? DEFAULT_ROLE : spec.roleName;
-    specs.add(PartSpec.of(KEY_ROLE, EksKinds.ROLE, new EksParams.Role(role)).lookedUp());
+    PartSpec role =
+        EksRole.NODE_GROUP.part(
+            spec.roleName,
+            spec.roleAdditionalPolicies,
+            common.tagsOf(EksKinds.KEY_OWN_ROLE),
+            known);
+    specs.add(role);
     Optional<Release> release = Optional.of(release(null, null));
     if (spec.awsLaunchTemplate != null) {
       specs.addAll(common.ofNodeGroup(hasOwnImage()));
@@ -101,14 +103,14 @@ public final class NodeGroupParts {
                 new NodeGroupParams(
                     cluster.eksName(),
                     spec.eksNodegroupName,
-                    KEY_ROLE,
+                    role.key(),
                     fixed,
                     config(),
                     release.get(),
                     request.getReleased(),
                     common.tagsOf(NodeGroupParams.KEY)))
-            .after(KEY_ROLE)
             .watched();
+    group = EksRole.assumedBy(group, role);
     specs.add(
         spec.awsLaunchTemplate == null ? group : group.dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE));
     return DesiredParts.all(specs);

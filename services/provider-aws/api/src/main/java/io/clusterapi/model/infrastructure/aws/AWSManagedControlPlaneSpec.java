@@ -46,7 +46,9 @@ public class AWSManagedControlPlaneSpec {
   @Size(min = 2, max = 64)
   public String roleName;
 
-  @JsonPropertyDescription("Policies of a role that the provider creates. Not supported.")
+  @JsonPropertyDescription(
+      "ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.")
+  @Size(max = 20)
   public List<String> roleAdditionalPolicies;
 
   @JsonPropertyDescription("Path of a role that the provider creates. Not supported.")

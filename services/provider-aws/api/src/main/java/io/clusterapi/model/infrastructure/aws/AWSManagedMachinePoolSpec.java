@@ -41,6 +41,11 @@ public class AWSManagedMachinePoolSpec {
   public String roleName;
 
   @JsonPropertyDescription(
+      "ARNs of further IAM policies. With them the provider makes the role. The setting capi.aws.role-policies must list them.")
+  @Size(max = 20)
+  public List<String> roleAdditionalPolicies;
+
+  @JsonPropertyDescription(
       "Release of the image, such as 1.34.2-20260101. A change replaces the instances.")
   @Size(min = 2)
   public String amiVersion;

@@ -17,6 +17,11 @@ final class AWSFargateProfileRules implements Rules {
   @Override
   public void refuseUnsupported(ObjectNode object, Problems problems) {
     EksMemberRules.refuseRoleSettings(object, problems);
+    EksMemberRules.refuse(
+        object,
+        List.of("spec.roleAdditionalPolicies"),
+        "not supported; create the role, and name it in roleName",
+        problems);
   }
 
   @Override

@@ -74,6 +74,7 @@ final class AWSManagedControlPlaneRules implements Rules {
           "spec.network.vpc.ipv6",
           "the IP family of an EKS cluster cannot change: create another cluster");
     }
+    EksMemberRules.refuseFirstPolicy(object, old, problems);
     if (modeRank(object) < modeRank(old)) {
       problems.invalid(
           MODE, Trees.at(object, MODE), "EKS cannot go back from " + Trees.text(old, MODE));

@@ -17,15 +17,12 @@ final class AWSManagedControlPlaneSpecRules {
   private static final Pattern NAME = Pattern.compile("[0-9A-Za-z][A-Za-z0-9_-]*");
   private static final Pattern PRINCIPAL =
       Pattern.compile("arn:[a-z-]+:iam::[0-9]{12}:(role|user)/[!-~]+");
-  private static final String NO_ROLES =
-      "the provider creates no IAM roles: create the role and name it in roleName";
+  private static final String NO_ROLES = "create the role and name it in roleName";
 
   /** The fields that are refused, with the remedy. */
   private static final Map<String, String> UNSUPPORTED =
       new TreeMap<>(
           Map.of(
-              "roleAdditionalPolicies",
-              NO_ROLES,
               "rolePath",
               NO_ROLES,
               "rolePermissionsBoundary",
@@ -83,6 +80,8 @@ final class AWSManagedControlPlaneSpecRules {
               + ".controlPlaneEndpoint: EKS chooses the address, which replaces this one: leave it out");
     }
     checkEndpoint(spec.path("endpointAccess"), path + ".endpointAccess", problems);
+    EksMemberRules.checkPolicies(
+        spec.path("roleAdditionalPolicies"), path + ".roleAdditionalPolicies", problems);
     checkAddons(spec, path, problems);
     checkAccess(spec, path, problems);
   }

@@ -84,6 +84,8 @@ final class AWSManagedMachinePoolRules implements Rules {
     JsonNode spec = object.path("spec");
     EksMemberRules.checkName(object, NAME, problems);
     AWSFieldRules.tags(spec.path("additionalTags"), "spec.additionalTags", problems);
+    EksMemberRules.checkPolicies(
+        spec.path("roleAdditionalPolicies"), "spec.roleAdditionalPolicies", problems);
     JsonNode scaling = spec.path("scaling");
     if (scaling.has("maxSize")
         && scaling.path("minSize").asInt() > scaling.path("maxSize").asInt()) {
@@ -125,6 +127,7 @@ final class AWSManagedMachinePoolRules implements Rules {
   }
 
   private static void checkUpdate(ObjectNode object, ObjectNode old, Problems problems) {
+    EksMemberRules.refuseFirstPolicy(object, old, problems);
     IMMUTABLE.forEach(field -> ChangedPaths.refuse(object, old, "spec." + field, problems));
     if (object.path("spec").has("awsLaunchTemplate") != old.path("spec").has("awsLaunchTemplate")) {
       problems.forbidden(TEMPLATE, "cannot be added or removed; create another pool");

@@ -1,5 +1,6 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Trees;
@@ -7,9 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
-/** Rules that node groups and Fargate profiles share. */
+/** Rules that node groups share with Fargate profiles or control planes. */
 final class EksMemberRules {
+  private static final Pattern POLICY =
+      Pattern.compile("arn:[a-z-]+:iam::(aws|[0-9]{12}):policy/[!-~]{1,640}");
+
   private EksMemberRules() {}
 
   /** Names the object in EKS as upstream does, unless it has a name there. */
@@ -45,9 +50,27 @@ final class EksMemberRules {
   static void refuseRoleSettings(ObjectNode object, Problems problems) {
     refuse(
         object,
-        List.of("spec.roleAdditionalPolicies", "spec.rolePath", "spec.rolePermissionsBoundary"),
-        "not supported, because the provider makes no IAM roles; name an existing one in roleName",
+        List.of("spec.rolePath", "spec.rolePermissionsBoundary"),
+        "not supported; create the role, and name it in roleName",
         problems);
+  }
+
+  static void checkPolicies(JsonNode policies, String path, Problems problems) {
+    for (int i = 0; i < policies.size(); i++) {
+      if (!POLICY.matcher(policies.get(i).asText()).matches()) {
+        problems.invalid(path + "[" + i + "]", policies.get(i), "must be the ARN of an IAM policy");
+      }
+    }
+  }
+
+  /** Policies need a role that the provider makes, and EKS cannot change the role. */
+  static void refuseFirstPolicy(ObjectNode object, ObjectNode old, Problems problems) {
+    String path = "spec.roleAdditionalPolicies";
+    if (Trees.at(old, path).isEmpty() && !Trees.at(object, path).isEmpty()) {
+      problems.forbidden(
+          path,
+          "cannot be added later, since EKS keeps the first role; attach the policies to that role yourself");
+    }
   }
 
   static void refuse(ObjectNode object, List<String> paths, String why, Problems problems) {
