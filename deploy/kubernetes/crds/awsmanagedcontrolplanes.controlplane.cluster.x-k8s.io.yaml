@@ -690,7 +690,7 @@ spec:
                       type: object
                   type: object
                 oidcIdentityProviderConfig:
-                  description: An OIDC issuer whose users may sign in to the cluster. Not supported.
+                  description: An OIDC issuer whose users may sign in to the cluster.
                   properties:
                     clientId:
                       description: Audience of the tokens.

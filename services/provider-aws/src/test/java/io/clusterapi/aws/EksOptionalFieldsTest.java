@@ -98,6 +98,11 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
             "[\"arn:aws:iam::aws:policy/A\"]",
             "endpointAccess",
             "{\"public\":true,\"private\":true,\"publicCIDRs\":[\"192.0.2.0/24\"]}",
+            "oidcIdentityProviderConfig",
+            """
+ {"identityProviderConfigName":"a","issuerUrl":"https://a.example","clientId":"a","usernameClaim":"a","usernamePrefix":"a",
+  "groupsClaim":"a","groupsPrefix":"a","requiredClaims":{"a":"b"},"tags":{"a":"b"}}
+ """,
             "accessEntries",
             """
             [{"principalARN":"%s","type":"standard","username":"a","kubernetesGroups":["a"],

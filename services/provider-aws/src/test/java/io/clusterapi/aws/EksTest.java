@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.eks.model.Cluster;
+import software.amazon.awssdk.services.eks.model.OidcIdentityProviderConfig;
 
 /** An EKS cluster on the simulator, with its Kubernetes API. */
 @Tag("ci")
@@ -336,6 +337,45 @@ class EksTest extends OnSimulator<EksFixture> {
                     (Endpoint) state.get(state.getSchema().getField("controlPlaneEndpoint").pos())))
         .map(Endpoint::getHost)
         .findFirst();
+  }
+
+  @Test
+  void anIssuerIsRetaggedInPlaceReplacedOnAChangeAndRemoved() {
+    String issuer =
+        "oidcIdentityProviderConfig: {identityProviderConfigName: staff, issuerUrl: 'https://login.example', clientId: %s, groupsClaim: teams, groupsPrefix: '', tags: %s}";
+    faults(
+        once("eks:AssociateIdentityProviderConfig", Fault.Kind.FAIL_AFTER),
+        once("eks:DisassociateIdentityProviderConfig", Fault.Kind.FAIL_AFTER));
+    ProviderRun run = ready(issuer.formatted("first", "{old: a}"));
+
+    edit(run, issuer.formatted("first", "{new: b}"), "v1.35.3");
+    settle(run);
+    assertThat(describeIssuer(run).tags()).containsEntry("new", "b").doesNotContainKey("old");
+    assertThat(describeIssuer(run).groupsClaim()).isEqualTo("teams");
+    assertThat(describeIssuer(run).groupsPrefix()).isNull();
+    assertThat(made("eks-identity-provider")).isEqualTo(1);
+
+    edit(run, issuer.formatted("second", "{}") + ", logging: {audit: true}", "v1.35.3");
+    settle(run);
+    assertThat(describeIssuer(run).clientId()).isEqualTo("second");
+    assertThat(describeIssuer(run).statusAsString()).isEqualTo("ACTIVE");
+
+    edit(run, "oidcIdentityProviderConfig: {}", "v1.35.3");
+    settle(run);
+    assertThat(count("eks-identity-provider")).isZero();
+    run.delete();
+  }
+
+  private OidcIdentityProviderConfig describeIssuer(ProviderRun run) {
+    return fixture
+        .eks(run)
+        .describeIdentityProviderConfig(
+            r ->
+                r.clusterName(NAME)
+                    .identityProviderConfig(config -> config.type("oidc").name("staff")))
+        .join()
+        .identityProviderConfig()
+        .oidc();
   }
 
   @Test

@@ -101,6 +101,7 @@ public final class AwsCloud implements SimulatedCloud {
     clusters.addTo(eks);
     new EksSettings(updates).addTo(eks);
     new EksAddons(updates).addTo(eks);
+    new EksIdentityProviders(updates).addTo(eks);
     new EksAccessEntries().addTo(eks);
     new EksNodeGroups(updates, nodes).addTo(eks);
     profiles = new EksFargateProfiles(later, settings);

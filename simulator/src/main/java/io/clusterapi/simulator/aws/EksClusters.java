@@ -31,6 +31,7 @@ final class EksClusters {
           ResourceType.EKS_CLUSTER,
           ResourceType.EKS_ADDON,
           ResourceType.EKS_ACCESS_ENTRY,
+          ResourceType.EKS_IDENTITY_PROVIDER,
           ResourceType.EKS_NODE_GROUP,
           ResourceType.EKS_FARGATE_PROFILE);
 
@@ -389,7 +390,11 @@ final class EksClusters {
   /** EKS leaves its security group behind while an interface has it. */
   private void remove(Call call, Resource cluster) {
     for (ResourceType type :
-        List.of(ResourceType.EKS_ADDON, ResourceType.EKS_ACCESS_ENTRY, ResourceType.EKS_UPDATE)) {
+        List.of(
+            ResourceType.EKS_ADDON,
+            ResourceType.EKS_ACCESS_ENTRY,
+            ResourceType.EKS_IDENTITY_PROVIDER,
+            ResourceType.EKS_UPDATE)) {
       children(call, type, cluster.id()).forEach(child -> Records.delete(call, type, child));
     }
     items(cluster.hidden().path("interfaces"))

@@ -98,12 +98,13 @@ final class EksNodes {
     }
   }
 
-  /** Passes a finished update on to the instances, and a cluster's new mode on to their roles. */
+  /** Passes a finished update on to a group's instances, or to a cluster's entries and issuer. */
   void updated(Call call, Resource target) {
     if (target.key().type().equals(TYPE.type())) {
       step(call, configure(call, target, "UpdateAutoScalingGroup"));
     } else if (target.key().type().equals(ResourceType.EKS_CLUSTER.type())) {
       EksAccessEntries.admitNodeGroups(call, target);
+      EksIdentityProviders.updated(call, target);
     }
   }
 

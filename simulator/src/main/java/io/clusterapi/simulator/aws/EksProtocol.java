@@ -36,6 +36,9 @@ final class EksProtocol {
       AssociateAccessPolicy POST /clusters/{clusterName}/access-entries/{principalArn}/access-policies
       ListAssociatedAccessPolicies GET /clusters/{clusterName}/access-entries/{principalArn}/access-policies
       DisassociateAccessPolicy DELETE /clusters/{clusterName}/access-entries/{principalArn}/access-policies/{policyArn}
+      AssociateIdentityProviderConfig POST /clusters/{clusterName}/identity-provider-configs/associate
+      DescribeIdentityProviderConfig POST /clusters/{clusterName}/identity-provider-configs/describe
+      DisassociateIdentityProviderConfig POST /clusters/{clusterName}/identity-provider-configs/disassociate
       CreateNodegroup POST /clusters/{clusterName}/node-groups
       ListNodegroups GET /clusters/{clusterName}/node-groups
       DescribeNodegroup GET /clusters/{clusterName}/node-groups/{nodegroupName}

@@ -74,6 +74,11 @@ enum ResourceType {
   EKS_ADDON("eks-addon", "", "ResourceNotFoundException", "No addon found: %s"),
   EKS_ACCESS_ENTRY(
       "eks-access-entry", "", "ResourceNotFoundException", "No access entry found: %s"),
+  EKS_IDENTITY_PROVIDER(
+      "eks-identity-provider",
+      "",
+      "ResourceNotFoundException",
+      "No identity provider config found: %s"),
   EKS_NODE_GROUP(
       "eks-node-group", "", "ResourceNotFoundException", "No node group found for name: %s."),
   EKS_FARGATE_PROFILE(

@@ -15,6 +15,8 @@ class EksRulesTest {
       delimiter = '|',
       value = {
         "spec.eksClusterName | a/b | must be letters",
+        "spec.oidcIdentityProviderConfig | {identityProviderConfigName: a, clientId: b, issuerUrl: 'http://c'} | must begin with https://",
+        "spec.oidcIdentityProviderConfig | {identityProviderConfigName: a, issuerUrl: 'https://c'} | clientId",
         "spec.network.vpc.availabilityZoneUsageLimit | 1 | at least 2 zones",
         "spec.network.vpc.ipv6 | {} | must list its add-ons",
         "spec.endpointAccess.public | false | nobody could reach",

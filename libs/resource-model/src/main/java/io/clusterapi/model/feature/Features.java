@@ -46,7 +46,9 @@ public record Features(List<Feature> all) {
               Feature.kind(2, "AzureMachinePoolTemplate"),
               Feature.field(2, "AWSManagedControlPlane", "spec.roleAdditionalPolicies"),
               Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.roleAdditionalPolicies"),
-              Feature.field(2, "AWSManagedMachinePool", "spec.roleAdditionalPolicies")));
+              Feature.field(2, "AWSManagedMachinePool", "spec.roleAdditionalPolicies"),
+              Feature.field(2, "AWSManagedControlPlane", "spec.oidcIdentityProviderConfig.issuerUrl"),
+              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.oidcIdentityProviderConfig.issuerUrl")));
 
   public Features {
     all = List.copyOf(all);

@@ -35,6 +35,7 @@ public final class EksDrivers {
         new EksNodeRoleDriver(calls, system),
         new EksWorkloadDriver(system),
         new OidcProviderDriver(calls),
+        new EksIdentityProviderDriver(calls),
         new NodeGroupDriver(calls),
         new FargateProfileDriver(calls),
         new NodeadmDriver(secrets));

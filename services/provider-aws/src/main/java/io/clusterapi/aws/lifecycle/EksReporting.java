@@ -59,6 +59,7 @@ final class EksReporting {
                   EksKinds.ACCESS_ENTRY,
                   EksKinds.NODE_ROLE,
                   EksKinds.WORKLOAD,
+                  EksKinds.IDENTITY_PROVIDER,
                   EksKinds.OIDC_PROVIDER)));
 
   private static final Set<String> KINDS =

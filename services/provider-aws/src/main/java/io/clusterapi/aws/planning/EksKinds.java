@@ -18,6 +18,7 @@ public final class EksKinds {
   public static final String NODE_ROLE = "aws/eks-node-role";
   public static final String WORKLOAD = "aws/eks-workload";
   public static final String OIDC_PROVIDER = "aws/oidc-provider";
+  public static final String IDENTITY_PROVIDER = "aws/eks-identity-provider";
   public static final String NODEADM = "aws/nodeadm-data";
 
   public static final String KEY_ROLE = "role";

@@ -140,6 +140,10 @@ public final class EksParams {
 
   public record OidcProvider(String issuer, Map<String, String> tags) {}
 
+  /** An OIDC issuer whose users may sign in. Only its tags can change. */
+  public record IdentityProvider(
+      AWSManagedControlPlaneSpec.OIDCIdentityProviderConfig declared, Map<String, String> tags) {}
+
   /** The bootstrap data of a NodeadmConfig. */
   public record Nodeadm(
       String secret,

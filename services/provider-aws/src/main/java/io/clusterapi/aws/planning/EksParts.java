@@ -1,6 +1,7 @@
 package io.clusterapi.aws.planning;
 
 import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
@@ -17,6 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -119,6 +122,7 @@ public final class EksParts {
     List<String> leaving = workers.findLeaving(known);
     workers.profiles().forEach(profile -> specs.add(nodeRole(profile, leaving)));
     workload(workers).ifPresent(specs::add);
+    identityProvider().ifPresent(specs::add);
     if (isTrue(spec.associateOIDCProvider)) {
       specs.add(
           PartSpec.of(
@@ -261,6 +265,48 @@ public final class EksParts {
         .dependsOn(EksKinds.KEY_CLUSTER)
         .after(EksKinds.KEY_KUBECONFIG)
         .watched();
+  }
+
+  /**
+   * EKS takes one issuer and cannot change it. So changed settings are another part, which waits
+   * until the former one is gone.
+   */
+  private Optional<PartSpec> identityProvider() {
+    var declared = spec.oidcIdentityProviderConfig;
+    if (declared == null || declared.issuerUrl == null || declared.issuerUrl.isEmpty()) {
+      return Optional.empty();
+    }
+    String settings =
+        Stream.of(
+                declared.identityProviderConfigName,
+                declared.issuerUrl,
+                declared.clientId,
+                declared.usernameClaim,
+                declared.usernamePrefix,
+                declared.groupsClaim,
+                declared.groupsPrefix)
+            .map(text -> Objects.toString(text, ""))
+            .collect(Collectors.joining("\n"));
+    Map<String, String> claims =
+        new TreeMap<>(Objects.requireNonNullElse(declared.requiredClaims, Map.of()));
+    String key =
+        "identity-provider-"
+            + ChildNames.suffix(10, settings, Mapper.valueToTree(claims).toString());
+    if (known
+        .ofKind(EksKinds.IDENTITY_PROVIDER)
+        .anyMatch(part -> part.exists() && !part.key().equals(key))) {
+      return Optional.empty();
+    }
+    Map<String, String> all = tagsOf(key);
+    Objects.requireNonNullElse(declared.tags, Map.<String, String>of())
+        .forEach(
+            (name, value) ->
+                all.merge(name, value, (own, given) -> AwsTags.isOfProvider(name) ? own : given));
+    return Optional.of(
+        PartSpec.of(key, EksKinds.IDENTITY_PROVIDER, new EksParams.IdentityProvider(declared, all))
+            .dependsOn(EksKinds.KEY_CLUSTER)
+            .after(EksKinds.KEY_SETTINGS)
+            .watched());
   }
 
   /** The part stays once it exists, so that it removes mappings that are no longer declared. */

@@ -102,7 +102,7 @@ public class AWSManagedControlPlaneSpec {
   @Size(max = 50)
   public List<Addon> addons;
 
-  @JsonPropertyDescription("An OIDC issuer whose users may sign in to the cluster. Not supported.")
+  @JsonPropertyDescription("An OIDC issuer whose users may sign in to the cluster.")
   public OIDCIdentityProviderConfig oidcIdentityProviderConfig;
 
   @JsonPropertyDescription("How IAM principals get access.")

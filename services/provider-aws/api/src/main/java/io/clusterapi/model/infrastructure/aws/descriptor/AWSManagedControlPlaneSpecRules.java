@@ -27,8 +27,6 @@ final class AWSManagedControlPlaneSpecRules {
               NO_ROLES,
               "rolePermissionsBoundary",
               NO_ROLES,
-              "oidcIdentityProviderConfig",
-              "leave it out, and associate the issuer with the AWS CLI",
               "network.additionalNodeIngressRules",
               "use additionalControlPlaneIngressRules, which EKS nodes get",
               "network.nodePortIngressRuleCidrBlocks",
@@ -84,6 +82,24 @@ final class AWSManagedControlPlaneSpecRules {
         spec.path("roleAdditionalPolicies"), path + ".roleAdditionalPolicies", problems);
     checkAddons(spec, path, problems);
     checkAccess(spec, path, problems);
+    checkIssuer(
+        spec.path("oidcIdentityProviderConfig"), path + ".oidcIdentityProviderConfig", problems);
+  }
+
+  private static void checkIssuer(JsonNode config, String path, Problems problems) {
+    if (config
+        .valueStream()
+        .allMatch(value -> value.isNull() || (value.isEmpty() && value.asText().isEmpty()))) {
+      return;
+    }
+    Stream.of("identityProviderConfigName", "clientId")
+        .filter(field -> Trees.text(config, field).isEmpty())
+        .forEach(field -> problems.required(path + "." + field, "EKS needs it for an issuer"));
+    String url = Trees.text(config, "issuerUrl");
+    if (!url.startsWith("https://")) {
+      problems.invalid(path + ".issuerUrl", url, "must begin with https://");
+    }
+    AWSFieldRules.tags(config.path("tags"), path + ".tags", problems);
   }
 
   private static void checkEndpoint(JsonNode access, String path, Problems problems) {
