@@ -51,4 +51,13 @@ class AwsCapacityTest extends OnSimulator<AwsFixture> {
     assertThat(run.complaints()).isEmpty();
     run.delete();
   }
+
+  @Test
+  void aMachineOfAnUnknownSizeNamesItsField() {
+    ProviderRun run = withTemplateOf("no.such");
+
+    run.provision("w-0", false, "");
+
+    untilSaid(run, "spec.instanceType: no.such is not offered in eu-central-1");
+  }
 }

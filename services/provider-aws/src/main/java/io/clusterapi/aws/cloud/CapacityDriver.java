@@ -30,14 +30,7 @@ final class CapacityDriver extends LookedUpDriver {
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
-    return calls
-        .ec2(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeInstanceTypes " + name,
-            ec2 ->
-                ec2.describeInstanceTypes(r -> r.filters(AwsCalls.filter("instance-type", name))))
-        .map(answer -> answer.instanceTypes().stream().findFirst())
+    return InstanceTypes.find(calls, attempt.account(), name)
         .map(
             type ->
                 PartOutcome.ready(

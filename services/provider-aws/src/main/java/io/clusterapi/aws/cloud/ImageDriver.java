@@ -93,16 +93,10 @@ final class ImageDriver extends LookedUpDriver {
     if (known != null) {
       return Uni.createFrom().item(known);
     }
-    return calls
-        .ec2(
-            attempt.account(),
-            AwsCalls.READ,
-            "DescribeInstanceTypes " + type,
-            ec2 ->
-                ec2.describeInstanceTypes(r -> r.filters(AwsCalls.filter("instance-type", type))))
+    return InstanceTypes.find(calls, attempt.account(), type)
         .map(
-            answer -> {
-              if (answer.instanceTypes().isEmpty()) {
+            found -> {
+              if (found.isEmpty()) {
                 throw AwsFailures.exception(
                     Category.INVALID,
                     "%s: %s is not offered in %s"
@@ -113,12 +107,7 @@ final class ImageDriver extends LookedUpDriver {
                             type,
                             attempt.account().scope()));
               }
-              return answer
-                  .instanceTypes()
-                  .get(0)
-                  .processorInfo()
-                  .supportedArchitecturesAsStrings()
-                  .stream()
+              return found.get().processorInfo().supportedArchitecturesAsStrings().stream()
                   .filter(cpu -> cpu.equals("x86_64") || cpu.equals("arm64"))
                   .findFirst()
                   .orElse("x86_64");
