@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerAsyncClient;
 import software.amazon.awssdk.services.ssm.SsmAsyncClient;
 
-/** Makes every call to AWS: limits its rate first and classifies its failure. */
+/** Makes every call to AWS: limits its rate, reads all its pages and classifies its failure. */
 public final class AwsCalls {
   private static final Pattern REGION = Pattern.compile("[a-z0-9-]+");
 
@@ -246,12 +246,19 @@ public final class AwsCalls {
                   "spec.region is \"%s\", which is no region. Create the AWSCluster again with a region such as eu-central-1"
                       .formatted(account.scope())));
     }
-    return limited.call(
-        account,
-        limit,
-        kind.repetition(),
+    return AwsPages.whole(
         action,
-        () -> clients.prepare(account).flatMap(ready -> Uni.createFrom().completionStage(call)));
+        call,
+        page ->
+            limited.call(
+                account,
+                limit,
+                kind.repetition(),
+                action,
+                () ->
+                    clients
+                        .prepare(account)
+                        .flatMap(ready -> Uni.createFrom().completionStage(page))));
   }
 
   /** The parameters last applied to a part; empty when they are not known. */

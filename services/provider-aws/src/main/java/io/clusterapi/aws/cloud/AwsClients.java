@@ -179,6 +179,7 @@ public final class AwsClients implements AutoCloseable {
         .overrideConfiguration(
             ClientOverrideConfiguration.builder()
                 .retryStrategy(AwsRetryStrategy.doNotRetry())
+                .addExecutionInterceptor(AwsPages.INTERCEPTOR)
                 .apiCallTimeout(settings.callTimeout())
                 .build());
     own.or(settings::endpoint).ifPresent(builder::endpointOverride);
