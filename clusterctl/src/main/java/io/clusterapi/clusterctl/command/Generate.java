@@ -8,7 +8,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "generate",
     description = "Makes manifests from templates.",
-    subcommands = {GenerateCluster.class, GenerateProvider.class, GenerateYaml.class},
+    subcommands = {
+      GenerateCluster.class,
+      GeneratePolicy.class,
+      GenerateProvider.class,
+      GenerateYaml.class
+    },
     synopsisSubcommandLabel = "COMMAND")
 final class Generate implements Runnable {
   @Spec private CommandSpec spec;

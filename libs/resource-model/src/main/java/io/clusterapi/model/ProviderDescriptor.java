@@ -74,6 +74,11 @@ public interface ProviderDescriptor {
     return Optional.empty();
   }
 
+  /** The rights that the provider needs; empty when its cloud has no rights to choose. */
+  default Optional<ProviderPolicy> policy() {
+    return Optional.empty();
+  }
+
   /**
    * The Secrets that objects name, by kind. The gateway copies them from a host cluster, and a move
    * takes them along.

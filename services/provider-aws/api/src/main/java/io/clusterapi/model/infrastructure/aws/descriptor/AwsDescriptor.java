@@ -5,6 +5,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.admission.PoolTemplateRules;
@@ -100,6 +101,11 @@ public final class AwsDescriptor
         "AWS_SSH_KEY_NAME", "default",
         "AWS_CONTROL_PLANE_MACHINE_TYPE", "m5.large",
         "AWS_NODE_MACHINE_TYPE", "m5.large");
+  }
+
+  @Override
+  public Optional<ProviderPolicy> policy() {
+    return Optional.of(ProviderPolicy.of(this, (rights, objects) -> IamPolicy.write(rights)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.azure.descriptor;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.admission.PoolTemplateRules;
@@ -91,6 +92,11 @@ public final class AzureDescriptor
         "AZURE_CLIENT_ID", "00000000-0000-0000-0000-000000000003",
         "AZURE_CONTROL_PLANE_MACHINE_TYPE", "Standard_D2s_v3",
         "AZURE_NODE_MACHINE_TYPE", "Standard_D2s_v3");
+  }
+
+  @Override
+  public Optional<ProviderPolicy> policy() {
+    return Optional.of(ProviderPolicy.of(this, RoleDefinition::write));
   }
 
   @Override

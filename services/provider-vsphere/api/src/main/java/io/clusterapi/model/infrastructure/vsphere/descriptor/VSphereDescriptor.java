@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.vsphere.descriptor;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.admission.ProviderRules;
@@ -86,6 +87,13 @@ public final class VSphereDescriptor
         "VSPHERE_RESOURCE_POOL", "cluster-1/Resources",
         "VSPHERE_TEMPLATE", "ubuntu-2404-kube-" + kubernetesVersion,
         "CONTROL_PLANE_ENDPOINT_IP", "127.77.0.10");
+  }
+
+  @Override
+  public Optional<ProviderPolicy> policy() {
+    return Optional.of(
+        ProviderPolicy.of(
+            this, (rights, objects) -> String.join("\n", ProviderPolicy.actions(rights))));
   }
 
   @Override

@@ -1,0 +1,166 @@
+package io.clusterapi.model;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The rights that a provider needs in its cloud, by feature. They come from the resource {@code
+ * policies/NAME.txt}, which has three kinds of lines:
+ *
+ * <ul>
+ *   <li>{@code [FEATURE] SIGN...} begins a feature. Objects use it when one shows a sign: a kind,
+ *       which includes its template, a field anywhere in the spec, or {@code FIELD=VALUE}. A
+ *       feature without signs is always in use.
+ *   <li>{@code ACTION [RESOURCE [CONDITION]] [# REASON]} is a right of that feature. A right that
+ *       the code does not call by name has a reason.
+ *   <li>{@code > TEXT} is a note for the users of that feature.
+ * </ul>
+ */
+public final class ProviderPolicy {
+  /**
+   * @param resource {@code *} for all
+   * @param condition empty for none
+   * @param reason why the cloud asks for it; empty for a call of the provider
+   */
+  public record Right(String action, String resource, String condition, String reason) {}
+
+  /** Writes rights in the form that the cloud's own tools take. */
+  public interface Format {
+    /**
+     * @param objects the user's objects; may be empty
+     */
+    String write(List<Right> rights, List<? extends JsonNode> objects);
+  }
+
+  private record Feature(List<String> signs, List<Right> rights, List<String> notes) {}
+
+  private final Map<String, Feature> features = new LinkedHashMap<>();
+  private final Format format;
+
+  ProviderPolicy(String table, Format format) {
+    this.format = format;
+    Feature feature = null;
+    for (String line : table.lines().map(String::strip).toList()) {
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      String[] commented = line.split("\\s+# ", 2);
+      List<String> words = List.of(commented[0].split("\\s+"));
+      if (words.get(0).matches("\\[[a-z0-9-]+]")) {
+        feature = new Feature(words.subList(1, words.size()), new ArrayList<>(), new ArrayList<>());
+        if (features.put(words.get(0).replaceAll("[\\[\\]]", ""), feature) != null) {
+          throw new IllegalArgumentException("The policy has a feature twice: " + line);
+        }
+      } else if (feature != null && line.startsWith("> ")) {
+        feature.notes().add(line.substring(2));
+      } else if (feature != null && words.size() <= 3) {
+        feature
+            .rights()
+            .add(
+                new Right(
+                    words.get(0),
+                    words.size() > 1 ? words.get(1) : "*",
+                    words.size() > 2 ? words.get(2) : "",
+                    commented.length > 1 ? commented[1] : ""));
+      } else {
+        throw new IllegalArgumentException("This line is no right of a feature: " + line);
+      }
+    }
+  }
+
+  /** Reads the provider's table. */
+  public static ProviderPolicy of(ProviderDescriptor provider, Format format) {
+    String name = "/policies/" + provider.name() + ".txt";
+    try (InputStream table = provider.getClass().getResourceAsStream(name)) {
+      return new ProviderPolicy(new String(table.readAllBytes(), StandardCharsets.UTF_8), format);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + name, e);
+    }
+  }
+
+  /** The names of all features, in the order of the table. */
+  public List<String> features() {
+    return List.copyOf(features.keySet());
+  }
+
+  /** The features that these objects use, with those that are always in use. */
+  public List<String> featuresOf(List<? extends JsonNode> objects) {
+    return features().stream()
+        .filter(
+            name -> {
+              List<String> signs = features.get(name).signs();
+              return signs.isEmpty()
+                  || signs.stream()
+                      .anyMatch(sign -> objects.stream().anyMatch(object -> shows(object, sign)));
+            })
+        .toList();
+  }
+
+  private static boolean shows(JsonNode object, String sign) {
+    String kind = object.path("kind").asText();
+    if (Character.isUpperCase(sign.charAt(0))) {
+      return kind.equals(sign) || kind.equals(sign + "Template");
+    }
+    List<String> pair = List.of(sign.split("=", 2));
+    if (kind.equals("ClusterClass")) {
+      // A patch may set the field to any value, by its path or in a template.
+      return object.at("/spec/patches").toString().contains(pair.get(0));
+    }
+    return object.path("spec").findValues(pair.get(0)).stream()
+        .anyMatch(value -> pair.size() == 1 ? isSet(value) : value.asText().equals(pair.get(1)));
+  }
+
+  /** An empty object counts: {@code ipv6: {}} turns a feature on. */
+  private static boolean isSet(JsonNode value) {
+    return value.isObject()
+        || (value.isArray() ? !value.isEmpty() : !value.asText("").matches("|false"));
+  }
+
+  public List<Right> rights(List<String> chosen) {
+    return chosen.stream().flatMap(name -> features.get(name).rights().stream()).toList();
+  }
+
+  /** What users of these features must know or change. */
+  public List<String> notes(List<String> chosen) {
+    return chosen.stream().flatMap(name -> features.get(name).notes().stream()).distinct().toList();
+  }
+
+  /** The policy for these features, in the cloud's own form. */
+  public String write(List<String> chosen, List<? extends JsonNode> objects) {
+    return format.write(rights(chosen), objects);
+  }
+
+  /** JSON with each list item on a line of its own, so that people can read and compare it. */
+  public static String print(JsonNode document) {
+    DefaultIndenter lines = new DefaultIndenter("  ", "\n");
+    Separators colons =
+        Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
+    try {
+      return Mapper.json()
+          .writer(
+              new DefaultPrettyPrinter(colons).withArrayIndenter(lines).withObjectIndenter(lines))
+          .writeValueAsString(document);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The actions of these rights, each once, in alphabetical order. */
+  public static Set<String> actions(List<Right> rights) {
+    return rights.stream().map(Right::action).collect(Collectors.toCollection(TreeSet::new));
+  }
+}
