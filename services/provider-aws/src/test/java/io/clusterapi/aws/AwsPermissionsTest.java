@@ -17,10 +17,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2AsyncClient;
 
-/**
- * The permissions of upstream's {@code clusterawsadm} suffice. The simulator allows every call, so
- * faults refuse those that the policy does not allow.
- */
+/** Faults refuse calls that the policy of upstream's {@code clusterawsadm} does not allow. */
 class AwsPermissionsTest extends OnSimulator<AwsFixture> {
   AwsPermissionsTest() {
     super(new AwsFixture());

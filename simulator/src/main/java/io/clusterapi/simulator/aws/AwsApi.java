@@ -26,6 +26,7 @@ public final class AwsApi implements CloudApi {
   private final Faults faults;
   private final Scheduler scheduler;
   private final Function<String, Actions> services;
+  private final ShortPages pages = new ShortPages();
 
   AwsApi(World world, Faults faults, Scheduler scheduler, Function<String, Actions> services) {
     this.world = world;
@@ -83,6 +84,10 @@ public final class AwsApi implements CloudApi {
 
   private CompletionStage<CloudResponse> answer(
       Caller caller, String action, Parameters parameters, ObjectNode body, Wire wire) {
+    Optional<ObjectNode> rest = pages.findRest(wire, parameters, body);
+    if (rest.isPresent()) {
+      return CompletableFuture.completedFuture(wire.answer(action, rest.get()));
+    }
     Faults.Verdict verdict = faults.decide(caller.service() + ":" + action);
     if (verdict.delay().isZero()) {
       return CompletableFuture.completedFuture(
@@ -125,8 +130,11 @@ public final class AwsApi implements CloudApi {
             "AuthFailure",
             "The region " + caller.region() + " is not part of the simulated cloud");
       }
+      IamActions.check(faults.strictness(), caller, action, parameters, json);
       ObjectNode answer = act(caller, action, parameters, json, verdict);
-      response = wire.answer(action, answer);
+      response =
+          wire.answer(
+              action, faults.strictness().cutsPages() ? pages.cut(wire, action, answer) : answer);
     } catch (AwsError e) {
       response = wire.error(e);
     }

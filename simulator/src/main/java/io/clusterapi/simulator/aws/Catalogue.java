@@ -168,12 +168,12 @@ final class Catalogue {
             .filter(type -> wanted.isEmpty() || wanted.contains(type.name()))
             .map(Inventory::document)
             .toList();
-    List<ObjectNode> found = TYPES.apply(call, types, type -> type);
     Optional<Integer> most = call.parameters().number("MaxResults");
     int from = call.parameters().number("NextToken").orElse(0);
-    int to = Math.min(found.size(), from + most.orElse(100));
-    ObjectNode answer = object("instanceTypeSet", arrayOf(found.subList(Math.min(from, to), to)));
-    if (to < found.size()) {
+    int to = Math.min(types.size(), from + most.orElse(100));
+    List<ObjectNode> page = types.subList(Math.min(from, to), to);
+    ObjectNode answer = object("instanceTypeSet", arrayOf(TYPES.apply(call, page, type -> type)));
+    if (to < types.size()) {
       answer.put("nextToken", Integer.toString(to));
     }
     return answer;

@@ -39,15 +39,18 @@ record Describing(
     return answer;
   }
 
-  /** The resources a call asks for. */
+  /** The resources a call asks for. EC2 cuts the page first, and filters it afterwards. */
   Pages page(Call call) {
     List<String> wanted = call.parameters().list(ids);
     List<Resource> found = new ArrayList<>();
-    if (wanted.isEmpty()) {
-      found.addAll(filters.candidates(call, type));
-    } else {
+    if (!wanted.isEmpty()) {
       wanted.stream().distinct().forEach(id -> found.add(call.require(type, id)));
+    } else if (call.parameters().has("MaxResults")) {
+      found.addAll(call.list(type));
+    } else {
+      found.addAll(filters.candidates(call, type));
     }
-    return Pages.ofEc2(call, filters.apply(call, found));
+    Pages page = Pages.ofEc2(call, found);
+    return new Pages(filters.apply(call, page.resources()), page.next());
   }
 }

@@ -160,6 +160,7 @@ public final class ArmApi implements CloudApi {
     if (operation.matches()) {
       return operation(operation);
     }
+    RoleActions.check(faults.strictness(), request, body(request.body()));
     Matcher service = Registrations.PATH.matcher(request.path());
     if (service.matches()) {
       return json(200, registrations.answer(request.method(), service).toString(), Map.of());

@@ -69,6 +69,16 @@ public final class Faults {
   private List<Rule> rules = List.of();
   private Instant shown;
   private final Map<String, Integer> calls = new TreeMap<>();
+  private volatile Strictness strictness = Strictness.LENIENT;
+
+  public Strictness strictness() {
+    return strictness;
+  }
+
+  /** Holds all callers to these rules from now on, whatever faults are in force. */
+  public void enforce(Strictness strictness) {
+    this.strictness = strictness;
+  }
 
   /** Puts these faults in the place of the present ones. */
   public synchronized void replace(List<Fault> faults) {

@@ -65,6 +65,7 @@ final class PolicyApi {
           throw new VimFault("NotAuthenticated", "The session is not authenticated.");
         }
       }
+      Privileges.check(faults.strictness(), call);
       return SoapApi.ok("urn:pbm", call, world.read(view -> act(view, call)), Map.of());
     } catch (VimFault fault) {
       return SoapApi.fault(fault);

@@ -61,6 +61,7 @@ final class SoapApi {
     CloudResponse response;
     try {
       Versions.check(call, request.header("SOAPAction"));
+      Privileges.check(faults.strictness(), call);
       response = act(request, call, verdict);
     } catch (VimFault fault) {
       response = fault(fault);

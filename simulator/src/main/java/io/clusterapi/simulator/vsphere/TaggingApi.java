@@ -55,6 +55,9 @@ final class TaggingApi {
           .isPresent()) {
         return error(503, "service_unavailable", "An injected fault refused this call.");
       }
+      if (change && !Privileges.TAGGING.stream().allMatch(faults.strictness()::allows)) {
+        return error(403, "unauthorized", "Permission to perform this operation was denied.");
+      }
       if (ofTag.matches() && change) {
         return attach(
             ofTag.group(1),

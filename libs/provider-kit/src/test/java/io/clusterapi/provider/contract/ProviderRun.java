@@ -46,6 +46,7 @@ public final class ProviderRun {
   private final Surroundings around;
   private final FakeSnapshot snapshot;
   private final Declaring declaring;
+  private final StrictSteps steps;
   private ProviderProcess process;
 
   /** Operations that a broken provider does not resume after a restart. */
@@ -89,6 +90,7 @@ public final class ProviderRun {
             time.clock(),
             variant.flaws(),
             new ClusterKey(FakeSnapshot.KEY.namespace(), name));
+    this.steps = new StrictSteps(cloud.simulator().faults(), snapshot, cloud.withheld());
     this.declaring = new Declaring(fixture.service(), snapshot, around.secrets());
     startProcess();
     declaring.declare(declared);
@@ -154,7 +156,7 @@ public final class ProviderRun {
     }
     settle();
     beforeEachAct.run();
-    acted |= time.runDue();
+    acted |= steps.take(time::runDue);
     settle();
     around.judge().check();
     if (!acted) {
@@ -176,7 +178,7 @@ public final class ProviderRun {
   /** Makes due observations. If nothing is left to do, the time advances. */
   void look() {
     beforeEachAct.run();
-    boolean looked = time.runDue();
+    boolean looked = steps.take(time::runDue);
     settle();
     around.judge().check();
     boolean due =
@@ -217,7 +219,7 @@ public final class ProviderRun {
         break;
       }
       beforeEachAct.run();
-      OperationState outcome = process.attempt(operation, time.instant());
+      OperationState outcome = steps.take(() -> process.attempt(operation, time.instant()));
       time.advance(Duration.ofMillis(1));
       tried++;
       attempts++;
@@ -426,7 +428,7 @@ public final class ProviderRun {
   }
 
   Surveyor surveyor() {
-    return process.surveyor();
+    return (object, known) -> steps.take(() -> process.surveyor().survey(object, known));
   }
 
   public FakeSnapshot snapshot() {

@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +26,7 @@ public final class SimulatedCloud implements AutoCloseable {
   private final Path folder;
   private final Simulator simulator;
   private final List<LedgerEntry> furniture;
+  private final Set<String> withheld = new HashSet<>();
   private final PretendSecrets secrets = new PretendSecrets();
   private final ImpatientScheduler scheduler = new ImpatientScheduler();
   private final ExecutorService blocking =
@@ -59,6 +62,15 @@ public final class SimulatedCloud implements AutoCloseable {
 
   public Simulator simulator() {
     return simulator;
+  }
+
+  /** Takes a right out of the provider's policy, for the runs that begin afterwards. */
+  public void withhold(String right) {
+    withheld.add(right);
+  }
+
+  Set<String> withheld() {
+    return Set.copyOf(withheld);
   }
 
   /** The surroundings of a new run. */

@@ -1,0 +1,87 @@
+package io.clusterapi.provider.contract;
+
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderPolicy;
+import io.clusterapi.simulator.cloud.Faults;
+import io.clusterapi.simulator.cloud.Strictness;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Makes the simulator strict while the provider takes a step: lists have short pages, and the
+ * provider has only the policy that {@code clusterctl generate policy} prints for the run's
+ * objects. Between the steps the test calls the cloud as its administrator.
+ *
+ * <p>A refusal fails the test at once, since a provider may survive it by leaving something out.
+ */
+final class StrictSteps implements Strictness {
+  /** By service. */
+  private static final Map<String, Optional<ProviderPolicy>> POLICIES = new ConcurrentHashMap<>();
+
+  private final Faults faults;
+  private final FakeSnapshot snapshot;
+  private final Optional<ProviderPolicy> policy;
+  private final Set<String> withheld;
+  private final Set<String> granted = ConcurrentHashMap.newKeySet();
+  private final Set<String> problems = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param withheld the rights that the test takes out of the policy
+   */
+  StrictSteps(Faults faults, FakeSnapshot snapshot, Set<String> withheld) {
+    this.faults = faults;
+    this.snapshot = snapshot;
+    this.withheld = withheld;
+    this.policy = POLICIES.computeIfAbsent(snapshot.service.name(), StrictSteps::policyOf);
+  }
+
+  private static Optional<ProviderPolicy> policyOf(String service) {
+    return ProviderCatalog.named(service.replace("provider-", "")).orElseThrow().policy();
+  }
+
+  /** Takes a step, which returns when its calls have ended. */
+  <T> T take(Supplier<T> step) {
+    T result;
+    faults.enforce(this);
+    try {
+      result = step.get();
+    } finally {
+      faults.enforce(Strictness.LENIENT);
+    }
+    if (!problems.isEmpty()) {
+      throw new AssertionError("The cloud refused " + problems + ". The step ended with " + result);
+    }
+    return result;
+  }
+
+  @Override
+  public boolean cutsPages() {
+    return true;
+  }
+
+  /** Rights stay when their objects go. The objects do not change during a step. */
+  @Override
+  public boolean allows(String right) {
+    String name = right.toLowerCase(Locale.ROOT);
+    if (!granted.contains(name)) {
+      ProviderPolicy table = policy.orElseThrow();
+      List<String> features =
+          table.featuresOf(snapshot.objects.values().stream().map(Mapper::toTree).toList());
+      granted.addAll(
+          ProviderPolicy.actions(table.rights(features)).stream()
+              .filter(action -> !withheld.contains(action))
+              .map(action -> action.toLowerCase(Locale.ROOT))
+              .toList());
+      if (!granted.contains(name)) {
+        problems.add("%s, which the policy lacks in the features %s".formatted(right, features));
+      }
+    }
+    return granted.contains(name);
+  }
+}
