@@ -72,6 +72,8 @@
     <awssdk.autoscaling.version>2.41.28</awssdk.autoscaling.version>
     <!-- Nor does eks. -->
     <awssdk.eks.version>2.40.2</awssdk.eks.version>
+    <!-- AWS's service models, by which the simulator checks requests in tests. -->
+    <aws-models.version>1.12.797</aws-models.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <!-- Its native part, by the machine that builds; the profiles at the end choose. -->
@@ -167,6 +169,7 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>signin</artifactId><version>${awssdk.signin.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>autoscaling</artifactId><version>${awssdk.autoscaling.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>eks</artifactId><version>${awssdk.eks.version}</version></dependency>
+      <dependency><groupId>com.amazonaws</groupId><artifactId>aws-java-sdk-models</artifactId><version>${aws-models.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId><version>${project.version}</version></dependency>

@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.Fault;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.Scheduler;
+import io.clusterapi.simulator.cloud.Strictness;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.http.CloudApi;
 import io.clusterapi.simulator.http.CloudRequest;
 import io.clusterapi.simulator.http.CloudResponse;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -146,10 +148,15 @@ public final class AwsApi implements CloudApi {
     Actions.Action action = services.apply(caller.service()).require(name, caller.service());
     Instant now = world.clock().instant();
     Instant moment = verdict.moment(now);
+    Runnable checkModel = modelCheck(caller, name, parameters, json);
     if (action.readOnly()) {
-      return world.readAsOf(
-          moment,
-          view -> action.act().apply(new Call(caller, name, parameters, json, view, view, now)));
+      ObjectNode answer =
+          world.readAsOf(
+              moment,
+              view ->
+                  action.act().apply(new Call(caller, name, parameters, json, view, view, now)));
+      checkModel.run();
+      return answer;
     }
     return world.write(
         transaction -> {
@@ -160,12 +167,29 @@ public final class AwsApi implements CloudApi {
                       action
                           .act()
                           .apply(new Call(caller, name, parameters, json, transaction, past, now)));
+          checkModel.run();
           if (parameters.flag("DryRun", false)) {
             throw new AwsError(
                 412, "DryRunOperation", "Request would have succeeded, but DryRun flag is set.");
           }
           return answer;
         });
+  }
+
+  /** Runs after the action, whose own refusals have AWS's exact codes. */
+  private Runnable modelCheck(Caller caller, String action, Parameters parameters, JsonNode json) {
+    Strictness strictness = faults.strictness();
+    List<String> violations =
+        strictness.checksModels()
+            ? ServiceModel.violations(caller.service(), action, parameters, json)
+            : List.of();
+    return () -> {
+      if (!violations.isEmpty()) {
+        String problem = action + ": " + String.join("; ", violations);
+        strictness.malformed(problem);
+        throw new AwsError(json == null ? "ValidationError" : "ValidationException", problem);
+      }
+    };
   }
 
   private static CloudResponse refuse(Wire wire, Fault fault) {

@@ -12,6 +12,14 @@ public interface Strictness {
     return false;
   }
 
+  /** Whether AWS checks requests by its service models, which must then be on the class path. */
+  default boolean checksModels() {
+    return false;
+  }
+
+  /** Hears of a request that only the service model has refused. */
+  default void malformed(String problem) {}
+
   /** Whether the caller has a right: an action of IAM or of Azure, or a privilege of vSphere. */
   default boolean allows(String right) {
     return true;

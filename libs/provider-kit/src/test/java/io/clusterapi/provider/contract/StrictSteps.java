@@ -14,9 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Makes the simulator strict while the provider takes a step: lists have short pages, and the
- * provider has only the policy that {@code clusterctl generate policy} prints for the run's
- * objects. Between the steps the test calls the cloud as its administrator.
+ * Makes the simulator strict while the provider takes a step: lists have short pages, requests must
+ * fit the service models, and the provider has only the policy that {@code clusterctl generate
+ * policy} prints for the run's objects. Between the steps the test calls the cloud as its
+ * administrator.
  *
  * <p>A refusal fails the test at once, since a provider may survive it by leaving something out.
  */
@@ -63,6 +64,16 @@ final class StrictSteps implements Strictness {
   @Override
   public boolean cutsPages() {
     return true;
+  }
+
+  @Override
+  public boolean checksModels() {
+    return true;
+  }
+
+  @Override
+  public void malformed(String problem) {
+    problems.add(problem);
   }
 
   /** Rights stay when their objects go. The objects do not change during a step. */
