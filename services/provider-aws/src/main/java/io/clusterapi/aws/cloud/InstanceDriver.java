@@ -280,27 +280,20 @@ final class InstanceDriver extends Ec2Driver {
 
   @Override
   protected Uni<Map<String, Sighting>> describe(Account account, List<String> ids) {
-    return page(account, ids, null, new HashMap<>());
-  }
-
-  private Uni<Map<String, Sighting>> page(
-      Account account, List<String> ids, String token, Map<String, Sighting> found) {
     return calls
         .ec2(
             account,
             AwsCalls.READ,
             "DescribeInstances",
             ec2 ->
-                ec2.describeInstances(
-                    r -> r.filters(AwsCalls.filter("instance-id", array(ids))).nextToken(token)))
-        .flatMap(
+                ec2.describeInstances(r -> r.filters(AwsCalls.filter("instance-id", array(ids)))))
+        .map(
             answer -> {
+              Map<String, Sighting> found = new HashMap<>();
               answer.reservations().stream()
                   .flatMap(reservation -> reservation.instances().stream())
                   .forEach(instance -> found.put(instance.instanceId(), sighting(instance)));
-              return answer.nextToken() == null || answer.nextToken().isEmpty()
-                  ? Uni.createFrom().item(found)
-                  : page(account, ids, answer.nextToken(), found);
+              return found;
             });
   }
 

@@ -40,9 +40,7 @@ final class ScalingGroupStates {
             .map(AutoScalingGroup::autoScalingGroupName)
             .toArray(String[]::new);
     Uni<Map<String, Instance>> details =
-        names.length == 0
-            ? Uni.createFrom().item(Map.of())
-            : page(account, names, null, new HashMap<>());
+        names.length == 0 ? Uni.createFrom().item(Map.of()) : instances(account, names);
     return details.flatMap(
         instances ->
             Multi.createFrom()
@@ -60,8 +58,7 @@ final class ScalingGroupStates {
                 .asMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private Uni<Map<String, Instance>> page(
-      Account account, String[] groups, String token, Map<String, Instance> found) {
+  private Uni<Map<String, Instance>> instances(Account account, String[] groups) {
     return calls
         .ec2(
             account,
@@ -69,12 +66,10 @@ final class ScalingGroupStates {
             "DescribeInstances of Auto Scaling groups",
             ec2 ->
                 ec2.describeInstances(
-                    r ->
-                        r.filters(AwsCalls.filter(GROUP_TAG, groups))
-                            .maxResults(PAGE)
-                            .nextToken(token)))
-        .flatMap(
+                    r -> r.filters(AwsCalls.filter(GROUP_TAG, groups)).maxResults(PAGE)))
+        .map(
             answer -> {
+              Map<String, Instance> found = new HashMap<>();
               answer
                   .reservations()
                   .forEach(
@@ -82,9 +77,7 @@ final class ScalingGroupStates {
                           reservation
                               .instances()
                               .forEach(instance -> found.put(instance.instanceId(), instance)));
-              return answer.nextToken() == null || answer.nextToken().isEmpty()
-                  ? Uni.createFrom().item(found)
-                  : page(account, groups, answer.nextToken(), found);
+              return found;
             });
   }
 

@@ -10,7 +10,6 @@ import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,10 +47,10 @@ final class ServiceLeftovers {
 
   /** Removes the load balancers. Their addresses in the subnets disappear some time later. */
   Uni<Void> balancers(PartTry attempt, String vpc) {
-    return inNetwork(marker -> classic(attempt, vpc, marker))
+    return classic(attempt, vpc)
         .flatMap(names -> left(names, batch -> classicTags(attempt, batch)))
         .flatMap(names -> each(names, name -> deleteClassic(attempt, name)))
-        .flatMap(done -> inNetwork(marker -> others(attempt, vpc, marker)))
+        .flatMap(done -> others(attempt, vpc))
         .flatMap(arns -> left(arns, batch -> tags(attempt, batch)))
         .flatMap(arns -> each(arns, arn -> delete(attempt, arn)))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
@@ -116,21 +115,19 @@ final class ServiceLeftovers {
 
   // ---------------------------------------------------------------- classic
 
-  private Uni<Page> classic(PartTry attempt, String vpc, String marker) {
+  private Uni<List<String>> classic(PartTry attempt, String vpc) {
     return calls
         .classic(
             attempt.account(),
             AwsCalls.READ,
             "DescribeLoadBalancers in " + vpc,
-            elb -> elb.describeLoadBalancers(r -> r.marker(marker)))
+            elb -> elb.describeLoadBalancers())
         .map(
             answer ->
-                new Page(
-                    answer.loadBalancerDescriptions().stream()
-                        .filter(one -> vpc.equals(one.vpcId()))
-                        .map(one -> one.loadBalancerName())
-                        .toList(),
-                    answer.nextMarker()));
+                answer.loadBalancerDescriptions().stream()
+                    .filter(one -> vpc.equals(one.vpcId()))
+                    .map(one -> one.loadBalancerName())
+                    .toList());
   }
 
   private Uni<List<String>> classicTags(PartTry attempt, List<String> names) {
@@ -161,21 +158,19 @@ final class ServiceLeftovers {
 
   // ---------------------------------------------------------------- network and application
 
-  private Uni<Page> others(PartTry attempt, String vpc, String marker) {
+  private Uni<List<String>> others(PartTry attempt, String vpc) {
     return calls
         .elb(
             attempt.account(),
             AwsCalls.READ,
             "DescribeLoadBalancers in " + vpc,
-            elb -> elb.describeLoadBalancers(r -> r.marker(marker)))
+            elb -> elb.describeLoadBalancers())
         .map(
             answer ->
-                new Page(
-                    answer.loadBalancers().stream()
-                        .filter(one -> vpc.equals(one.vpcId()))
-                        .map(one -> one.loadBalancerArn())
-                        .toList(),
-                    answer.nextMarker()));
+                answer.loadBalancers().stream()
+                    .filter(one -> vpc.equals(one.vpcId()))
+                    .map(one -> one.loadBalancerArn())
+                    .toList());
   }
 
   private Uni<List<String>> tags(PartTry attempt, List<String> arns) {
@@ -225,28 +220,6 @@ final class ServiceLeftovers {
   }
 
   // ---------------------------------------------------------------- common
-
-  /**
-   * The network's load balancers on one page of the account's list, and the marker of the next
-   * page.
-   */
-  private record Page(List<String> balancers, String next) {
-    boolean isLast() {
-      return next == null || next.isEmpty();
-    }
-  }
-
-  private static Uni<List<String>> inNetwork(Function<String, Uni<Page>> pages) {
-    return Multi.createBy()
-        .repeating()
-        .uni(
-            () -> new AtomicReference<String>(),
-            next -> pages.apply(next.get()).invoke(page -> next.set(page.next())))
-        .whilst(page -> !page.isLast())
-        .collect()
-        .asList()
-        .map(all -> all.stream().flatMap(page -> page.balancers().stream()).toList());
-  }
 
   private static Uni<List<String>> left(
       List<String> all, Function<List<String>, Uni<List<String>>> ofThese) {
