@@ -6,6 +6,7 @@ import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.core.Cluster;
@@ -139,10 +140,12 @@ public record CurrentTopology(
 
   /** Whether a MachinePool still has Machines of another version than its template. */
   static boolean isUpgrading(MachinePool pool) {
+    String declared = pool.getSpec().template.spec.version;
     return pool.getStatus() != null
         && pool.getStatus().versions != null
         && pool.getStatus().versions.stream()
-            .anyMatch(running -> !running.version.equals(pool.getSpec().template.spec.version));
+            .anyMatch(
+                running -> declared == null || !KubeletVersions.matches(running.version, declared));
   }
 
   /** Whether a MachineDeployment still has Machines of another version than its template. */

@@ -3,6 +3,7 @@ package io.clusterapi.machine.planning;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Priority;
@@ -220,10 +221,7 @@ final class MachineConditions {
         machine.getStatus().nodeInfo == null
             ? null
             : machine.getStatus().nodeInfo.getKubeletVersion();
-    if (wanted != null
-        && running != null
-        && !wanted.equals(running)
-        && !running.startsWith(wanted + "+")) {
+    if (wanted != null && running != null && !KubeletVersions.matches(running, wanted)) {
       return Conditions.of(
           "UpToDate",
           false,

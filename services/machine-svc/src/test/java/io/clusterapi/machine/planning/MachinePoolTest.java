@@ -54,6 +54,17 @@ class MachinePoolTest {
         .containsOnly(3);
   }
 
+  @ParameterizedTest
+  @CsvSource({"v1.34.5-eks-0a1b2c3,2", "v1.33.5-eks-0a1b2c3,0", "v1.34.5,0"})
+  void workersOfEksAreUpToDateWithAnyPatchOfTheirMinorVersion(String kubelet, int upToDate) {
+    PoolWorld pool = new PoolWorld(2);
+    pool.world.nodeInfo = Map.of("kubeletVersion", kubelet);
+
+    pool.settle();
+
+    assertThat(pool.pool().getStatus().upToDateReplicas).isEqualTo(upToDate);
+  }
+
   @Test
   void nothingMayStartBeforeTheProviderHasReported() {
     PoolWorld pool = new PoolWorld(3);

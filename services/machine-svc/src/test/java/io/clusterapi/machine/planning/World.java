@@ -49,6 +49,9 @@ final class World {
 
   final TestCluster cluster = new TestCluster(new MachineService(), "default", CLUSTER);
 
+  /** What each Node reports from its next change on. */
+  Map<String, String> nodeInfo = Map.of();
+
   /** Answers the neighbours owe. */
   private final List<Runnable> owed = new ArrayList<>();
 
@@ -264,6 +267,7 @@ final class World {
         NodeObserved.newBuilder()
             .setMeta(meta("Node", "node-" + name, "uid-node-" + name, null))
             .setProviderId("aws:///" + name)
+            .setNodeInfo(nodeInfo)
             .setReady(ready ? ConditionStatus.TRUE : ConditionStatus.FALSE)
             .setReadyReason(ready ? "KubeletReady" : "KubeletNotReady")
             .setReadyMessage(ready ? "" : "PLEG is not healthy")
