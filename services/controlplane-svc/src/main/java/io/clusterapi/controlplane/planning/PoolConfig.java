@@ -114,7 +114,9 @@ final class PoolConfig {
       return;
     }
     String ordinal = Long.toString(scope.memory().tokenOrdinal() - 1);
-    String revision = ChildNames.token(scope.uid(), sortedText(config.getSpec()), scope.version());
+    String spec = sortedText(config.getSpec());
+    // Running instances are marked with this revision, so its inputs must never change.
+    String revision = ChildNames.token(scope.uid(), spec, scope.version());
     String name = ChildNames.child(Metadata.name(config), 10, revision, ordinal);
     if (name.equals(config.getStatus().dataSecretName)
         && scope.snapshot().named(Secret.class, name).isPresent()) {
@@ -129,6 +131,10 @@ final class PoolConfig {
     }
     if (name.equals(config.getStatus().dataSecretName)) {
       Metadata.setAnnotation(config, PoolBootstrap.REVISION, revision);
+      Metadata.setAnnotation(
+          config,
+          PoolBootstrap.DIGEST,
+          ChildNames.token(Metadata.name(config), spec, scope.version()));
       Metadata.setAnnotation(config, PoolBootstrap.VERSION, scope.version());
       deleteOtherSecrets(name, scope);
     }

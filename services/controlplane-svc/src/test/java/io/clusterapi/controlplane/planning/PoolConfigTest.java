@@ -99,6 +99,10 @@ class PoolConfigTest {
     return Metadata.annotations(config()).get(PoolBootstrap.REVISION);
   }
 
+  private String digest() {
+    return Metadata.annotations(config()).get(PoolBootstrap.DIGEST);
+  }
+
   private String data() {
     return ClusterSecrets.readValue(cluster.get(Secret.class, config().getStatus().dataSecretName));
   }
@@ -133,6 +137,31 @@ class PoolConfigTest {
 
     assertThat(List.of(first, second, revision())).doesNotHaveDuplicates();
     assertThat(Metadata.annotations(config())).containsEntry(PoolBootstrap.VERSION, "v1.36.0");
+  }
+
+  @Test
+  void theDigestOutlastsTheObjectAndFollowsSpecAndVersion() {
+    String first = digest();
+    String revision = revision();
+    KubeadmConfig again = Mapper.copy(config(), KubeadmConfig.class);
+    again.setMetadata(new ObjectMetaBuilder().withName("mp").withUid("uid-second").build());
+    again.setStatus(null);
+    cluster.delete(config());
+    cluster.reconcile();
+    cluster.put(again);
+    settle();
+    assertThat(revision()).isNotEqualTo(revision);
+    assertThat(digest()).isNotNull().isEqualTo(first);
+
+    KubeadmConfig next = Mapper.copy(config(), KubeadmConfig.class);
+    next.getSpec().preKubeadmCommands = List.of("echo changed");
+    cluster.put(next);
+    settle();
+    String second = digest();
+    cluster.publish(request.setVersion("v1.36.0").build());
+    settle();
+
+    assertThat(List.of(first, second, digest())).doesNotHaveDuplicates();
   }
 
   @Test

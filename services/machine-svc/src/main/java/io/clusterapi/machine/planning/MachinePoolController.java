@@ -23,6 +23,7 @@ import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -150,11 +151,23 @@ public final class MachinePoolController implements Controller<MachinePool> {
         .map(
             data ->
                 new PoolMemory.Launch(
-                    version,
-                    data.getDataSecretName(),
-                    data.getMeta()
-                        .getAnnotations()
-                        .getOrDefault(PoolBootstrap.REVISION, data.getDataSecretName())));
+                    version, data.getDataSecretName(), chooseRevision(data, scope)));
+  }
+
+  /** A configuration that was deleted and applied again replaces no instance. */
+  private static String chooseRevision(BootstrapObserved data, PoolScope scope) {
+    Map<String, String> annotations = data.getMeta().getAnnotations();
+    String digest = annotations.get(PoolBootstrap.DIGEST);
+    PoolMemory.Bootstrap known = scope.memory().bootstrap();
+    if (known != null && known.digest().equals(digest)) {
+      return known.revision();
+    }
+    String revision = annotations.getOrDefault(PoolBootstrap.REVISION, data.getDataSecretName());
+    scope.remember(
+        scope
+            .memory()
+            .withBootstrap(digest == null ? null : new PoolMemory.Bootstrap(digest, revision)));
+    return revision;
   }
 
   /** Writes the group's instances into the spec, and its size if an autoscaler owns that. */

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param missingSince epoch milliseconds since which the provider has not listed an instance, by
  *     providerID
  * @param handedDown the keys that the Machines have from the template
+ * @param bootstrap null while the bootstrap configuration reports no digest
  */
 @RecordBuilder
 public record PoolMemory(
@@ -20,10 +21,15 @@ public record PoolMemory(
     Launch launch,
     int capacity,
     Map<String, Long> missingSince,
-    TemplateKeys handedDown)
+    TemplateKeys handedDown,
+    Bootstrap bootstrap)
     implements PoolMemoryBuilder.With {
-  static final PoolMemory NOTHING = new PoolMemory(null, null, 0, Map.of(), TemplateKeys.NONE);
+  static final PoolMemory NOTHING =
+      new PoolMemory(null, null, 0, Map.of(), TemplateKeys.NONE, null);
 
   /** The fields of the event {@code PoolLaunch}. */
   public record Launch(String version, String dataSecretName, String bootstrapRevision) {}
+
+  /** The digest of the bootstrap configuration, and the revision that first came with it. */
+  public record Bootstrap(String digest, String revision) {}
 }

@@ -117,6 +117,27 @@ class MachinePoolTest {
   }
 
   @Test
+  void aReleasedPoolKeepsItsInstancesUntilItsConfigurationHasOtherContent() {
+    PoolWorld pool = running(2);
+    String released = pool.request().getLaunch().getBootstrapRevision();
+
+    pool.digest = "same";
+    pool.settle();
+    pool.render("data-1", "recreated");
+    pool.settle();
+
+    assertThat(pool.request().getLaunch().getBootstrapRevision()).isEqualTo(released);
+    assertThat(pool.request().getLaunch().getDataSecretName()).isEqualTo("data-1");
+    assertThat(pool.started).isEqualTo(2);
+
+    pool.digest = "other";
+    pool.render("data-2", "changed");
+    pool.settle();
+
+    assertThat(pool.started).isEqualTo(4);
+  }
+
+  @Test
   void aRestartReplacesEachInstanceOnce() {
     PoolWorld pool = running(2);
 

@@ -47,6 +47,9 @@ final class PoolWorld {
   /** Whether the Nodes of new instances become ready. */
   boolean joins = true;
 
+  /** The digest that controlplane-svc reports; release 0.3 reports none. */
+  String digest;
+
   int started;
   int mostInstances;
   Integer capacity;
@@ -142,11 +145,15 @@ final class PoolWorld {
     }
     Meta config = owned("KubeadmConfig");
     config.setAnnotations(
-        Map.of(
-            PoolBootstrap.VERSION,
-            request.getVersion(),
-            PoolBootstrap.REVISION,
-            revision + request.getVersion()));
+        new HashMap<>(
+            Map.of(
+                PoolBootstrap.VERSION,
+                request.getVersion(),
+                PoolBootstrap.REVISION,
+                revision + request.getVersion())));
+    if (digest != null) {
+      config.getAnnotations().put(PoolBootstrap.DIGEST, digest + request.getVersion());
+    }
     boolean changed =
         publish(
             BootstrapObserved.newBuilder()
