@@ -118,7 +118,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   public final ResourcePlan<C> plan(C object, ClusterSnapshot snapshot) {
     ResourcePlan.Builder<C> plan = ResourcePlan.of(object);
     Optional<ClusterDesired> cluster = snapshot.view(ClusterDesired.class);
-    if (Marks.managedElsewhere(object) || Marks.paused(object, cluster)) {
+    if (Marks.paused(object, cluster)) {
       return plan.build();
     }
     if (Marks.deleting(object)) {
@@ -137,7 +137,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
                   snapshot.cluster())));
       return plan.build();
     }
-    return build(object, cluster.get(), snapshot, plan);
+    return Marks.managedElsewhere(object)
+        ? plan.build()
+        : build(object, cluster.get(), snapshot, plan);
   }
 
   private ResourcePlan<C> build(
@@ -204,6 +206,13 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
                       ", ",
                       machines.stream().limit(5).map(m -> m.getMetadata().getName()).toList())),
           snapshot);
+      return plan.build();
+    }
+    if (Marks.managedElsewhere(object)) {
+      plan.effect(new Effect.Remember(object, null));
+      Marks.removeFinalizer(object, finalizer());
+      plan.because(
+          Note.of(LifecycleReason.FinalizerRemoved, "Another program manages its cloud resources"));
       return plan.build();
     }
     Optional<Parts> remembered = snapshot.memory(object, Parts.class);

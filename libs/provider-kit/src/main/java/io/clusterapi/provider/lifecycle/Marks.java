@@ -61,7 +61,7 @@ public final class Marks {
     object.getMetadata().setLabels(all);
   }
 
-  /** Another program manages this object. The provider reads it and never changes it. */
+  /** Another program manages this object. The provider calls no cloud for it. */
   public static boolean managedElsewhere(HasMetadata object) {
     Map<String, String> annotations = object.getMetadata().getAnnotations();
     return annotations != null && annotations.containsKey(MANAGED_BY);

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.part.PartState;
+import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -83,6 +87,45 @@ public abstract class ProviderContract {
     assertThat(run.machineParts("w-0")).isEmpty();
     assertThat(run.surroundings().judge().hosts()).isZero();
     run.delete();
+  }
+
+  @Test
+  void infrastructureOfAnotherProgramGoesWithItsClusterWithoutACall() {
+    ProviderRun run = cases.run(fixture.declared());
+
+    deleteAsManagedElsewhere(run);
+
+    assertThat(run.attempts()).as("operations tried").isZero();
+  }
+
+  @Tag("ci")
+  @Test
+  void infrastructureThatWasHandedToAnotherProgramKeepsItsResources() {
+    try (SimulatedCloud cloud = new SimulatedCloud(fixture)) {
+      ProviderRun run = ProviderRun.of(fixture, cloud, fixture.declared());
+      run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
+      run.during(Duration.ofMinutes(2));
+      List<String> parts = run.clusterParts().values().stream().map(PartState::id).toList();
+      List<String> made = liveIds(run).stream().filter(parts::contains).toList();
+
+      deleteAsManagedElsewhere(run);
+
+      assertThat(liveIds(run).stream().filter(parts::contains)).hasSameSizeAs(made);
+    }
+  }
+
+  private static void deleteAsManagedElsewhere(ProviderRun run) {
+    HasMetadata object =
+        Mapper.fromTree(Mapper.toTree(run.clusterObject()), run.clusterObject().getClass());
+    Marks.annotate(object, Marks.MANAGED_BY, "terraform");
+    run.snapshot().replace(object);
+    run.tick();
+    run.deleteCluster();
+    run.until("the infrastructure cluster is gone", run::gone);
+  }
+
+  private static List<String> liveIds(ProviderRun run) {
+    return run.surroundings().judge().left().stream().map(LedgerEntry::id).toList();
   }
 
   @Test
