@@ -3,8 +3,8 @@ package io.clusterapi.model.conversion;
 import static io.clusterapi.model.conversion.References.reference;
 import static io.clusterapi.model.conversion.Steps.discarded;
 import static io.clusterapi.model.conversion.Steps.dropIfEmpty;
+import static io.clusterapi.model.conversion.Steps.dropIfUnset;
 import static io.clusterapi.model.conversion.Steps.move;
-import static io.clusterapi.model.conversion.Steps.special;
 import static io.clusterapi.model.conversion.Steps.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,7 +30,7 @@ public final class ClusterConversion {
                   move("topology.classNamespace", "topology.classRef.namespace"),
                   discarded("topology.rolloutAfter"),
                   within("topology", ClusterClassConversion.topology()),
-                  special(ClusterConversion::dropUnsetEndpoint, scope -> {}),
+                  endpoint(),
                   dropIfEmpty(
                       "availabilityGates",
                       "clusterNetwork.services.cidrBlocks",
@@ -54,14 +54,11 @@ public final class ClusterConversion {
 
   private ClusterConversion() {}
 
-  /** v1beta1 always contains the endpoint: until it is known, with host "" and port 0. */
-  public static void dropUnsetEndpoint(Scope scope) {
-    if (scope.get("controlPlaneEndpoint") instanceof ObjectNode endpoint
-        && endpoint.path("host").asText("").isEmpty()
-        && endpoint.path("port").asInt(0) == 0
-        && endpoint.size() <= 2) {
-      scope.node().remove("controlPlaneEndpoint");
-    }
+  /** v1beta1 requires host and port: until they are known, they are "" and 0. */
+  public static Step endpoint() {
+    return Step.all(
+        dropIfUnset("controlPlaneEndpoint.host", "controlPlaneEndpoint.port"),
+        dropIfEmpty("controlPlaneEndpoint"));
   }
 
   public static JsonNode domainList(Scope scope, JsonNode value) {

@@ -88,9 +88,7 @@ final class VSphereConversion {
   private VSphereConversion() {}
 
   private static Step clusterSpec() {
-    return Step.all(
-        special(ClusterConversion::dropUnsetEndpoint, scope -> {}),
-        dropIfEmpty("controlPlaneEndpoint", "identityRef"));
+    return Step.all(ClusterConversion.endpoint(), dropIfEmpty("identityRef"));
   }
 
   private static Step machineSpec() {
