@@ -112,8 +112,6 @@ final class CodeFlow {
         Map.of(
             "grant_type",
             "authorization_code",
-            "client_id",
-            issuer.clientId(),
             "redirect_uri",
             callback,
             "code",
@@ -152,6 +150,8 @@ final class CodeFlow {
       options.putHeader(
           "Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes(pair)));
     } else {
+      // Okta takes a client_id beside Basic authentication for a second credential, and refuses.
+      form.put("client_id", issuer.clientId());
       clientSecret.ifPresent(secret -> form.put("client_secret", secret));
     }
     return send(options, Buffer.buffer(encode(form)))

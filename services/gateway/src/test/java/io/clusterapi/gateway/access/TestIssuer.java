@@ -75,6 +75,12 @@ public final class TestIssuer implements AutoCloseable {
   private void exchangeCode(HttpExchange exchange) throws IOException {
     Map<String, String> form =
         parseForm(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+    // Like Okta, it takes the client's credentials from one place only.
+    if (exchange.getRequestHeaders().containsKey("Authorization")
+        && (form.containsKey("client_id") || form.containsKey("client_secret"))) {
+      answer(exchange, 400, "{\"error\":\"invalid_request\"}");
+      return;
+    }
     Map<String, String> request = codes.remove(form.get("code"));
     String client =
         Base64.encode("capi:a%20secret%3A%20of%20the%20client".getBytes(StandardCharsets.UTF_8));
