@@ -178,7 +178,10 @@ public final class ExternalPatches {
       own.remove("builtin");
     }
     ObjectNode template = item.template().deepCopy();
-    template.withObjectProperty("metadata").retain("name", "namespace", "labels");
+    SentAnnotations.trim(
+        template
+            .withObjectProperty("metadata")
+            .retain("name", "namespace", "labels", "annotations"));
     ObjectNode entry = call.request().withArrayProperty("items").addObject();
     entry.set("holderReference", item.holder());
     entry.set("object", template);

@@ -26,13 +26,7 @@ public record HookCall(
   /** The request in upstream's format, without the settings. */
   public ObjectNode toRequest(ObjectNode cluster) {
     ObjectNode sent = cluster.deepCopy().without("status");
-    sent.withObjectProperty("metadata").remove("managedFields");
-    if (sent.at("/metadata/annotations") instanceof ObjectNode annotations) {
-      annotations.remove(
-          List.of(
-              "kubectl.kubernetes.io/last-applied-configuration",
-              "cluster.x-k8s.io/conversion-data"));
-    }
+    SentAnnotations.trim(sent.withObjectProperty("metadata").without("managedFields"));
     ObjectNode request = hook.newRequest().set("cluster", sent);
     if (!from.isEmpty()) {
       request.put("fromKubernetesVersion", from).put("toKubernetesVersion", to);

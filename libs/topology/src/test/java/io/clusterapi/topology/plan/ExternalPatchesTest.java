@@ -105,6 +105,23 @@ class ExternalPatchesTest {
   }
 
   @Test
+  void anExtensionSeesTheAnnotationsOfATemplateButNoCopyOfIt() {
+    String name = world.clusterClass.getSpec().infrastructure.templateRef.name;
+    world
+        .template("AWSClusterTemplate", name)
+        .withObject("/metadata/annotations")
+        .put("example.com/tier", "gold")
+        .put("kubectl.kubernetes.io/last-applied-configuration", "{}");
+
+    plan("JSONMergePatch", "{spec: {}}");
+
+    JsonNode items = calls.get(0).request().path("items");
+    assertThat(items.at("/0/object/metadata/annotations"))
+        .isEqualTo(Manifests.value("{example.com/tier: gold}", Limits.DEFAULT));
+    assertThat(items.at("/1/object/metadata").has("annotations")).isFalse();
+  }
+
+  @Test
   void aDisabledPatchAsksNothing() {
     ClassVariables.findExternal(world.clusterClass.getSpec()).get(0).enabledIf =
         "{{ eq .region \"none\" }}";
