@@ -31,7 +31,7 @@ final class VirtualAddresses implements Endpoints {
 
   private record Announced(String manifest, Optional<Address> address) {}
 
-  private record Address(String host, int port) {}
+  record Address(String host, int port) {}
 
   private final MachineRegistry registry;
   private final List<Consumer<Set<String>>> callbacks = new CopyOnWriteArrayList<>();
@@ -84,16 +84,18 @@ final class VirtualAddresses implements Endpoints {
     return false;
   }
 
-  private static Optional<Address> read(String manifest) {
+  /** kube-vip takes {@code address}, or else the older {@code vip_address}. */
+  static Optional<Address> read(String manifest) {
     try {
       JsonNode pod = YAML.readTree(manifest);
       for (JsonNode container : pod.path("spec").path("containers")) {
         if (container.path("image").asText().contains("kube-vip")
             && environment(container, "cp_enable").equals("true")) {
           String port = environment(container, "port");
+          String address = environment(container, "address");
           return Optional.of(
               new Address(
-                  environment(container, "address"),
+                  address.isEmpty() ? environment(container, "vip_address") : address,
                   port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 6443));
         }
       }
