@@ -3,6 +3,7 @@ package io.clusterapi.vsphere;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec;
@@ -68,6 +69,16 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
     await().until(() -> files.exists("/run/metadata/coreos"));
     assertThat(files.readText("/run/metadata/coreos")).contains("COREOS_CUSTOM_HOSTNAME=w-0\n");
     run.delete();
+  }
+
+  @Test
+  void aMachineDoesNotGetTheEmptyValuesOfItsTemplate() {
+    ProviderRun run = asked(spec -> spec.storagePolicyName = "");
+
+    assertThat(Mapper.toTree(run.machineObject("w-0")).path("spec").fieldNames())
+        .toIterable()
+        .contains("template")
+        .doesNotContain("storagePolicyName");
   }
 
   @Test

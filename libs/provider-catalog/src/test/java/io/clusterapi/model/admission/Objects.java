@@ -385,6 +385,36 @@ final class Objects {
               metadata: {name: id, namespace: default}
               spec: {type: WorkloadIdentity, tenantID: t, clientID: c, allowedNamespaces: {}}
               ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: DevCluster
+              metadata: {name: d1, namespace: default}
+              spec: {backend: {docker: {}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: DevClusterTemplate
+              metadata: {name: d1, namespace: default}
+              spec: {template: {spec: {backend: {docker: {}}}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: DevMachine
+              metadata: {name: d1, namespace: default}
+              spec: {backend: {docker: {}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: DevMachineTemplate
+              metadata: {name: d1, namespace: default}
+              spec: {template: {spec: {backend: {docker: {}}}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: DevMachinePool
+              metadata: {name: d1, namespace: default}
+              spec: {backend: {docker: {}}}
+              ---
+              apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+              kind: DevMachinePoolTemplate
+              metadata: {name: d1, namespace: default}
+              spec: {template: {spec: {backend: {docker: {}}}}}
+              ---
               apiVersion: v1
               kind: Secret
               metadata: {name: s1, namespace: default}

@@ -315,7 +315,7 @@ public abstract class InfraMachineController<
           snapshot);
       return false;
     }
-    cloning.fill(object, template.get());
+    cloning.cloneInto(object, template.get());
     plan.because(Note.of(LifecycleReason.TemplateCloned, "Cloned from %s", name));
     return true;
   }

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
+import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.core.TemplateMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -20,6 +21,11 @@ public interface MachineCloning<M extends HasMetadata, T extends HasMetadata> {
 
   /** Copies the template's spec, and its labels and annotations where the machine has none. */
   void fill(M machine, T template);
+
+  /** As {@link #fill}, but without the template's empty values, which mean "not set". */
+  default void cloneInto(M machine, T template) {
+    fill(machine, Admission.asMeant(template, templateType()));
+  }
 
   /** Gives the machine the template's labels and annotations where it has none of that name. */
   static void copyMetadata(TemplateMetadata template, HasMetadata machine) {

@@ -102,7 +102,7 @@ public final class ProvisionMachineHandler<M extends HasMetadata, T extends HasM
     mark(machine, command);
     snapshot
         .sharedNamed(cloning.templateType(), command.getTemplate().getName())
-        .ifPresent(template -> cloning.fill(machine, template));
+        .ifPresent(template -> cloning.cloneInto(machine, template));
     return List.of(new Effect.Create(machine, because));
   }
 

@@ -1,18 +1,24 @@
 package io.clusterapi.model.admission;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.Schemas;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.model.schema.UnknownFields;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether an object may be stored, and completes it, as Kubernetes does with a CRD's schema
@@ -46,6 +52,17 @@ public final class Admission {
           Map.entry("ConfigMap", new ConfigMapRules()));
 
   private static final Map<String, Rules> RULES = withProviders();
+
+  /** Core kinds have no entry: their schemas refuse nearly all empty values, as upstream's do. */
+  private static final Map<Owner, EmptyValues> EMPTY_VALUES =
+      ProviderCatalog.all().stream()
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  ProviderDescriptor::owner,
+                  provider ->
+                      provider instanceof ProviderRules rules
+                          ? rules.emptyValues()
+                          : EmptyValues.WITHOUT_EXCEPTIONS));
 
   private Admission() {}
 
@@ -86,7 +103,12 @@ public final class Admission {
     Rules rules = RULES.getOrDefault(kind.kind(), NONE);
     Problems problems = new Problems();
 
-    rules.refuseUnsupported(result, problems);
+    EmptyValues emptyValues = EMPTY_VALUES.get(kind.owner());
+    if (emptyValues != null) {
+      emptyValues.removeBeforeStoring(
+          kind, result, existing.isPresent() ? existing.get() : MissingNode.getInstance());
+    }
+    rules.refuseUnsupported(asMeant(kind, result, existing), problems);
     problems.throwIfAny(kind, result, AdmissionRefused.Reason.INVALID);
 
     List<FieldError> unknown = Schemas.of(kind).prune(result);
@@ -101,13 +123,39 @@ public final class Admission {
     Schemas.of(kind).validate(result).forEach(problems::add);
     MetadataRules.validate(kind, result, existing, problems);
     if (!problems.hasWrongTypes() && !onlyLeaving(result, existing)) {
-      rules.validate(result, existing, problems);
+      rules.validate(
+          asMeant(kind, result, existing),
+          existing.map(old -> asMeant(kind, old, existing)),
+          problems);
     }
     if (kind.group().equals(Groups.CORE) && kind.kind().equals("Secret")) {
       problems.hideValues();
     }
     problems.throwIfAny(kind, result, AdmissionRefused.Reason.INVALID);
     return new Admitted(Mapper.ordered(result), problems.warnings());
+  }
+
+  /**
+   * A stored template with defaults in place of the empty values that mean "not set". Objects are
+   * cloned from this form.
+   */
+  public static <T extends HasMetadata> T asMeant(T template, Class<T> type) {
+    return Mapper.fromTree(
+        asMeant(Kinds.of(type), Mapper.toTree(template), Optional.empty()), type);
+  }
+
+  /** The object itself if it has no such value. */
+  static ObjectNode asMeant(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    EmptyValues emptyValues = EMPTY_VALUES.get(kind.owner());
+    if (emptyValues == null) {
+      return object;
+    }
+    ObjectNode meant = object.deepCopy();
+    if (!emptyValues.removeAll(kind, meant)) {
+      return object;
+    }
+    applyDefaults(kind, meant, existing);
+    return meant;
   }
 
   /**

@@ -6,4 +6,9 @@ import java.util.Map;
 public interface ProviderRules {
   /** The rules by the name of their kind. */
   Map<String, Rules> rules();
+
+  /** The provider's exceptions from the rule that an empty value means "not set". */
+  default EmptyValues emptyValues() {
+    return EmptyValues.WITHOUT_EXCEPTIONS;
+  }
 }

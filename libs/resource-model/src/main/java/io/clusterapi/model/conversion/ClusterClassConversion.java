@@ -115,7 +115,7 @@ final class ClusterClassConversion {
     return Step.all(
         within(
             "machineHealthCheck",
-            dropIfEmpty("unhealthyConditions", "unhealthyMachineConditions"),
+            dropIfEmpty("unhealthyConditions", "unhealthyMachineConditions", "remediationTemplate"),
             dropIfUnset("unhealthyRange"),
             each("unhealthyConditions", seconds("timeout", "timeoutSeconds")),
             each("unhealthyMachineConditions", seconds("timeout", "timeoutSeconds")),

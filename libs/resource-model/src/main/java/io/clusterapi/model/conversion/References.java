@@ -18,7 +18,9 @@ final class References {
   private References() {}
 
   static Step reference(String path) {
-    return Steps.within(path, Steps.special(References::toGroup, References::toVersion));
+    return Step.all(
+        Steps.dropIfEmpty(path),
+        Steps.within(path, Steps.special(References::toGroup, References::toVersion)));
   }
 
   /** A Machine's Node: v1beta2 keeps only the name of the reference. */

@@ -1,6 +1,10 @@
 package io.clusterapi.model.conversion;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Schemas;
+import io.clusterapi.model.schema.EmptyField;
 import java.util.Optional;
 
 /**
@@ -46,6 +50,12 @@ public record VersionPair(String group, String kind, String older, String stored
     ObjectNode object = source.deepCopy();
     object.put("apiVersion", storedApiVersion());
     steps.up(scope(object));
+    // The older version takes these as "not set", and the stored one would refuse them.
+    Schemas.of(Kinds.find(group, kind).orElseThrow())
+        .removeEmpty(
+            object,
+            MissingNode.getInstance(),
+            field -> field.verdict() == EmptyField.Verdict.TOO_SMALL);
     return object;
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The schema of a kind in its storage version, with Kubernetes' pruning, defaulting and validation.
@@ -51,6 +52,21 @@ public final class ObjectSchema {
     List<FieldError> unknown = new ArrayList<>();
     Pruning.prune(object, schema, Path.ROOT, unknown);
     return unknown;
+  }
+
+  /**
+   * Removes empty optional fields from the spec. Changes the object.
+   *
+   * @param kept an object whose empty fields stay in any case; may be a missing node
+   * @return whether a field was removed
+   */
+  public boolean removeEmpty(ObjectNode object, JsonNode kept, Predicate<EmptyField> unwanted) {
+    Schema spec = schema.properties.get("spec");
+    EmptyFields fields = new EmptyFields(unwanted);
+    if (spec != null) {
+      fields.remove(object.path("spec"), kept.path("spec"), spec, Path.ROOT.field("spec"));
+    }
+    return fields.hasRemoved();
   }
 
   /** Sets the schema's defaults in absent fields. Changes the object. */

@@ -27,7 +27,10 @@ final class Pruning {
         if (child == null) {
           if (!schema.preservesUnknownFields && schema.type == Schema.Type.OBJECT) {
             it.remove();
-            unknown.add(unknown(path.field(field.getKey()), field.getKey(), schema));
+            // Charts write null for unset fields, also for those that the stored version lacks.
+            if (!field.getValue().isNull()) {
+              unknown.add(unknown(path.field(field.getKey()), field.getKey(), schema));
+            }
           }
         } else if (field.getValue().isNull()) {
           it.remove();

@@ -10,6 +10,7 @@ import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.MachineClaim;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.admission.Admission;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigSpec;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
@@ -31,7 +32,8 @@ public final class NodeadmCommands {
     return List.of(new Prepare(), new Discard());
   }
 
-  static void fill(NodeadmConfig config, NodeadmConfigTemplate source) {
+  static void fill(NodeadmConfig config, NodeadmConfigTemplate stored) {
+    NodeadmConfigTemplate source = Admission.asMeant(stored, NodeadmConfigTemplate.class);
     NodeadmConfigTemplateSpec.Template template =
         source.getSpec() == null
             ? new NodeadmConfigTemplateSpec.Template()

@@ -26,7 +26,8 @@ class AzureFieldsTest extends FieldsContract {
          "metadata":{"name":"demo","namespace":"default"},
          "spec":{"location":"westeurope","subscriptionID":"00000000-0000-0000-0000-000000000001",
           "identityRef":{"kind":"AzureClusterIdentity","name":"id"},
-          "networkSpec":{"subnets":[{"name":"all","role":"cluster","cidrBlocks":["10.0.0.0/16"]}]}}}
+          "networkSpec":{"vnet":{"cidrBlocks":["10.0.0.0/8","fd00::/48"]},
+           "subnets":[{"name":"all","role":"cluster","cidrBlocks":["10.0.0.0/16"]}]}}}
         """,
         """
         {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta1","kind":"AzureMachine",

@@ -1,6 +1,7 @@
 package io.clusterapi.model.infrastructure.aws.descriptor;
 
 import static io.clusterapi.model.conversion.Steps.discarded;
+import static io.clusterapi.model.conversion.Steps.dropIfUnset;
 import static io.clusterapi.model.conversion.Steps.each;
 import static io.clusterapi.model.conversion.Steps.onlyInStorage;
 import static io.clusterapi.model.conversion.Steps.within;
@@ -52,6 +53,7 @@ final class AwsConversion {
   private static Step clusterSpec() {
     return Step.all(
         onlyInStorage("partition", "secondaryControlPlaneLoadBalancer"),
+        within("controlPlaneLoadBalancer", dropIfUnset("healthCheckProtocol")),
         within("s3Bucket", onlyInStorage("bestEffortDeleteObjects", "presignedURLDuration")),
         within(
             "controlPlaneLoadBalancer",

@@ -8,6 +8,7 @@ import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Describes the provider for Amazon Web Services. */
@@ -44,6 +46,36 @@ public final class AwsDescriptor
   @Override
   public List<Kind> kinds() {
     return AwsKinds.ALL;
+  }
+
+  @Override
+  public EmptyValues emptyValues() {
+    return new EmptyValues(
+        Set.of(
+            "sshKeyName", "allowedNamespaces", "cniIngressRules", "usernamePrefix", "groupsPrefix"),
+        Set.of(
+            "spec.lifecycleHooks",
+            "spec.roleAdditionalPolicies",
+            "spec.rolePath",
+            "spec.rolePermissionsBoundary",
+            "awsLaunchTemplate.capacityReservationId",
+            "awsLaunchTemplate.capacityReservationPreference",
+            "awsLaunchTemplate.instanceType",
+            "refreshPreferences.strategy",
+            "spec.ntp",
+            "spec.diskSetup",
+            "filesystems.partition",
+            "partitions.tableType",
+            "files.content",
+            "files.owner",
+            "files.permissions",
+            "users.gecos",
+            "users.groups",
+            "users.homeDir",
+            "users.passwd",
+            "users.primaryGroup",
+            "users.shell",
+            "users.sudo"));
   }
 
   @Override

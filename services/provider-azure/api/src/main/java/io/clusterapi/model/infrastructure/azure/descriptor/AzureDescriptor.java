@@ -6,6 +6,7 @@ import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Describes the provider for Microsoft Azure. It takes no credentials: each cluster names an
@@ -42,6 +44,17 @@ public final class AzureDescriptor
   @Override
   public List<Kind> kinds() {
     return AzureKinds.ALL;
+  }
+
+  @Override
+  public EmptyValues emptyValues() {
+    return new EmptyValues(
+        Set.of("allowedNamespaces"),
+        Set.of(
+            "azureEnvironment",
+            "userAssignedIdentityCredentialsCloudType",
+            "spec.roleAssignmentName",
+            "template.vmExtensions"));
   }
 
   @Override

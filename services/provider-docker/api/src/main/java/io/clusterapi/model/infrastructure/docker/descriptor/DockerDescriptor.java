@@ -3,12 +3,14 @@ package io.clusterapi.model.infrastructure.docker.descriptor;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Describes the provider whose machines are containers of Docker or Podman. */
 public final class DockerDescriptor implements ProviderDescriptor, ProviderRules {
@@ -32,6 +34,15 @@ public final class DockerDescriptor implements ProviderDescriptor, ProviderRules
   @Override
   public List<Kind> kinds() {
     return DockerKinds.ALL;
+  }
+
+  @Override
+  public EmptyValues emptyValues() {
+    return new EmptyValues(
+        Set.of(),
+        Set.of(
+            "DevMachinePool.spec.providerID",
+            "DevMachinePoolTemplate.spec.template.spec.providerID"));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
+import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.conversion.ProviderConversions;
@@ -14,6 +15,7 @@ import io.clusterapi.model.move.UpstreamLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Describes the provider for VMware vSphere. */
@@ -39,6 +41,11 @@ public final class VSphereDescriptor
   @Override
   public List<Kind> kinds() {
     return Stream.concat(VSphereKinds.ALL.stream(), IpamKinds.ALL.stream()).toList();
+  }
+
+  @Override
+  public EmptyValues emptyValues() {
+    return new EmptyValues(Set.of("allowedNamespaces", "failureDomainSelector"), Set.of());
   }
 
   @Override
