@@ -8,6 +8,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec;
 import io.clusterapi.model.infrastructure.vsphere.VirtualMachineCloneSpec.Amounts;
+import io.clusterapi.model.infrastructure.vsphere.VirtualMachineCloneSpec.PCIDevice;
 import io.clusterapi.model.infrastructure.vsphere.VirtualMachineCloneSpec.Resources;
 import io.clusterapi.model.infrastructure.vsphere.VirtualMachineCloneSpec.Shares;
 import io.clusterapi.provider.contract.OnSimulator;
@@ -248,6 +249,30 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
         .contains("<reservation>2048</reservation>")
         .contains("<shares>7</shares>")
         .doesNotContain("limit");
+    run.delete();
+  }
+
+  @Test
+  void pciDevicesAreAddedOnceAlsoIfTheMachineIsSwitchedOnAgain() {
+    PCIDevice direct = new PCIDevice();
+    direct.vendorId = 4318;
+    direct.deviceId = 7864;
+    direct.customLabel = "t4";
+    PCIDevice shared = new PCIDevice();
+    shared.vGPUProfile = "grid_t4-1a";
+    ProviderRun run = asked(spec -> spec.pciDevices = List.of(direct, shared, shared));
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    String devices = shown("config.hardware.device");
+
+    new VimByHand(cloud.simulator().uri()).powerOff(live().get(0).id());
+    await().until(() -> shown("runtime.powerState").contains("poweredOff"));
+    run.until("it runs again", () -> shown("runtime.powerState").contains("poweredOn"));
+
+    assertThat(devices)
+        .containsOnlyOnce("<vendorId>4318</vendorId><deviceId>7864</deviceId>")
+        .containsOnlyOnce("<customLabel>t4</customLabel>")
+        .containsSubsequence("<vgpu>grid_t4-1a</vgpu>", "<vgpu>grid_t4-1a</vgpu>");
+    assertThat(shown("config.hardware.device")).isEqualTo(devices);
     run.delete();
   }
 }

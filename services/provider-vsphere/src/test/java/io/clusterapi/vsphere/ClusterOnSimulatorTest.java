@@ -8,7 +8,6 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentity;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentitySpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
-import io.clusterapi.model.infrastructure.vsphere.VirtualMachineCloneSpec;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
@@ -257,10 +256,9 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
   @Test
   void refusesUnsupportedFieldsBeforeMakingAnything() {
     ProviderRun run = provisioned();
-    template(run).getSpec().template.spec.pciDevices =
-        List.of(new VirtualMachineCloneSpec.PCIDevice());
+    template(run).getSpec().template.spec.cryptoKeyID = "key";
     run.provision("w-0", false, "");
-    untilSaid(run, "spec.pciDevices is not supported");
+    untilSaid(run, "spec.cryptoKeyID is not supported");
     assertThat(run.snapshot().operations).isEmpty();
   }
 }

@@ -127,6 +127,7 @@ class VSphereOptionalFieldsTest extends OptionalFieldsContract {
             "VSphereMachineTemplate spec.template.spec.",
             "VSphereVM spec.")) {
       values.put(spec + "thumbprint", THUMBPRINT);
+      values.put(spec + "pciDevices", "[{\"vendorId\":4318,\"deviceId\":7864}]");
       values.put(spec + "hardwareVersion", "\"vmx-19\"");
       values.put(spec + "network.devices.addressesFromPools", POOLS);
     }
@@ -148,8 +149,9 @@ class VSphereOptionalFieldsTest extends OptionalFieldsContract {
     return Set.of(
         "VSphereMachineTemplate spec.template.spec.providerID",
         "VSphereMachineTemplate spec.template.spec.network.devices.ipAddrs",
-        "VSphereVM spec.pciDevices.deviceId",
-        "VSphereVM spec.pciDevices.vendorId");
+        "VSphereMachine spec.pciDevices.vGPUProfile",
+        "VSphereMachineTemplate spec.template.spec.pciDevices.vGPUProfile",
+        "VSphereVM spec.pciDevices.vGPUProfile");
   }
 
   @Override

@@ -293,6 +293,7 @@ final class PropertyCollector {
       devices.add(card(nic));
       guest.add(guestNic(nic));
     }
+    devices.addAll(PciDevices.describe(vm));
     values.put("config.hardware.device", Element.of("val", "ArrayOfVirtualDevice", devices));
     if (tools) {
       values.put("guest.net", Element.of("val", "ArrayOfGuestNicInfo", guest));

@@ -58,6 +58,9 @@ final class Reconfiguration {
     if (Boolean.parseBoolean(config.at("vAppConfigRemoved"))) {
       vm = vm.with(shown -> shown.put("ovfSettings", false));
     }
+    if (Boolean.parseBoolean(config.at(PciDevices.MEMORY_LOCKED))) {
+      vm = vm.with(shown -> shown.put(PciDevices.MEMORY_LOCKED, true));
+    }
     config.all("deviceChange").forEach(this::device);
     return vm;
   }
@@ -116,6 +119,8 @@ final class Reconfiguration {
       card(operation, device);
     } else if (device.type().equals("VirtualDisk")) {
       disk(operation, device, change.at("profile.profileId"));
+    } else if (device.type().equals(PciDevices.TYPE) && operation.equals("add")) {
+      vm = PciDevices.add(vm, device);
     } else {
       throw new VimFault(
           "InvalidDeviceSpec", "Invalid configuration for device '" + device.type() + "'.");

@@ -6,7 +6,8 @@ import java.util.Map;
 /** Which fields a call may have: vCenter reads a call as the API version it names knows it. */
 final class Versions {
   private static final String PREFIX = "urn:vim25/";
-  private static final Map<String, String> SINCE = Map.of("ftEncryptionMode", "7.0.2.0");
+  private static final Map<String, String> SINCE =
+      Map.of("ftEncryptionMode", "7.0.2.0", "allowedDevice", "7.0.0.0");
 
   private Versions() {}
 

@@ -94,6 +94,7 @@ final class VirtualMachines {
           if (vm.text("powerState").equals("poweredOn")) {
             throw VimFault.powerState("poweredOff", "poweredOn");
           }
+          PciDevices.requireReservedMemory(vm);
           String host = host(later, vm);
           Resource on =
               later.put(vm.with(shown -> shown.put("powerState", "poweredOn").put("host", host)));

@@ -48,7 +48,9 @@ public record Features(List<Feature> all) {
               Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.roleAdditionalPolicies"),
               Feature.field(2, "AWSManagedMachinePool", "spec.roleAdditionalPolicies"),
               Feature.field(2, "AWSManagedControlPlane", "spec.oidcIdentityProviderConfig.issuerUrl"),
-              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.oidcIdentityProviderConfig.issuerUrl")));
+              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.oidcIdentityProviderConfig.issuerUrl"),
+              Feature.field(2, "VSphereMachine", "spec.pciDevices"),
+              Feature.field(2, "VSphereMachineTemplate", "spec.template.spec.pciDevices")));
 
   public Features {
     all = List.copyOf(all);

@@ -9,6 +9,9 @@ record ApiVersion(String text) implements Comparable<ApiVersion> {
   /** The default version; newer vCenters support it too. */
   static final ApiVersion OLDEST = new ApiVersion("6.5");
 
+  /** The first version that passes a PCI device through by its IDs. */
+  static final ApiVersion DYNAMIC_PCI = new ApiVersion("7.0.0.0");
+
   /** The first version with {@code ftEncryptionMode}; older ones refuse a call that contains it. */
   static final ApiVersion FT_ENCRYPTION = new ApiVersion("7.0.2.0");
 

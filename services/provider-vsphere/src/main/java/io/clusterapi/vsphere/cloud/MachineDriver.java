@@ -191,6 +191,12 @@ final class MachineDriver implements PartDriver {
       Xml upgrade = new Xml().text("version", version);
       steps = steps.chain(done -> write(account, "UpgradeVM_Task", found, upgrade));
     }
+    // Not in the clone: a device may need the newer virtual hardware.
+    Optional<Xml> devices =
+        PciDevices.addMissing(wanted.hardware().pciDevices(), found.pciDevices());
+    if (devices.isPresent()) {
+      steps = steps.chain(done -> write(account, "ReconfigVM_Task", found, devices.get()));
+    }
     String metadata = GuestMetadata.of(wanted, found.biosUuid(), found.macs());
     if (!found.option(METADATA).equals(metadata)) {
       Xml spec = new Xml().open("spec");

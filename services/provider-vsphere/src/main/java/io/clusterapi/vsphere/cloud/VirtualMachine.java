@@ -87,6 +87,12 @@ final class VirtualMachine {
         .toList();
   }
 
+  List<XmlNode> pciDevices() {
+    return properties.list("config.hardware.device").stream()
+        .filter(device -> device.type().equals("VirtualPCIPassthrough"))
+        .toList();
+  }
+
   private List<XmlNode> cards() {
     return properties.list("config.hardware.device").stream()
         .filter(device -> device.child("macAddress").isPresent())

@@ -40,7 +40,6 @@ final class Unsupported {
 
   static Optional<String> in(VSphereMachineSpec spec) {
     Map<String, Boolean> asked = new LinkedHashMap<>();
-    asked.put("pciDevices", spec.pciDevices != null && !spec.pciDevices.isEmpty());
     asked.put("cryptoKeyID", given(spec.cryptoKeyID));
     asked.put("cryptoProfile", given(spec.cryptoProfile));
     asked.put("os Windows", "Windows".equals(spec.os));

@@ -162,7 +162,18 @@ public final class MachineParts {
         spec.ftEncryptionMode,
         spec.migrateEncryption,
         Allocations.cpu(spec.resources),
-        Allocations.memory(spec.resources));
+        Allocations.memory(spec.resources),
+        spec.pciDevices == null || spec.pciDevices.isEmpty()
+            ? null
+            : spec.pciDevices.stream()
+                .map(
+                    device ->
+                        new Params.PciDevice(
+                            device.vGPUProfile,
+                            device.vendorId,
+                            device.deviceId,
+                            device.customLabel))
+                .toList());
   }
 
   private static Params.Device device(VSphereNetworkSpec.NetworkDevice device) {

@@ -119,7 +119,15 @@ public final class Params {
       String ftEncryption,
       String migrateEncryption,
       @JsonInclude(JsonInclude.Include.NON_NULL) Allocation cpuAllocation,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Allocation memoryAllocation) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) Allocation memoryAllocation,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<PciDevice> pciDevices) {}
+
+  /**
+   * A vGPU, or any device of a host that has these IDs.
+   *
+   * @param label the hardware label that the device must have; null for any
+   */
+  public record PciDevice(String vgpuProfile, Integer vendorId, Integer deviceId, String label) {}
 
   /**
    * A machine's share of a host's resource; null keeps the template's value.

@@ -37,6 +37,7 @@ class CloneSpecTest {
             ftEncryption,
             null,
             null,
+            null,
             null);
     return CloneSpec.of(
         new Params.Machine(
