@@ -3,6 +3,8 @@ package io.clusterapi.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.docker.planning.PartKinds;
+import io.clusterapi.model.infrastructure.docker.DevCluster;
+import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
 import io.clusterapi.provider.contract.OnSimulator;
@@ -78,6 +80,26 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
     run.deprovision("cp-0");
     run.until("it has left", () -> !haproxy(run).contains(first));
     assertThat(haproxy(run)).contains(address(run, "cp-1") + ":");
+  }
+
+  @Test
+  void theLoadBalancersContainerSetsThePaceOfKeepalives() {
+    ProviderRun run = clusterWith(docker -> {});
+    assertThat(haproxy(run)).contains("option srvtcpka\n").doesNotContain("srvtcpka-");
+    assertThat(
+            fixture
+                .call(run, engine -> engine.inspectContainer(DockerFixture.loadBalancer(run)))
+                .at("/HostConfig/Sysctls/net.ipv4.tcp_keepalive_time")
+                .asText())
+        .isEqualTo("2");
+  }
+
+  @Test
+  void aLoadBalancerThatExitsIsNamedWithItsImage() {
+    DevCluster cluster = DockerFixture.cluster();
+    cluster.getSpec().backend.docker.loadBalancer = new DevClusterSpec.LoadBalancer();
+    cluster.getSpec().backend.docker.loadBalancer.imageTag = "faulty";
+    untilSaid(run(cluster, DockerFixture.template()), "exits at its start", "haproxy:faulty");
   }
 
   @Test

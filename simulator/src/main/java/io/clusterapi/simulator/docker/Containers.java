@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.cloud.Resource;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The engine's containers. No program runs in them: a start only leaves the files that HAProxy or a
@@ -17,8 +15,6 @@ import java.util.regex.Pattern;
 final class Containers {
   static final String TYPE = "container";
 
-  private static final String HAPROXY_CONFIG = "/usr/local/etc/haproxy/haproxy.cfg";
-  private static final Pattern HAPROXY_SOCKET = Pattern.compile("stats socket (\\S+)");
   private static final String BOOT_UNIT =
       "/etc/systemd/system/multi-user.target.wants/capi-boot.service";
   private static final String BOOT_RESULT = "/var/log/capi-boot-result";
@@ -76,7 +72,8 @@ final class Containers {
         .anyMatch(other -> address(other).equals(address(container)))) {
       throw new EngineError(403, "Address already in use");
     }
-    run(call, container.with(shown -> shown.put("State", "running")));
+    boolean stays = !container.hidden().has(HaProxy.CONFIG) || loads(container);
+    run(call, container.with(shown -> shown.put("State", stays ? "running" : "exited")));
     return null;
   }
 
@@ -93,15 +90,20 @@ final class Containers {
     return null;
   }
 
+  private static boolean loads(Resource container) {
+    return !container.text("Image").contains("faulty")
+        && HaProxy.accepts(container.hidden().path(HaProxy.CONFIG).asText());
+  }
+
   private static void run(Call call, Resource container) {
     boolean faulty = container.text("Image").contains("faulty");
     call.transaction()
         .put(
             container.withHidden(
                 files -> {
-                  Matcher socket = HAPROXY_SOCKET.matcher(files.path(HAPROXY_CONFIG).asText());
-                  if (socket.find()) {
-                    files.put(socket.group(1), "");
+                  if (loads(container)) {
+                    HaProxy.findSocket(files.path(HaProxy.CONFIG).asText())
+                        .ifPresent(socket -> files.put(socket, ""));
                   }
                   if (files.has(BOOT_UNIT)) {
                     files.put(BOOT_RESULT, faulty ? FAILED_BOOT : "success\n");

@@ -1,6 +1,7 @@
 package io.clusterapi.docker.cloud;
 
 import io.clusterapi.docker.planning.Params;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -12,6 +13,13 @@ import java.util.stream.Collectors;
 record HaProxyConfig(String text, String marker) {
   private static final String FOLDER = "/usr/local/etc/haproxy/";
   static final String PATH = FOLDER + "haproxy.cfg";
+
+  /** The pace of keepalives, as sysctls of the container. HAProxy 2.2 has no keywords for it. */
+  static final Map<String, String> KEEPALIVES =
+      Map.of(
+          "net.ipv4.tcp_keepalive_time", "2",
+          "net.ipv4.tcp_keepalive_intvl", "1",
+          "net.ipv4.tcp_keepalive_probes", "3");
 
   // A server leaves after three failed checks, so within seconds. If all fail their checks, as on
   // a busy host, they get the connections anyway. Keepalives end the connections to a dead machine,
@@ -31,9 +39,6 @@ record HaProxyConfig(String text, String marker) {
         retries 3
         option redispatch 1
         option srvtcpka
-        srvtcpka-idle 2s
-        srvtcpka-intvl 1s
-        srvtcpka-cnt 3
         default-server tcp-ut 5s
 
       frontend control-plane

@@ -6,6 +6,7 @@ import io.clusterapi.docker.engine.Engine;
 import io.clusterapi.docker.engine.EngineFailures;
 import io.clusterapi.docker.planning.Params;
 import io.clusterapi.docker.planning.PartKinds;
+import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOutcome;
@@ -45,8 +46,8 @@ final class LoadBalancerDriver extends ContainerDriver {
               Attachment where =
                   new Attachment(
                       network.path("Name").asText(), NetworkDriver.subnet(network).loadBalancer());
-              Map<String, Object> request =
-                  request(attempt, image, "load-balancer", where, Map.of("Init", false));
+              Map<String, Object> host = Map.of("Init", false, "Sysctls", HaProxyConfig.KEEPALIVES);
+              Map<String, Object> request = request(attempt, image, "load-balancer", where, host);
               // HAProxy creates its marker beside the configuration, which root owns.
               request.put("User", "0");
               return engine.createContainer(wanted.name(), request);
@@ -103,9 +104,10 @@ final class LoadBalancerDriver extends ContainerDriver {
                 return Uni.createFrom().voidItem();
               }
               if (looks == 1) {
-                throw EngineFailures.of(
-                    Category.NOT_YET,
-                    "HAProxy has not loaded its configuration: read the log of container " + name);
+                return engine
+                    .inspectContainer(id)
+                    .flatMap(
+                        container -> Uni.createFrom().<Void>failure(notLoaded(name, container)));
               }
               return Uni.createFrom()
                   .voidItem()
@@ -114,6 +116,18 @@ final class LoadBalancerDriver extends ContainerDriver {
                   .by(LOOK_AGAIN)
                   .chain(() -> awaitLoaded(id, name, config, looks - 1));
             });
+  }
+
+  private static RuntimeException notLoaded(String name, JsonNode container) {
+    return container.at("/State/Running").asBoolean()
+        ? EngineFailures.of(
+            Category.NOT_YET,
+            "HAProxy has not loaded its configuration: read the log of container " + name)
+        : OperationFailure.transientProblem(
+            "LoadBalancerExited",
+            "Container %s exits at its start: read its log, and check that image %s has HAProxy 2.2 or newer"
+                .formatted(name, container.at("/Config/Image").asText()),
+            null);
   }
 
   @Override
