@@ -27,7 +27,8 @@ final class Images {
     String image = call.parameter("fromImage");
     String progress = object("status", "Pulling from " + image) + "\n";
     if (image.contains("missing")) {
-      return TextNode.valueOf(progress + object("error", "manifest unknown") + "\n");
+      JsonNode failure = object("errorDetail", object("message", "manifest unknown"));
+      return TextNode.valueOf(progress + failure + "\n");
     }
     if (call.find(TYPE, image).isEmpty()) {
       call.create(TYPE, object("Name", image), object());

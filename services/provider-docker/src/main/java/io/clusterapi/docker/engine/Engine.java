@@ -171,7 +171,7 @@ public final class Engine implements AutoCloseable {
             action,
             Request.of("POST", "/images/create?fromImage=" + encode(image)),
             SILENT_PULL,
-            line -> error.compareAndSet(null, tree(line).path("error").textValue()))
+            line -> error.compareAndSet(null, findError(tree(line))))
         .invoke(
             () -> {
               if (error.get() != null) {
@@ -181,6 +181,11 @@ public final class Engine implements AutoCloseable {
               }
             })
         .replaceWithVoid();
+  }
+
+  /** Null for a line of progress. Docker has deprecated the field {@code error}. */
+  private static String findError(JsonNode line) {
+    return line.at("/errorDetail/message").asText(line.path("error").textValue());
   }
 
   /**

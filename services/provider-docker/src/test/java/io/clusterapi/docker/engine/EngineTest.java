@@ -75,6 +75,13 @@ class EngineTest {
   }
 
   @Test
+  void aFailedPullIsAlsoReadFromTheOlderField() throws IOException {
+    answerOnce("HTTP/1.1 200 OK\r\nContent-Length: 19\r\n\r\n{\"error\":\"denied\"}\n");
+    assertThatThrownBy(() -> engine.pullImage("node:1").await().atMost(PATIENCE))
+        .hasMessageContaining("could not pull image node:1: denied");
+  }
+
+  @Test
   void halfAnAnswerLeavesTheOutcomeUnknown() throws IOException {
     answerOnce("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n[]");
     assertThatThrownBy(() -> engine.listNetworks().await().atMost(PATIENCE))
