@@ -1,5 +1,6 @@
 package io.clusterapi.docker;
 
+import io.clusterapi.docker.cloud.Connections;
 import io.clusterapi.docker.cloud.ContainerEvents;
 import io.clusterapi.docker.cloud.DockerDrivers;
 import io.clusterapi.docker.cloud.DockerSettings;
@@ -48,8 +49,15 @@ public class DockerBeans {
 
   @Produces
   @Singleton
+  Connections connections() {
+    return Connections.overTcp(Infrastructure.getDefaultWorkerPool());
+  }
+
+  @Produces
+  @Singleton
   PartDrivers drivers(
       Engine engine,
+      Connections connections,
       DockerSettingsMapping settings,
       BootstrapData bootstrap,
       ServiceClient services,
@@ -59,6 +67,7 @@ public class DockerBeans {
     return new PartDrivers(
         DockerDrivers.all(
             engine,
+            connections,
             new DockerSettings(
                 settings.pull(),
                 settings.nodeImage(),

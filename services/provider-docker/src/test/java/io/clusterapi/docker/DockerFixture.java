@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 final class DockerFixture implements PoolFixture {
   static final String ALLOWED_MOUNT = "/srv/shared";
 
+  final SimulatedConnections connections = new SimulatedConnections();
   private final Map<String, String> nodes = new ConcurrentHashMap<>();
   private final Map<Surroundings, Engine> engines = new ConcurrentHashMap<>();
   private volatile boolean reachable = true;
@@ -52,6 +53,7 @@ final class DockerFixture implements PoolFixture {
   public List<PartDriver> drivers(Surroundings around) {
     return DockerDrivers.all(
         engine(around),
+        connections,
         new DockerSettings(
             pull, "node:{version}", "haproxy:2", Subnet.parse("10.213.0.0/16").orElseThrow()),
         around.bootstrapData(),

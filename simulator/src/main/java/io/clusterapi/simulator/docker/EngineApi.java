@@ -1,5 +1,6 @@
 package io.clusterapi.simulator.docker;
 
+import static io.clusterapi.simulator.cloud.Documents.array;
 import static io.clusterapi.simulator.cloud.Documents.arrayOf;
 import static io.clusterapi.simulator.cloud.Documents.object;
 
@@ -43,7 +44,7 @@ public final class EngineApi implements CloudApi {
 
   private static final List<Route> ROUTES =
       List.of(
-          new Route("ReadInfo", "GET /info", call -> object("NCPU", 4, "MemTotal", 8L << 30)),
+          new Route("ReadInfo", "GET /info", call -> info()),
           new Route("ListNetworks", "GET /networks", call -> list(call, Networks.TYPE)),
           new Route(
               "ReadNetwork",
@@ -117,6 +118,20 @@ public final class EngineApi implements CloudApi {
     } catch (EngineError e) {
       return error(e.status(), e.getMessage());
     }
+  }
+
+  private static JsonNode info() {
+    return object(
+        "NCPU",
+        4,
+        "MemTotal",
+        8L << 30,
+        "OSType",
+        "linux",
+        "OperatingSystem",
+        "Debian GNU/Linux 12 (bookworm)",
+        "SecurityOptions",
+        array("name=seccomp,profile=builtin", "name=cgroupns"));
   }
 
   private static JsonNode list(Call call, String type) {

@@ -11,11 +11,16 @@ public final class DockerDrivers {
   private DockerDrivers() {}
 
   public static List<PartDriver> all(
-      Engine engine, DockerSettings settings, BootstrapData bootstrap, NodeNaming nodes) {
+      Engine engine,
+      Connections connections,
+      DockerSettings settings,
+      BootstrapData bootstrap,
+      NodeNaming nodes) {
     Images images = new Images(engine, settings);
     return List.of(
         new NetworkDriver(engine, settings.addresses()),
         new LoadBalancerDriver(engine, images),
+        new RouteDriver(engine, connections),
         new CapacityDriver(engine),
         new VolumeDriver(engine),
         new MachineContainerDriver(engine, images),

@@ -15,6 +15,7 @@ import io.clusterapi.model.infrastructure.docker.DevMachine;
 import io.clusterapi.model.infrastructure.docker.DevMachinePool;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
+import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.lifecycle.TemplateCapacities;
 import io.clusterapi.provider.part.Account;
@@ -27,6 +28,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Creates a cluster's network and load balancer, and keeps the API servers behind the latter. */
 public final class DevClusterController extends InfraClusterController<DevCluster> {
@@ -73,7 +75,7 @@ public final class DevClusterController extends InfraClusterController<DevCluste
   @Override
   protected DesiredParts desired(
       DevCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
-    return ClusterParts.desired(object, cluster.getApiServerPort(), servers(snapshot));
+    return ClusterParts.desired(object, cluster.getApiServerPort(), servers(snapshot), parts);
   }
 
   @Override
@@ -109,11 +111,13 @@ public final class DevClusterController extends InfraClusterController<DevCluste
       DevCluster object, ClusterDesired cluster, PartPlan plan, ClusterSnapshot snapshot) {
     DevClusterStatus status = status(object);
     Optional<PartState> balancer = plan.parts().ready(PartKinds.LOAD_BALANCER);
-    balancer.ifPresent(part -> reportProvisioned(object, part.attribute(PartKinds.ADDRESS)));
+    if (plan.parts().part(PartKinds.ROUTE).map(PartState::ready).orElse(true)) {
+      balancer.ifPresent(part -> reportProvisioned(object, part.attribute(PartKinds.ADDRESS)));
+    }
     status.failureDomains = object.getSpec().backend.docker.failureDomains;
     String problems =
         String.join("; ", plan.problems().stream().map(PartState::message).distinct().toList());
-    if (balancer.isPresent() && problems.isEmpty()) {
+    if (balancer.isPresent() && problems.isEmpty() && InfraContract.isClusterProvisioned(object)) {
       // This message changes the object, by which a waiting machine learns that it may boot.
       List<String> servers = MachineParts.servers(balancer.get());
       String leadsTo = servers.isEmpty() ? "no machine yet" : String.join(", ", servers);
@@ -123,7 +127,10 @@ public final class DevClusterController extends InfraClusterController<DevCluste
           object,
           snapshot,
           false,
-          "NotAvailable",
+          plan.problems().stream()
+              .flatMap(part -> Stream.ofNullable(part.reason()))
+              .findFirst()
+              .orElse("NotAvailable"),
           problems.isEmpty() ? "Waiting for the load balancer" : problems);
     }
   }

@@ -5,6 +5,7 @@ import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
 import io.clusterapi.provider.lifecycle.InfraContract;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.Parts;
 import java.util.List;
 import java.util.Objects;
 
@@ -16,7 +17,30 @@ public final class ClusterParts {
    * @param serverPort the port of the API servers; null for the usual one
    * @param servers addresses of the control-plane machines, sorted
    */
-  public static DesiredParts desired(DevCluster cluster, Integer serverPort, List<String> servers) {
+  public static DesiredParts desired(
+      DevCluster cluster, Integer serverPort, List<String> servers, Parts known) {
+    DesiredParts parts = inEngine(cluster, serverPort, servers);
+    return isCalledDirectly(cluster, known)
+        ? parts.with(
+            PartSpec.of(PartKinds.ROUTE, PartKinds.ROUTE, new Params.Route(port(cluster)))
+                .after(PartKinds.LOAD_BALANCER)
+                .lookedUp())
+        : parts;
+  }
+
+  /** An endpoint of the user's own leads to the load balancer in a way that the user has made. */
+  private static boolean isCalledDirectly(DevCluster cluster, Parts known) {
+    var endpoint = cluster.getSpec().controlPlaneEndpoint;
+    return endpoint == null
+        || endpoint.host == null
+        || known
+            .part(PartKinds.LOAD_BALANCER)
+            .filter(balancer -> endpoint.host.equals(balancer.attribute(PartKinds.ADDRESS)))
+            .isPresent();
+  }
+
+  private static DesiredParts inEngine(
+      DevCluster cluster, Integer serverPort, List<String> servers) {
     String name = DockerNames.of(cluster);
     DevClusterSpec.LoadBalancer image =
         Objects.requireNonNullElseGet(

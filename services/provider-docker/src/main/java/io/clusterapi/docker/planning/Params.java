@@ -27,6 +27,9 @@ public final class Params {
       int serverPort,
       List<String> servers) {}
 
+  /** The way to a load balancer that listens on this port. */
+  public record Route(int port) {}
+
   /**
    * The container of a machine.
    *

@@ -10,6 +10,9 @@ public final class PartKinds {
   public static final String VOLUME = "volume";
   public static final String CONTAINER = "container";
 
+  /** The way from the provider to the load balancer; ready after one connection. */
+  public static final String ROUTE = "route";
+
   /** The start of a container with its bootstrap data; ready when kubeadm has succeeded. */
   public static final String BOOT = "boot";
 
