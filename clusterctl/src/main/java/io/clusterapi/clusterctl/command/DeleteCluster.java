@@ -2,8 +2,10 @@ package io.clusterapi.clusterctl.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.progress.LastingErrors;
 import io.clusterapi.clusterctl.tree.Ages;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.conditions.Conditions;
@@ -81,6 +83,7 @@ final class DeleteCluster implements Runnable {
     Instant start = terminal.clock().instant();
     String told = "";
     List<String> drawn = List.of();
+    LastingErrors errors = new LastingErrors(terminal.clock());
     try (ClusterWatch changes = ClusterWatch.start(api, namespace)) {
       while (true) {
         Optional<ObjectNode> cluster = api.get(CORE, "Cluster", namespace, name);
@@ -96,6 +99,12 @@ final class DeleteCluster implements Runnable {
             state(
                 cluster.get(),
                 api.list(CORE, "Machine", namespace, ClusterObjects.selector(name)).items().size());
+        List<String> newErrors = findErrors(api, namespace, errors);
+        if (!newErrors.isEmpty()) {
+          terminal.redraw(drawn, List.of());
+          drawn = List.of();
+          newErrors.forEach(terminal.out()::println);
+        }
         if (terminal.interactive()) {
           List<String> line =
               List.of(
@@ -133,6 +142,15 @@ final class DeleteCluster implements Runnable {
         }
         changes.await(REFRESH);
       }
+    }
+  }
+
+  private List<String> findErrors(ApiClient api, String namespace, LastingErrors errors) {
+    try {
+      return ClusterObjects.fetch(api, namespace, name).map(errors::findNew).orElse(List.of());
+    } catch (ApiFailure refused) {
+      // The user may lack the right to read a provider's kinds, and can still wait.
+      return List.of();
     }
   }
 

@@ -8,7 +8,10 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.tree.Ages;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,18 +32,20 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
    *
    * @param pending describes the remaining work, or is empty; it may write, and runs again after a
    *     conflict
-   * @param progress receives each new answer of {@code pending}
+   * @param progress receives each new answer of {@code pending}, and each new lasting error
    * @throws Failure when the cluster is gone, the API refuses, or the patience ends
    */
   public ClusterObjects until(
       Function<ClusterObjects, Optional<String>> pending, Consumer<String> progress) {
     // A state that comes back is no progress: a failing machine may be replaced for ever.
     Set<String> seen = new HashSet<>();
+    LastingErrors errors = new LastingErrors(InstantSource.system());
     String last = "";
     long progressed = System.nanoTime();
     try (ClusterWatch watch = ClusterWatch.start(api, namespace)) {
       while (true) {
         String state;
+        List<String> newErrors = List.of();
         try {
           Optional<ClusterObjects> objects = ClusterObjects.fetch(api, namespace, name);
           if (objects.isEmpty()) {
@@ -51,6 +56,7 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
             return objects.get();
           }
           state = missing.get();
+          newErrors = errors.findNew(objects.get());
         } catch (Failure failure) {
           if (!mayPass(failure)) {
             throw failure;
@@ -61,12 +67,15 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
           progress.accept(state);
           last = state;
         }
+        newErrors.forEach(progress);
         if (seen.add(state)) {
           progressed = System.nanoTime();
         } else if (System.nanoTime() - progressed > patience.toNanos()) {
+          List<String> lines = new ArrayList<>(List.of(state));
+          lines.addAll(errors.present());
           throw new Failure(
               "Cluster %s/%s has made no progress for %s:\n  %s"
-                  .formatted(namespace, name, Ages.of(patience), state),
+                  .formatted(namespace, name, Ages.of(patience), String.join("\n  ", lines)),
               "See why: clusterctl describe cluster %s -n %s".formatted(name, namespace));
         }
         watch.await(LOOK_AGAIN);

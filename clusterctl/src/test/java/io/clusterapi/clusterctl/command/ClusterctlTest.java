@@ -144,6 +144,28 @@ class ClusterctlTest extends CommandTest {
   }
 
   @Test
+  void deletingShowsALastingErrorOfTheInfrastructure() {
+    ObjectNode cluster = object("cluster.x-k8s.io/v1beta2", "Cluster", "demo");
+    cluster
+        .withObject("/spec/infrastructureRef")
+        .put("apiGroup", "infrastructure.cluster.x-k8s.io")
+        .put("kind", "AWSCluster")
+        .put("name", "demo");
+    ObjectNode network = object("infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster", "demo");
+    network
+        .withArray("/status/conditions")
+        .addObject()
+        .put("status", "False")
+        .put("reason", "Unauthorized")
+        .put("message", "the key has expired");
+    server.put(cluster);
+    server.put(network);
+
+    assertThat(run("delete", "cluster", "demo", "--timeout", "0")).isEqualTo(1);
+    assertThat(out.toString()).contains("AWSCluster demo: Unauthorized: the key has expired\n");
+  }
+
+  @Test
   void deletingDoesNotHaveToWait() {
     putReadyCluster();
 

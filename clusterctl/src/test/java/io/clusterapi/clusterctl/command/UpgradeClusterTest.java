@@ -76,6 +76,17 @@ class UpgradeClusterTest extends CommandTest {
   }
 
   @Test
+  void aLastingErrorOfAMachineShowsWhileTheCommandWaitsAndWhenItGivesUp() {
+    given("a cluster at v1.33.4");
+    upgrade("--to v1.34.2 --timeout 0");
+    set("cp-1", "/status", "{failureReason: CreateError, failureMessage: no such image}");
+    upgrade("--to v1.34.2 --timeout 0");
+
+    assertThat(out.toString()).containsOnlyOnce("Machine cp-1: CreateError: no such image");
+    assertThat(err.toString()).contains("no progress", "CreateError: no such image");
+  }
+
+  @Test
   void eachCallGoesOnWhereTheLastOneStopped() {
     String options = "--to v1.34.2 --image v1.34.2=ami-2 --timeout 0";
     given("Machines that are replaced between the calls");

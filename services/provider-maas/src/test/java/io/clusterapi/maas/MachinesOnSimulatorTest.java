@@ -177,6 +177,8 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     ProviderRun run = provisioned(MaasFixture.cluster(), template);
     run.provision("w-0", false, "");
     untilSaid(run, "MachineDeployed", "No available machine matches");
+    assertThat(Conditions.reason(machine(run, "w-0").getStatus().conditions, "MachineDeployed"))
+        .isEqualTo("InsufficientCapacity");
     assertThat(run.snapshot().operations).hasSize(1);
     assertThat(count("machine")).isZero();
   }

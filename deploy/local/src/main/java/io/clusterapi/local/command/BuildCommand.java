@@ -2,6 +2,7 @@ package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.progress.LastingErrors;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Training;
@@ -10,9 +11,11 @@ import io.clusterapi.local.cluster.ClusterWait;
 import io.clusterapi.local.cluster.Recipe;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -37,8 +40,8 @@ final class BuildCommand implements Callable<Integer> {
   public Integer call() {
     Instant start = Instant.now();
     capi.terminal().line("Preparing fast starts (once for each build).");
-    boolean made =
-        Training.run(capi.project(), !separate, BuildCommand::work, capi.terminal()::line);
+    Consumer<String> out = capi.terminal()::line;
+    boolean made = Training.run(capi.project(), !separate, stack -> work(stack, out), out);
     capi.terminal()
         .line(
             made
@@ -54,7 +57,7 @@ final class BuildCommand implements Callable<Integer> {
    * Creates and deletes a cluster on each provider, so that the archives include the classes for
    * it.
    */
-  private static void work(LocalStack stack) {
+  private static void work(LocalStack stack, Consumer<String> out) {
     boolean whole = stack.options().components().containsAll(Component.simulatedStack());
     if (!whole) {
       throw new Failure("not every service is built", "");
@@ -66,7 +69,9 @@ final class BuildCommand implements Callable<Integer> {
     bundles.forEach(bundle -> bundle.apply(api, line -> {}));
     try {
       for (Recipe recipe : recipes) {
-        if (!ClusterWait.untilReady(api, recipe, CREATION, objects -> {})) {
+        LastingErrors errors = new LastingErrors(InstantSource.system());
+        if (!ClusterWait.untilReady(
+            api, recipe, CREATION, objects -> errors.findNew(objects).forEach(out))) {
           throw new Failure("the cluster %s was not ready in time".formatted(recipe.name()), "");
         }
       }

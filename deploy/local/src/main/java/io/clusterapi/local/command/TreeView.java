@@ -1,5 +1,6 @@
 package io.clusterapi.local.command;
 
+import io.clusterapi.clusterctl.progress.LastingErrors;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.clusterctl.tree.ClusterTree;
 import io.clusterapi.clusterctl.tree.TreeOptions;
@@ -8,6 +9,7 @@ import io.clusterapi.local.terminal.LiveBlock;
 import io.clusterapi.local.terminal.Terminal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,12 +17,13 @@ import java.util.Optional;
 
 /**
  * Shows a cluster's progress. On a terminal it redraws the cluster's tree; elsewhere it prints a
- * line when the numbers change, and the tree at the end.
+ * line when the numbers change, and the tree at the end. Each lasting error is printed once.
  */
 final class TreeView {
   private final Terminal terminal;
   private final LiveBlock block;
   private final Instant start;
+  private final LastingErrors errors = new LastingErrors(InstantSource.system());
   private ClusterProgress last;
   private List<String> drawn = List.of();
 
@@ -32,6 +35,12 @@ final class TreeView {
 
   void show(ClusterObjects objects) {
     ClusterProgress progress = ClusterProgress.of(objects.cluster());
+    List<String> newErrors = errors.findNew(objects);
+    if (terminal.live() && !newErrors.isEmpty()) {
+      // They stay above the tree, where no redrawing cuts them.
+      block.finish(List.of());
+    }
+    newErrors.forEach(error -> terminal.line(terminal.bad(error)));
     if (terminal.live()) {
       drawn = new ArrayList<>(tree(objects));
       drawn.add("");

@@ -161,7 +161,10 @@ public final class DevClusterController extends InfraClusterController<DevCluste
 
   @Override
   protected void reportRemoval(DevCluster object, String waitingFor, ClusterSnapshot snapshot) {
-    set(object, snapshot, false, "Deleting", waitingFor);
+    boolean itsTurn =
+        snapshot.all(DevMachine.class).isEmpty() && snapshot.all(DevMachinePool.class).isEmpty();
+    String reason = itsTurn && !waitingFor.isEmpty() ? "DeletionFailed" : "Deleting";
+    set(object, snapshot, false, reason, waitingFor);
   }
 
   private static void set(

@@ -174,7 +174,8 @@ public final class DevMachineController
 
   @Override
   protected void reportRemoval(DevMachine object, PartPlan plan, ClusterSnapshot snapshot) {
-    reportWaiting(object, "Deleting", plan.blockers(), snapshot);
+    String blockers = plan.blockers();
+    reportWaiting(object, blockers.isEmpty() ? "Deleting" : "DeletionFailed", blockers, snapshot);
   }
 
   private static void set(DevMachine object, ClusterSnapshot snapshot, Condition... conditions) {

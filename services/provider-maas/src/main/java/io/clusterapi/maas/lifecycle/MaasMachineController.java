@@ -171,7 +171,7 @@ public final class MaasMachineController
     } else {
       conditions.isFalse(
           MaasConditions.DEPLOYED,
-          "MachineDeploying",
+          host.reason() == null ? "MachineDeploying" : host.reason(),
           host.message() != null
               ? host.message()
               : host.id() == null

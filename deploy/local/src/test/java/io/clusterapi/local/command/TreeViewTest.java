@@ -1,0 +1,49 @@
+package io.clusterapi.local.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TreeViewTest {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLastingErrorIsPrintedWholeAndOnceThoughNoNumberChanges(boolean live) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+    TreeView view = new TreeView(new Terminal(stream, live, false, 40, 10), Instant.now());
+
+    view.show(cluster("PullingImage"));
+    view.show(cluster("ImagePullFailed"));
+    view.show(cluster("ImagePullFailed"));
+
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .doesNotContain("DevMachine cp-0: PullingImage")
+        .containsOnlyOnce("DevMachine cp-0: ImagePullFailed: kindest/node:v1.99.0\n");
+  }
+
+  private static ClusterObjects cluster(String reason) {
+    String machine =
+        """
+        kind: DevMachine
+        metadata: {name: cp-0}
+        status:
+          conditions: [{type: Ready, status: "False", reason: %s, message: "kindest/node:v1.99.0"}]
+        """;
+    return ClusterObjects.among(
+            Stream.of("{kind: Cluster, metadata: {name: demo}}", machine.replace("%s", reason))
+                .map(yaml -> (ObjectNode) Manifests.value(yaml, Limits.DEFAULT))
+                .toList())
+        .orElseThrow();
+  }
+}
