@@ -7,8 +7,10 @@ import io.clusterapi.simulator.maas.MaasSettings;
 import io.clusterapi.simulator.vsphere.VSphereSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -99,7 +101,10 @@ public record SimulatorSettings(
   private static AzureSettings azure(Properties properties) {
     return new AzureSettings(
         millis(properties, PREFIX + "azure.delay.network", 0),
-        millis(properties, PREFIX + "azure.delay.machine", 0));
+        millis(properties, PREFIX + "azure.delay.machine", 0),
+        Boolean.parseBoolean(properties.getProperty(PREFIX + "azure.rate-limits"))
+            ? Optional.of(InstantSource.system())
+            : Optional.empty());
   }
 
   private static MaasSettings maas(Properties properties) {

@@ -6,6 +6,7 @@ import io.clusterapi.azure.cloud.AzureHttp;
 import io.clusterapi.azure.cloud.AzureInheritance;
 import io.clusterapi.azure.cloud.AzureSettings;
 import io.clusterapi.azure.cloud.Credentials;
+import io.clusterapi.azure.cloud.ResourceLimits;
 import io.clusterapi.azure.cloud.Secrets;
 import io.clusterapi.azure.cloud.Tokens;
 import io.clusterapi.http.ServiceClient;
@@ -15,6 +16,7 @@ import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.service.PartDrivers;
+import io.clusterapi.provider.service.ProviderSettings;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Disposes;
@@ -42,6 +44,7 @@ public class AzureBeans {
   PartDrivers drivers(
       AzureHttp http,
       AzureSettingsMapping mapping,
+      ProviderSettings provider,
       RateLimiter limiter,
       BootstrapData bootstrap,
       ResourceStore store,
@@ -60,14 +63,12 @@ public class AzureBeans {
             mapping.callTimeout());
     Credentials credentials = new StoredCredentials(store, services);
     Tokens tokens = new Tokens(http, settings, credentials, Clock.systemUTC());
-    ArmCalls calls = new ArmCalls(http, settings, tokens, limiter);
+    SteadyClock clock = new SteadyClock(Clock.systemUTC());
+    ArmCalls calls =
+        new ArmCalls(
+            http, settings, tokens, limiter, new ResourceLimits(clock, provider.rateLimits()));
     return new PartDrivers(
-        AzureDrivers.all(
-            calls,
-            bootstrap,
-            credentials,
-            Secrets.over(services),
-            new SteadyClock(Clock.systemUTC())),
+        AzureDrivers.all(calls, bootstrap, credentials, Secrets.over(services), clock),
         new AzureInheritance(calls));
   }
 }

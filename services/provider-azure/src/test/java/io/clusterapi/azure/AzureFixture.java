@@ -8,6 +8,7 @@ import io.clusterapi.azure.cloud.AzureHttp;
 import io.clusterapi.azure.cloud.AzureInheritance;
 import io.clusterapi.azure.cloud.AzureSettings;
 import io.clusterapi.azure.cloud.Credentials;
+import io.clusterapi.azure.cloud.ResourceLimits;
 import io.clusterapi.azure.cloud.Tokens;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
@@ -31,6 +32,7 @@ import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.service.ProviderService;
+import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.Uni;
@@ -90,6 +92,7 @@ class AzureFixture implements PoolFixture {
   private final AzureHttp http =
       new AzureHttp(vertx, Duration.ofSeconds(10), ProxyEnvironment.NONE);
   private volatile boolean known = true;
+  private volatile Clock clock = Clock.systemUTC();
   private volatile Tokens tokens;
   private volatile ArmCalls calls;
   private volatile SecretsInMemory secrets;
@@ -98,6 +101,21 @@ class AzureFixture implements PoolFixture {
   @Override
   public ProviderService<?, ?, ?> service() {
     return new AzureService();
+  }
+
+  /** Azure's limits follow the time of the latest run. */
+  @Override
+  public SimulatorSettings simulator(SimulatorSettings usual) {
+    return new SimulatorSettings(
+        usual.host(),
+        usual.port(),
+        usual.data(),
+        usual.loadBalancerAddresses(),
+        usual.aws(),
+        new io.clusterapi.simulator.azure.AzureSettings(
+            Duration.ZERO, Duration.ZERO, Optional.of(() -> clock.instant())),
+        usual.maas(),
+        usual.vsphere());
   }
 
   @Override
@@ -110,7 +128,10 @@ class AzureFixture implements PoolFixture {
             Optional.empty(),
             Duration.ofSeconds(10));
     tokens = new Tokens(http, settings, credentials(), Clock.systemUTC());
-    calls = new ArmCalls(http, settings, tokens, around.limiter());
+    calls =
+        new ArmCalls(
+            http, settings, tokens, around.limiter(), new ResourceLimits(around.clock(), true));
+    clock = around.clock();
     secrets = new SecretsInMemory();
     return AzureDrivers.all(
         calls, around.bootstrapData(), credentials(), secrets, SteadyClock.with(around.clock()));

@@ -46,6 +46,7 @@ public final class ArmApi implements CloudApi {
   private final Registrations registrations;
   private final TokenEndpoint tokens;
   private final BootDiagnostics diagnostics;
+  private final ListLimits limits;
 
   ArmApi(
       World world,
@@ -53,7 +54,9 @@ public final class ArmApi implements CloudApi {
       Scheduler scheduler,
       ArmStore store,
       Registrations registrations,
-      BootDiagnostics diagnostics) {
+      BootDiagnostics diagnostics,
+      ListLimits limits) {
+    this.limits = limits;
     this.world = world;
     this.faults = faults;
     this.scheduler = scheduler;
@@ -208,6 +211,12 @@ public final class ArmApi implements CloudApi {
         if (id.isList() && id.is(AzureType.SCALE_SET_MACHINE.arm())) {
           boolean expanded =
               "instanceView".equals(TokenEndpoint.form(request.query()).get("$expand"));
+          limits
+              .take(id)
+              .ifPresent(
+                  seconds -> {
+                    throw ArmError.throttled("HighCostGetVMScaleSetResource", seconds);
+                  });
           yield world.readAsOf(
               moment, view -> ScaleSets.list(call(request, id, body, view), expanded));
         }
@@ -273,7 +282,8 @@ public final class ArmApi implements CloudApi {
           json(
               429,
               errorBody(
-                  "TooManyRequests", "The request is being throttled; try again after 1 second."),
+                  "SubscriptionRequestsThrottled",
+                  "The request is being throttled; try again after 1 second."),
               Map.of("Retry-After", "1"));
       case ERROR -> {
         int status = Optional.ofNullable(fault.status()).orElse(503);
@@ -296,7 +306,7 @@ public final class ArmApi implements CloudApi {
     if (!e.target().isEmpty()) {
       error.set("details", array(object("code", e.code(), "target", e.target())));
     }
-    return json(e.status(), object("error", error).toString(), Map.of());
+    return json(e.status(), object("error", error).toString(), e.headers());
   }
 
   private static String errorBody(String code, String message) {

@@ -36,7 +36,8 @@ public final class AzureCloud implements SimulatedCloud {
             scheduler,
             store,
             new Registrations(world, settings.networkDelay()),
-            new BootDiagnostics(registry));
+            new BootDiagnostics(registry),
+            new ListLimits(settings.limitClock()));
   }
 
   @Override

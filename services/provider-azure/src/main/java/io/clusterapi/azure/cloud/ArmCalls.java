@@ -11,10 +11,12 @@ import io.clusterapi.provider.part.Account;
 import io.smallrye.mutiny.Uni;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Makes every call to Resource Manager: limits its rate, adds the token, classifies its failure.
@@ -30,8 +32,15 @@ public final class ArmCalls {
   private final AzureSettings settings;
   private final Tokens tokens;
   private final LimitedCalls calls;
+  private final ResourceLimits limits;
 
-  public ArmCalls(AzureHttp http, AzureSettings settings, Tokens tokens, RateLimiter limiter) {
+  public ArmCalls(
+      AzureHttp http,
+      AzureSettings settings,
+      Tokens tokens,
+      RateLimiter limiter,
+      ResourceLimits limits) {
+    this.limits = limits;
     this.http = http;
     this.settings = settings;
     this.tokens = tokens;
@@ -107,7 +116,13 @@ public final class ArmCalls {
   /** The instances of a scale set, with their power and their failures. */
   Uni<List<ObjectNode>> instances(Account account, String scaleSet) {
     String list = path(scaleSet + "/virtualMachines", ArmType.SCALE_SET);
+    limits.listed(scaleSet);
     return pages(account, list + "&$expand=instanceView", new ArrayList<>());
+  }
+
+  /** Whether the limit of a scale set leaves room for an observation of its instances. */
+  boolean mayListInstances(String scaleSet) {
+    return limits.mayList(scaleSet);
   }
 
   /** The virtual machine sizes of a region. */
@@ -187,7 +202,32 @@ public final class ArmCalls {
             });
   }
 
+  /** Fails at once while Azure throttles such calls for this resource. */
   private Uni<ArmAnswer> send(
+      Account account,
+      CallClass callClass,
+      String method,
+      String uri,
+      Map<String, String> headers,
+      ObjectNode body,
+      String action) {
+    String alike = account.identity() + " " + method + " " + uri.replaceFirst("\\?.*", "");
+    return Uni.createFrom()
+        .deferred(
+            () -> {
+              Optional<Duration> held = limits.findHold(alike);
+              return held.isPresent()
+                  ? Uni.createFrom().<ArmAnswer>failure(AzureFailures.held(action, held.get()))
+                  : sendInTurn(account, callClass, method, uri, headers, body, action)
+                      .onFailure()
+                      .invoke(
+                          failure ->
+                              AzureFailures.findHold(failure)
+                                  .ifPresent(time -> limits.hold(alike, time)));
+            });
+  }
+
+  private Uni<ArmAnswer> sendInTurn(
       Account account,
       CallClass callClass,
       String method,

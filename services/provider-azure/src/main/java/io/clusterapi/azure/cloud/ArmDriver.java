@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
@@ -331,7 +332,11 @@ abstract class ArmDriver implements PartDriver {
     return Multi.createFrom()
         .iterable(lists.values())
         .onItem()
-        .transformToUniAndConcatenate(some -> observeList(account, some))
+        .transformToUniAndConcatenate(
+            some ->
+                observeList(account, some)
+                    .onFailure(ArmDriver::isThrottled)
+                    .recoverWithItem(List.of()))
         .collect()
         .asList()
         .map(
@@ -342,6 +347,12 @@ abstract class ArmDriver implements PartDriver {
             });
   }
 
+  /** A throttled resource must not hide those of other groups. */
+  private static boolean isThrottled(Throwable failure) {
+    return CloudException.is(failure, Category.THROTTLED)
+        || CloudException.is(failure, Category.NOT_YET);
+  }
+
   private Uni<List<Sighting>> observeList(Account account, List<PartWatchRequest> parts) {
     String list = ArmType.listOf(parts.get(0).id());
     Uni<List<ObjectNode>> listed =
@@ -349,10 +360,7 @@ abstract class ArmDriver implements PartDriver {
             ? one(account, parts.get(0))
             : calls
                 .list(account, type, list)
-                .onFailure(
-                    failure ->
-                        io.clusterapi.provider.driver.CloudException.is(
-                            failure, Category.NOT_FOUND))
+                .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
                 .recoverWithItem(List.of());
     return listed.flatMap(
         found -> {

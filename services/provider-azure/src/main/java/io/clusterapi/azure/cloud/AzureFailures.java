@@ -4,6 +4,7 @@ import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -41,6 +42,13 @@ final class AzureFailures {
           // Two machines chose the same port for SSH; the next try sees the other's rule.
           "RulesUseSameFrontendPortProtocolAndFrontendIPConfig");
 
+  /**
+   * Resource Manager's own limits, which stop all calls of a class. Each other 429 comes from the
+   * service behind it, and concerns one resource or one action.
+   */
+  private static final Set<String> OF_ALL_CALLS =
+      Set.of("SubscriptionRequestsThrottled", "TenantRequestsThrottled");
+
   private static final Set<String> REFERENCE =
       Set.of("InvalidResourceReference", "ParentResourceNotFound");
 
@@ -77,9 +85,29 @@ final class AzureFailures {
         action + " got no answer from Azure; the provider checks the result before it tries again");
   }
 
+  /** For how long a service has throttled the resource of a failed call. */
+  static Optional<Duration> findHold(Throwable failure) {
+    return failure.getCause() instanceof ArmFailure arm
+            && arm.status() == 429
+            && !OF_ALL_CALLS.contains(arm.code())
+        ? arm.retryAfter()
+        : Optional.empty();
+  }
+
+  /** The failure of a call that was not made, because its resource is throttled. */
+  static CloudException held(String action, Duration time) {
+    return new CloudException(
+        new CloudFailure(
+            Category.THROTTLED,
+            "",
+            action + ": Azure throttles the calls for this resource; the provider waits",
+            Optional.of(time)),
+        null);
+  }
+
   static Category category(int status, String code, String message) {
     if (status == 429) {
-      return code.contains("AnotherOperation") ? Category.NOT_YET : Category.THROTTLED;
+      return OF_ALL_CALLS.contains(code) ? Category.THROTTLED : Category.NOT_YET;
     }
     if (status == 401 || status == 403) {
       return Category.UNAUTHORIZED;

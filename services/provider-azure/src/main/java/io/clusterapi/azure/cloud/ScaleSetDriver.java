@@ -169,6 +169,9 @@ final class ScaleSetDriver implements PartDriver {
 
   /** Null if the answer is missing: one scale set must not hide the others. */
   private Uni<Sighting> observe(Account account, PartWatchRequest part) {
+    if (!calls.mayListInstances(part.id())) {
+      return Uni.createFrom().nullItem();
+    }
     Sighting unknown = Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
     return calls
         .find(account, TYPE, part.id())

@@ -26,6 +26,10 @@ public final class AzureCalls {
     }
   }
 
+  public static int countInstances(ArmCalls calls, Account account, String scaleSet) {
+    return calls.instances(account, scaleSet).await().atMost(PATIENCE).size();
+  }
+
   public static String sshKey() {
     return SshKeys.random();
   }

@@ -15,7 +15,8 @@ class AzureFailuresTest {
 
   @ParameterizedTest
   @CsvSource({
-    "429, TooManyRequests, THROTTLED",
+    "429, SubscriptionRequestsThrottled, THROTTLED",
+    "429, OperationNotAllowed, NOT_YET",
     "429, RetryableErrorDueToAnotherOperation, NOT_YET",
     "401, ExpiredAuthenticationToken, UNAUTHORIZED",
     "403, AuthorizationFailed, UNAUTHORIZED",
