@@ -61,6 +61,29 @@ class BuiltInTemplatesTest {
         .containsExactly("MachinePool2", kind, "KubeadmConfig");
   }
 
+  @Test
+  void theControlPlaneOfAPrivateAzureClusterCallsItsOwnApiServer() {
+    List<ObjectNode> objects =
+        ClusterManifest.objects(
+            BuiltInTemplates.read("azure", "private"),
+            new ClusterRequest("demo", "team", Optional.empty(), Optional.of(3), Optional.of(2)),
+            name -> Optional.of("given").filter(any -> name.matches("AZURE_(LOCATION|.*_ID)")));
+
+    objects.forEach(BuiltInTemplatesTest::isAdmittedAsItIs);
+    String entry = "echo \"127.0.0.1 apiserver.demo.capz.io\" >> /etc/hosts";
+    assertThat(objects)
+        .anyMatch(one -> one.at("/spec/networkSpec/apiServerLB/type").asText().equals("Internal"))
+        .filteredOn(one -> one.path("kind").asText().equals("KubeadmControlPlane"))
+        .singleElement()
+        .satisfies(
+            plane -> {
+              assertThat(plane.at("/spec/kubeadmConfigSpec/preKubeadmCommands/0").asText())
+                  .contains("/run/kubeadm/kubeadm.yaml", entry);
+              assertThat(plane.at("/spec/kubeadmConfigSpec/postKubeadmCommands/0").asText())
+                  .contains("/run/kubeadm/kubeadm-join-config.yaml", entry);
+            });
+  }
+
   private static void isAdmittedAsItIs(String provider, Map<String, String> values) {
     List<ObjectNode> objects =
         ClusterManifest.objects(

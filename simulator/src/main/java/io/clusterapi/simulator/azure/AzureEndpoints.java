@@ -57,6 +57,12 @@ final class AzureEndpoints implements Endpoints, NameSource {
         .findFirst();
   }
 
+  /** An internal load balancer does not. Only those have names here. */
+  @Override
+  public boolean servesItsTargets(String host) {
+    return address(host).isEmpty();
+  }
+
   @Override
   public boolean covers(String name) {
     return names.covers(lower(name));

@@ -25,6 +25,11 @@ public record CombinedEndpoints(List<Endpoints> all) implements Endpoints {
   }
 
   @Override
+  public boolean servesItsTargets(String host) {
+    return all.stream().allMatch(endpoints -> endpoints.servesItsTargets(host));
+  }
+
+  @Override
   public void onChange(Consumer<Set<String>> callback) {
     all.forEach(endpoints -> endpoints.onChange(callback));
   }

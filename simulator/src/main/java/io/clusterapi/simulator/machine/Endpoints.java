@@ -21,6 +21,11 @@ public interface Endpoints {
     return Optional.empty();
   }
 
+  /** Whether the machines behind the host's load balancer can call that load balancer too. */
+  default boolean servesItsTargets(String host) {
+    return true;
+  }
+
   /**
    * Runs the callback after every change of what {@link #targets} answers, on any thread, with the
    * hosts it answers differently for; with none when it may be any.

@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.machine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs commands on a simulated machine. kubeadm is run for real; a few file commands act on the
@@ -20,6 +23,10 @@ import java.util.function.Consumer;
 final class Shell {
   private static final Set<String> IMAGE_FOLDERS =
       Set.of("/bin/", "/sbin/", "/usr/bin/", "/usr/sbin/", "/usr/local/bin/", "/usr/local/sbin/");
+
+  /** A script that is one line with one {@code if} around one list of commands. */
+  private static final Pattern CONDITIONAL = Pattern.compile("if ([^;\\n]+); then ([^;\\n]+); fi");
+
   private static final int NESTING = 8;
   private static final int NOT_FOUND = 127;
   private static final int NOT_UNDERSTOOD = 2;
@@ -67,6 +74,15 @@ final class Shell {
     if (depth > NESTING) {
       return done(NOT_UNDERSTOOD, "scripts call each other more than " + NESTING + " deep");
     }
+    Matcher conditional = CONDITIONAL.matcher(text.strip());
+    if (conditional.matches() && isUnderstood(conditional.group(1))) {
+      return script(conditional.group(1), variables, depth + 1)
+          .thenCompose(
+              test ->
+                  test.succeeded()
+                      ? script(conditional.group(2), variables, depth + 1)
+                      : done(0, ""));
+    }
     List<ShellScript.Command> commands;
     try {
       commands = ShellScript.parse(text);
@@ -78,6 +94,12 @@ final class Shell {
       return done(matters ? NOT_UNDERSTOOD : 0, noted);
     }
     return steps(commands, 0, CommandResult.success(""), variables, depth);
+  }
+
+  /** Whether a condition only tests for files. Any other command would count as successful. */
+  private static boolean isUnderstood(String condition) {
+    return Arrays.stream(condition.split("\\|\\||&&"))
+        .allMatch(test -> test.strip().matches("(test|\\[) -[fe] [\\w./-]+( ])?"));
   }
 
   private CompletionStage<CommandResult> steps(

@@ -268,10 +268,27 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
       throw new KubeadmException(
           "error execution phase wait-control-plane: the machine was replaced while it waited");
     }
-    return cluster.served() ? Optional.of(cluster) : Optional.empty();
+    return cluster.served() && !isCutOff(machine, cluster.host())
+        ? Optional.of(cluster)
+        : Optional.empty();
+  }
+
+  /** Whether the machine calls a load balancer that does not answer its own targets. */
+  private boolean isCutOff(Machine machine, String host) {
+    return !around.endpoints().servesItsTargets(host)
+        && machine
+            .files()
+            .readText("/etc/hosts")
+            .orElse("")
+            .lines()
+            .noneMatch(line -> List.of(line.strip().split("\\s+")).contains(host));
   }
 
   private String whyUnreachable(InitPlan plan, Machine machine) {
+    if (isCutOff(machine, plan.host())) {
+      return "an internal load balancer does not answer its own machines, and /etc/hosts lacks "
+          + plan.host();
+    }
     return around
         .endpoints()
         .targets(plan.host(), plan.port())

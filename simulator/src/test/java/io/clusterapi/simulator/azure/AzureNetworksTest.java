@@ -121,6 +121,12 @@ class AzureNetworksTest {
     assertThat(simulator.endpoints().address("apiserver.unlinked.capz.io")).isEmpty();
   }
 
+  @Test
+  void anInternalLoadBalancerDoesNotAnswerItsOwnMachines() {
+    assertThat(simulator.endpoints().servesItsTargets("apiserver.c1.capz.io")).isFalse();
+    assertThat(simulator.endpoints().servesItsTargets("127.0.0.1")).isTrue();
+  }
+
   private static String network(String ranges) {
     return "{@,'properties':{'addressSpace':{'addressPrefixes':[%s]}}}".formatted(ranges);
   }

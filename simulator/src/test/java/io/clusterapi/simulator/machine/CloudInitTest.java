@@ -178,6 +178,21 @@ class CloudInitTest {
   }
 
   @Test
+  void aLineWithATestOfFilesRunsItsCommandOnlyIfOneExists() {
+    boot(
+        """
+        #cloud-config
+        write_files:
+        - {path: /here, content: x}
+        runcmd:
+        - if [ -f /absent ] || [ -f /here ]; then echo 'a  b' >> /out; fi
+        - if test -f /absent; then echo c >> /out; fi
+        - if grep -q x /absent; then echo d >> /out; fi
+        """);
+    assertThat(machine.files().readText("/out")).hasValue("a  b\n");
+  }
+
+  @Test
   void whatGoesWrongNeverQuotesTheFileItIsIn() {
     boot("#cloud-config\nwrite_files:\n- path: /k\n  content: |\n    SECRET-KEY\n  bad: [\n");
     assertThat(log).anyMatch(line -> line.contains("Failed loading yaml blob"));

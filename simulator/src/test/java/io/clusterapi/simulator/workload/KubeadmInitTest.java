@@ -88,6 +88,28 @@ class KubeadmInitTest {
     assertThat(init.join().succeeded()).isTrue();
   }
 
+  @Test
+  void behindAnInternalLoadBalancerInitTimesOut() {
+    cloud.close();
+    cloud = new TestCloud(folder, Duration.ofMillis(50));
+    cloud.internal = true;
+    Machine first = cloud.controlPlaneMachine(1);
+    cloud.register(first);
+    assertThat(cloud.kubeadm(first, "init", TestCloud.initConfig(cloud.endpoint())).join().output())
+        .contains("an internal load balancer does not answer its own machines");
+  }
+
+  @Test
+  void behindAnInternalLoadBalancerInitSucceedsWithTheEndpointInTheHostsFile() {
+    cloud.internal = true;
+    Machine first = cloud.controlPlaneMachine(1);
+    first.files().write("/etc/hosts", "127.0.0.1   " + cloud.host + " apiserver\n");
+    cloud.register(first);
+    CommandResult init =
+        cloud.kubeadm(first, "init", TestCloud.initConfig(cloud.endpoint())).join();
+    assertThat(init.succeeded()).as(init.output()).isTrue();
+  }
+
   /** Found by F24: the cloud's news of the end came before there was a cluster to hear it. */
   @Test
   void aMachineThatIsDestroyedWhileKubeadmBeginsLeavesNoCluster() {

@@ -55,6 +55,9 @@ final class TestCloud implements Endpoints, Machines, AutoCloseable {
   private Consumer<Set<String>> changed = hosts -> {};
   WorkloadClusters clusters;
 
+  /** Whether the load balancer is like an internal one of Azure. */
+  volatile boolean internal;
+
   TestCloud(Path folder, Duration timeout) {
     this(folder, timeout, Duration.ZERO);
   }
@@ -326,6 +329,11 @@ final class TestCloud implements Endpoints, Machines, AutoCloseable {
     synchronized (targets) {
       return Optional.of(Set.copyOf(targets));
     }
+  }
+
+  @Override
+  public boolean servesItsTargets(String askedHost) {
+    return !internal;
   }
 
   @Override

@@ -93,7 +93,7 @@ public final class AzureDescriptor
 
   @Override
   public List<String> flavors() {
-    return List.of("", "topology", "machinepool");
+    return List.of("", "topology", "machinepool", "private");
   }
 
   @Override
