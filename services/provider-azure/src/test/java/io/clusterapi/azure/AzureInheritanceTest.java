@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
+import io.clusterapi.azure.planning.RoleAssignment;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.NetworkInterface;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.model.manifest.Limits;
@@ -80,6 +81,45 @@ class AzureInheritanceTest extends InheritanceContract<AzureFixture> {
 
     JsonNode set = get(ArmType.AVAILABILITY_SET, id(ArmType.AVAILABILITY_SET, SET));
     assertThat(set.at("/properties/platformFaultDomainCount").asInt()).isEqualTo(3);
+    run.delete();
+  }
+
+  @Test
+  void theRoleOfAMachinesOwnIdentityIsTakenOverAndDeletedWithIt() {
+    ProviderRun run = arrive();
+    String name = "0f5c1d9e-7b1a-4c55-9a53-2d6e8b7c4a10";
+    String subscription = "/subscriptions/" + AzureFixture.SUBSCRIPTION;
+    String authorization = subscription + "/providers/Microsoft.Authorization";
+    String role = authorization + "/roleDefinitions/b24988ac-6180-42a0-ab88-20f7382dd24c";
+    ObjectNode host = get(ArmType.MACHINE, id(ArmType.MACHINE, "w-0"));
+    host.putObject("identity").put("type", "SystemAssigned");
+    String principal =
+        get(ArmType.MACHINE, put(ArmType.MACHINE, "w-0", host.toString()))
+            .at("/identity/principalId")
+            .asText();
+    String assignment = authorization + "/roleAssignments/" + name;
+    AzureCalls.put(
+        fixture.calls(),
+        AzureFixture.ACCOUNT,
+        ArmType.ROLE_ASSIGNMENT,
+        assignment,
+        new RoleAssignment(assignment, principal, role).document().toString());
+    edit(
+        run,
+        run.machineObject("w-0"),
+        machine ->
+            machine
+                .withObject("/spec")
+                .put("identity", "SystemAssigned")
+                .putObject("systemAssignedIdentityRole")
+                .put("name", name)
+                .put("scope", subscription + "/")
+                .put("definitionID", role));
+
+    assertThat(surveyAll(run)).isEmpty();
+    run.during(Duration.ofSeconds(30));
+    assertThat(made("Microsoft.Authorization/roleAssignments")).isEqualTo(1);
+    assertThat(run.complaints()).isEmpty();
     run.delete();
   }
 

@@ -52,6 +52,9 @@ final class ArmStore {
     if (NatRules.serves(call.id())) {
       return ArmAnswer.ok(NatRules.get(call));
     }
+    if (RoleAssignments.serves(call.id())) {
+      return RoleAssignments.get(call);
+    }
     return ArmAnswer.ok(shown(call, existing(call)));
   }
 
@@ -62,7 +65,7 @@ final class ArmStore {
     ArrayNode value = Documents.array();
     for (AzureType type : AzureType.values()) {
       for (Resource resource : call.list(type.arm())) {
-        if (resource.id().startsWith(prefix)) {
+        if (resource.id().startsWith(prefix) && type != AzureType.ROLE_ASSIGNMENT) {
           ObjectNode shown = resource.shown().deepCopy();
           value.add(shown.without("properties"));
         }
@@ -134,6 +137,12 @@ final class ArmStore {
     if (NatRules.serves(call.id())) {
       return NatRules.put(call, this);
     }
+    if (RoleAssignments.serves(call.id())) {
+      if (!call.id().group().isEmpty()) {
+        group(call);
+      }
+      return RoleAssignments.put(call);
+    }
     AzureType type = type(call.id());
     Resource group = group(call);
     if (Operations.state(group).equals(Operations.DELETING)) {
@@ -161,6 +170,7 @@ final class ArmStore {
     ObjectNode document = document(call, type, before);
     EdgeZones.check(call, type, document, before);
     ObjectNode hidden = shapes.get(type).complete(call, document, before);
+    RoleAssignments.namePrincipal(document, before);
     boolean machine = type == AzureType.MACHINE && before.isEmpty();
     NetworkShapes.properties(document).put("provisioningState", machine ? "Creating" : "Updating");
     if (type.network()) {
@@ -290,6 +300,9 @@ final class ArmStore {
   ArmAnswer delete(ArmCall call) {
     if (NatRules.serves(call.id())) {
       return NatRules.delete(call, this);
+    }
+    if (RoleAssignments.serves(call.id())) {
+      return RoleAssignments.delete(call);
     }
     Optional<Resource> found =
         call.id().is(ArmId.GROUPS) ? Optional.of(existing(call)) : call.find(call.id());

@@ -20,6 +20,7 @@ enum AzureType {
   DNS_RECORD("Microsoft.Network/privateDnsZones/A", "OperationNotAllowed"),
   INTERFACE("Microsoft.Network/networkInterfaces", "NicInUse"),
   AVAILABILITY_SET("Microsoft.Compute/availabilitySets", "OperationNotAllowed"),
+  ROLE_ASSIGNMENT("Microsoft.Authorization/roleAssignments", "OperationNotAllowed"),
   DISK("Microsoft.Compute/disks", "OperationNotAllowed"),
   SCALE_SET("Microsoft.Compute/virtualMachineScaleSets", "OperationNotAllowed"),
   SCALE_SET_MACHINE(

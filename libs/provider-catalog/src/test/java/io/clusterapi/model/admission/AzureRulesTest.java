@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Yaml;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,6 +139,41 @@ class AzureRulesTest {
             "spec.template.spec.osDisk.osType: Forbidden: Windows is not supported: use Linux");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "AzureCluster | controlPlaneEnabled | false",
+        "AzureCluster | subscriptionID | \"\"",
+        "AzureCluster | identityRef.namespace | elsewhere",
+        "AzureCluster | bastionSpec.azureBastion.subnet.routeTable | {name: r}",
+        "AzureClusterTemplate | template.spec.controlPlaneEnabled | false",
+        "AzureClusterTemplate | template.spec.networkSpec.subnets | [{name: s, role: cluster, privateEndpoints: [{name: p}]}]",
+        "AzureMachine | osDisk.osType | Windows",
+        "AzureMachine | virtualMachineScaleSetID | set",
+        "AzureMachineTemplate | template.spec.vmExtensions | [{name: a, publisher: p, version: v}]"
+      })
+  void anUnsupportedValueIsRefusedAtOnceUnlessAnEarlierReleaseStoredIt(
+      String kind, String field, String value) {
+    ObjectNode object = with(with(kind, "metadata.namespace", "team"), "spec." + field, value);
+    assertThat(refusals(object)).anyMatch(line -> line.startsWith("spec." + field));
+
+    ObjectNode stored = object.deepCopy();
+    Admission.applyDefaults(Objects.kind(object), stored, Optional.empty());
+    ObjectNode labelled =
+        Objects.update(stored, with(stored, "metadata.labels", "{a: b}")).object();
+    assertThat(labelled.at("/metadata/labels/a").asText()).isEqualTo("b");
+  }
+
+  @Test
+  void aSubnetWithoutIpv4IsRefused() {
+    String network =
+        "{vnet: {cidrBlocks: [10.0.0.0/8, 'fd00::/56']},"
+            + " subnets: [{name: s, role: cluster, cidrBlocks: ['fd00::/64']}]}";
+    assertThat(refusals(with("AzureCluster", "spec.networkSpec", network)))
+        .anyMatch(line -> line.contains("a subnet without IPv4 is not supported"));
+  }
+
   @Test
   void aSubnetWithMachinesIsNeitherMovedNorRemoved() {
     ObjectNode stored = valid("AzureCluster");
@@ -226,6 +262,26 @@ class AzureRulesTest {
         .anyMatch(line -> line.startsWith("spec." + refusal));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "name | 8e5f",
+        "scope | demo",
+        "scope | /subscriptions/s/../t",
+        "scope | \"/subscriptions/s?api-version=1\"",
+        "definitionID | Contributor"
+      })
+  void aMalformedRoleIsRefusedWithItsField(String field, String value) {
+    for (String kind : new String[] {"AzureMachine", "AzureMachinePool"}) {
+      String path = "spec.systemAssignedIdentityRole." + field;
+      assertThat(refusals(with(with(kind, "spec.identity", "SystemAssigned"), path, value)))
+          .singleElement()
+          .asString()
+          .startsWith(path + ": Invalid value");
+    }
+  }
+
   @Test
   void aMachineIsImmutableButGetsItsProviderId() {
     ObjectNode stored = valid("AzureMachine");
@@ -259,7 +315,7 @@ class AzureRulesTest {
         "{type: ServicePrincipalCertificate, tenantID: t, clientID: c} | spec.certPath: Required value",
         "{type: WorkloadIdentity, tenantID: t} | spec.clientID: Required value",
         "{type: WorkloadIdentity, tenantID: t, clientID: c, clientSecret: {name: s}} | spec.clientSecret: Forbidden",
-        "{type: UserAssignedIdentityCredential, tenantID: t} | spec.userAssignedIdentityCredentialsPath: Required value"
+        "{type: UserAssignedIdentityCredential, tenantID: t} | spec.type: Forbidden"
       })
   void credentialsHaveWhatTheirKindNeeds(String spec, String refusal) {
     assertThat(refusals(with("AzureClusterIdentity", "spec", spec)))

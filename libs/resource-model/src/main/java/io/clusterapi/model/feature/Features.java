@@ -50,7 +50,12 @@ public record Features(List<Feature> all) {
               Feature.field(2, "AWSManagedControlPlane", "spec.oidcIdentityProviderConfig.issuerUrl"),
               Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.oidcIdentityProviderConfig.issuerUrl"),
               Feature.field(2, "VSphereMachine", "spec.pciDevices"),
-              Feature.field(2, "VSphereMachineTemplate", "spec.template.spec.pciDevices")));
+              Feature.field(2, "VSphereMachineTemplate", "spec.template.spec.pciDevices"),
+              Feature.value(2, "AzureMachine", "spec.identity", "SystemAssigned"),
+              Feature.value(2, "AzureMachineTemplate", "spec.template.spec.identity", "SystemAssigned"),
+              Feature.value(2, "AzureMachinePool", "spec.identity", "SystemAssigned"),
+              Feature.field(2, "AzureMachinePool", "spec.systemAssignedIdentityRole"),
+              Feature.field(2, "AzureMachinePool", "spec.roleAssignmentName")));
 
   public Features {
     all = List.copyOf(all);

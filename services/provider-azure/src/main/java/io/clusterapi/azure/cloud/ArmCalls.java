@@ -77,6 +77,11 @@ public final class ArmCalls {
         account, type, id, body, etag.isEmpty() ? Map.of() : Map.of("If-Match", etag), "Changing ");
   }
 
+  /** Creates a role assignment. Azure itself refuses to change one that exists. */
+  Uni<ArmAnswer> assignRole(Account account, String id, ObjectNode body) {
+    return put(account, ArmType.ROLE_ASSIGNMENT, id, body, Map.of(), "Creating ");
+  }
+
   private Uni<ArmAnswer> put(
       Account account,
       ArmType type,

@@ -30,6 +30,7 @@ public final class AzureDrivers {
       switch (type) {
         case MACHINE -> all.add(new MachineDriver(calls, bootstrap));
         case SCALE_SET -> all.add(new ScaleSetDriver(calls, bootstrap));
+        case ROLE_ASSIGNMENT -> all.add(new RoleAssignmentDriver(calls));
         case NAT_RULE -> all.add(new SshRuleDriver(calls));
         case PEERING -> all.add(new PeeringDriver(calls, absences));
         case DNS_RECORD -> all.add(new DnsRecordDriver(calls, absences));

@@ -16,6 +16,7 @@ final class AzureFailures {
           "QuotaExceeded",
           "ResourceQuotaExceeded",
           "PublicIPCountLimitReached",
+          "RoleAssignmentLimitExceeded",
           "SubscriptionQuotaExceeded");
   private static final Set<String> NO_CAPACITY =
       Set.of(
@@ -36,6 +37,8 @@ final class AzureFailures {
           "ResourceGroupBeingDeleted",
           // The other network still has the peering with an earlier network of this name.
           "RemotePeeringIsDisconnected",
+          // A new identity takes a while to reach all of Azure's directory.
+          "PrincipalNotFound",
           "OperationPreempted",
           "CanceledAndSupersededDueToAnotherOperation",
           "StorageAccountOperationInProgress",

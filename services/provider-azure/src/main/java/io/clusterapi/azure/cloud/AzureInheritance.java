@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.azure.planning.PartKeys;
+import io.clusterapi.azure.planning.RoleAssignment;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
@@ -55,8 +56,10 @@ public final class AzureInheritance implements Inheritance {
               .formatted(heir.providerId(), heir.owner().cluster()));
     }
     List<Named> named = new ArrayList<>();
-    named.add(
-        Named.of(PartKeys.KEY_MACHINE, ArmType.MACHINE.part(), PartOutcome.ready(id, Map.of())));
+    String principal = RoleAssignment.principalOf(found);
+    Map<String, String> known =
+        principal.isEmpty() ? Map.of() : Map.of(RoleAssignment.PRINCIPAL, principal);
+    named.add(Named.of(PartKeys.KEY_MACHINE, ArmType.MACHINE.part(), PartOutcome.ready(id, known)));
     JsonNode storage = found.at("/properties/storageProfile");
     // Other disks are volumes of the workload cluster.
     Stream.concat(Stream.of(storage.path("osDisk")), storage.path("dataDisks").valueStream())

@@ -3,6 +3,7 @@ package io.clusterapi.azure.cloud;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ModelHistory;
+import io.clusterapi.azure.planning.RoleAssignment;
 import io.clusterapi.azure.planning.ScaleSet;
 import io.clusterapi.azure.planning.ScaleSet.Member;
 import java.time.OffsetDateTime;
@@ -87,6 +88,10 @@ final class FoundScaleSet {
 
   String etag() {
     return document.path("etag").asText();
+  }
+
+  String principal() {
+    return RoleAssignment.principalOf(document);
   }
 
   private int capacity() {

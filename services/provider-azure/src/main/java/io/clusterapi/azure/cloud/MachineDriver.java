@@ -3,6 +3,7 @@ package io.clusterapi.azure.cloud;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.Params;
+import io.clusterapi.azure.planning.RoleAssignment;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartTry;
@@ -96,6 +97,10 @@ final class MachineDriver extends ArmDriver {
     String zone = found.path("zones").path(0).asText("");
     if (!zone.isEmpty()) {
       attributes.put("zone", zone);
+    }
+    String principal = RoleAssignment.principalOf(found);
+    if (!principal.isEmpty()) {
+      attributes.put(RoleAssignment.PRINCIPAL, principal);
     }
     return attributes;
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.FoundScaleSet.Step;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
+import io.clusterapi.azure.planning.RoleAssignment;
 import io.clusterapi.azure.planning.ScaleSet;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudException;
@@ -194,7 +195,11 @@ final class ScaleSetDriver implements PartDriver {
     return new Sighting(
         part.id(),
         steady || drifted ? Presence.READY : Presence.PENDING,
-        Map.of(ScaleSet.STATE, Mapper.valueToTree(state).toString()),
+        Map.of(
+            ScaleSet.STATE,
+            Mapper.valueToTree(state).toString(),
+            RoleAssignment.PRINCIPAL,
+            found.principal()),
         drifted,
         null,
         null);

@@ -42,9 +42,10 @@ final class AzureConditions {
   static final String NAT_RULES = "InboundNATRulesReady";
   static final String AVAILABILITY_SET = "AvailabilitySetReady";
   static final String DISKS = "DisksReady";
+  static final String ROLE = "RoleAssignmentReady";
 
   static final List<String> OF_MACHINES =
-      List.of(VM, BootWatch.CONDITION, INTERFACES, NAT_RULES, AVAILABILITY_SET, DISKS);
+      List.of(VM, BootWatch.CONDITION, INTERFACES, NAT_RULES, AVAILABILITY_SET, DISKS, ROLE);
 
   static final String CREATING = "Creating";
   static final String UPDATING = "Updating";

@@ -1,5 +1,6 @@
 package io.clusterapi.azure.lifecycle;
 
+import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureNames;
 import io.clusterapi.azure.planning.MachineParts;
 import io.clusterapi.azure.planning.PartKeys;
@@ -104,6 +105,10 @@ public final class AzureMachineController
         conditions,
         AzureConditions.AVAILABILITY_SET,
         plan.parts().part(PartKeys.KEY_AVAILABILITY_SET));
+    part(
+        conditions,
+        AzureConditions.ROLE,
+        plan.parts().ofKind(ArmType.ROLE_ASSIGNMENT.part()).filter(PartState::exists).findFirst());
     status.conditions =
         conditions.reportBoot(plan.parts()).summarize(AzureConditions.OF_MACHINES).list();
   }

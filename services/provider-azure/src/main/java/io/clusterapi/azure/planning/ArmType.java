@@ -25,6 +25,7 @@ public enum ArmType {
   INTERFACE("azure/network-interface", "Microsoft.Network/networkInterfaces", "2024-05-01"),
   AVAILABILITY_SET("azure/availability-set", "Microsoft.Compute/availabilitySets", "2024-07-01"),
   SCALE_SET("azure/scale-set", "Microsoft.Compute/virtualMachineScaleSets", "2024-07-01"),
+  ROLE_ASSIGNMENT("azure/role-assignment", "Microsoft.Authorization/roleAssignments", "2022-04-01"),
   DISK("azure/disk", "Microsoft.Compute/disks", "2024-03-02"),
   MACHINE("azure/virtual-machine", "Microsoft.Compute/virtualMachines", "2024-07-01");
 
@@ -49,7 +50,8 @@ public enum ArmType {
 
   /** Whether the resource has tags. Nested resources have none, except the links of a zone. */
   public boolean tagged() {
-    return this == DNS_LINK || arm.indexOf('/') == arm.lastIndexOf('/');
+    return this == DNS_LINK
+        || (this != ROLE_ASSIGNMENT && arm.indexOf('/') == arm.lastIndexOf('/'));
   }
 
   /** Identifier of a resource in a resource group; {@code parent/child} names a nested resource. */

@@ -30,7 +30,8 @@ public final class CloudConfig {
       Optional<AzureClusterIdentity> identity,
       AzureMachineSpec machine,
       Parts known) {
-    boolean managed = "UserAssigned".equals(machine.identity);
+    boolean usersIdentity = "UserAssigned".equals(machine.identity);
+    boolean managed = usersIdentity || RoleAssignment.isWanted(machine);
     Place place = new Place(cluster);
     Optional<SubnetSpec> node = place.subnet(false);
     ObjectNode config =
@@ -77,7 +78,7 @@ public final class CloudConfig {
       config.put("extendedLocationName", cluster.getSpec().extendedLocation.name);
     }
     config.put(MANAGED_IDENTITY, managed);
-    if (managed) {
+    if (usersIdentity) {
       config.put(
           "userAssignedIdentityID",
           machine.userAssignedIdentities.get(0).providerID.replaceFirst("^azure://", ""));

@@ -188,6 +188,9 @@ final class MachineDocument {
   }
 
   private void identity(ObjectNode body) {
+    if (RoleAssignment.isWanted(spec)) {
+      body.set("identity", Json.object("type", "SystemAssigned"));
+    }
     if (!"UserAssigned".equals(spec.identity)) {
       return;
     }

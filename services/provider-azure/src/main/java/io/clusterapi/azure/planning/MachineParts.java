@@ -95,6 +95,7 @@ public final class MachineParts {
     }
     PartSpec vm = machine(nics, set, zone).dependsOn(nicKeys.toArray(String[]::new));
     specs.add((made ? vm : vm.after(KEY_SIZE)).watched().irreplaceable());
+    RoleAssignment.part(spec, known.part(KEY_MACHINE), place).ifPresent(specs::add);
     return DesiredParts.all(specs);
   }
 

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The parts of one pool: the check of its size, and the scale set. */
+/** The parts of one pool: the check of its size, the scale set, and the role of its identity. */
 public final class PoolParts {
   /** Azure appends six characters to it, and a host name has at most 63. */
   private static final int LONGEST_NAME = 57;
@@ -65,6 +65,8 @@ public final class PoolParts {
     AzureMachineSpec machine = new AzureMachineSpec();
     machine.identity = pool.identity;
     machine.userAssignedIdentities = pool.userAssignedIdentities;
+    machine.systemAssignedIdentityRole = pool.systemAssignedIdentityRole;
+    machine.roleAssignmentName = pool.roleAssignmentName;
     machine.vmSize = pool.template.vmSize;
     machine.image = pool.template.image;
     machine.osDisk = pool.template.osDisk;
@@ -108,8 +110,12 @@ public final class PoolParts {
             .toList();
     ScaleSet set =
         new ScaleSet(id, request.getCapacity(), request.getAutoscaled(), released, model);
-    return DesiredParts.all(
-        List.of(size, PartSpec.of(ScaleSet.KEY, ArmType.SCALE_SET.part(), set).watched()));
+    DesiredParts parts =
+        DesiredParts.all(
+            List.of(size, PartSpec.of(ScaleSet.KEY, ArmType.SCALE_SET.part(), set).watched()));
+    return RoleAssignment.part(machine, known.part(ScaleSet.KEY), place)
+        .map(parts::with)
+        .orElse(parts);
   }
 
   /** Why the scale set cannot be where the user wants it; empty if it can. */

@@ -9,6 +9,7 @@ import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.NetworkInterfac
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.OSDisk;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.SecurityProfile;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.SpotVMOptions;
+import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.SystemAssignedIdentityRole;
 import io.clusterapi.model.infrastructure.azure.AzureMachineSpec.UserAssignedIdentity;
 import io.clusterapi.model.schema.OneOf;
 import io.fabric8.generator.annotation.Max;
@@ -37,12 +38,19 @@ public class AzureMachinePoolSpec {
   @JsonPropertyDescription("The providerIDs of the instances. The provider writes them.")
   public List<String> providerIDList;
 
-  @JsonPropertyDescription("The kind of the instances' identity. SystemAssigned is not supported.")
+  @JsonPropertyDescription("The kind of the instances' identity.")
   @OneOf({"None", "SystemAssigned", "UserAssigned"})
   public String identity;
 
   @JsonPropertyDescription("The identities of the instances, if identity is UserAssigned.")
   public List<UserAssignedIdentity> userAssignedIdentities;
+
+  @JsonPropertyDescription("Role of the scale set's own identity, if identity is SystemAssigned.")
+  public SystemAssignedIdentityRole systemAssignedIdentityRole;
+
+  @JsonPropertyDescription(
+      "Deprecated: name of the role assignment; use systemAssignedIdentityRole.")
+  public String roleAssignmentName;
 
   @JsonPropertyDescription("How outdated instances are replaced.")
   public Strategy strategy;

@@ -38,12 +38,13 @@ final class AzureClusterIdentityRules implements Rules {
     if (byIdentity && secret) {
       problems.forbidden("spec.clientSecret", "credentials of type " + type + " have no password");
     }
-    if (type.equals("UserAssignedIdentityCredential") != credentials) {
-      if (credentials) {
-        problems.forbidden(path, "only type UserAssignedIdentityCredential has it");
-      } else {
-        problems.required(path, "credentials of type " + type + " are read from a file");
-      }
+    if (!type.equals("UserAssignedIdentityCredential") && credentials) {
+      problems.forbidden(path, "only type UserAssignedIdentityCredential has it");
+    }
+    // The type cannot change, so an identity that an earlier release stored stays writable.
+    if (type.equals("UserAssignedIdentityCredential") && existing.isEmpty()) {
+      problems.forbidden(
+          "spec.type", type + " is not supported: use WorkloadIdentity or UserAssignedMSI");
     }
     Selectors.check(
         Trees.at(spec, "allowedNamespaces.selector"), "spec.allowedNamespaces.selector", problems);

@@ -2,11 +2,15 @@ package io.clusterapi.model.infrastructure.azure.descriptor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
+import io.clusterapi.model.schema.FieldError;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -60,7 +64,37 @@ final class AzureClusterRules implements Rules {
     if (Trees.text(spec, "identityRef.name").isEmpty()) {
       problems.required("spec.identityRef", "the name of an AzureClusterIdentity must be given");
     }
+    AzureRefusals.refuseAdded(object, existing, AzureClusterRules::refusals, problems);
     existing.ifPresent(old -> update(object, old, problems));
+  }
+
+  private static List<FieldError> refusals(ObjectNode object) {
+    List<FieldError> all = new ArrayList<>();
+    // The provider makes nothing for a cluster that somebody else manages.
+    if (!object.at("/metadata/annotations").has(Groups.MANAGED_BY_ANNOTATION)) {
+      all.addAll(AzureRefusals.ofCluster(object.path("spec"), "spec"));
+    }
+    if (Trees.text(object, "spec.subscriptionID").isEmpty()) {
+      all.add(FieldError.required("spec.subscriptionID", "the ID of an Azure subscription"));
+    }
+    JsonNode subnets = Trees.at(object, "spec.networkSpec.subnets");
+    for (int i = 0; i < subnets.size(); i++) {
+      if (subnets.path(i).path("cidrBlocks").isEmpty()) {
+        all.add(
+            FieldError.required(
+                "spec.networkSpec.subnets[" + i + "].cidrBlocks", "an IPv4 range of the network"));
+      }
+    }
+    String own = Trees.text(object, "metadata.namespace");
+    String other = Trees.text(object, "spec.identityRef.namespace");
+    if (!own.isEmpty() && !other.isEmpty() && !other.equals(own)) {
+      all.add(
+          FieldError.invalid(
+              "spec.identityRef.namespace",
+              other,
+              "an identity of another namespace is not supported: create it in this one"));
+    }
+    return all;
   }
 
   private static void update(ObjectNode object, ObjectNode old, Problems problems) {

@@ -25,6 +25,8 @@ final class AzureClusterTemplateRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AzureClusterSpecRules.check(Trees.at(object, SPEC), SPEC, problems);
+    AzureRefusals.refuseAdded(
+        object, existing, one -> AzureRefusals.ofCluster(Trees.at(one, SPEC), SPEC), problems);
     TemplateRules.metadata(object, problems);
     TemplateRules.immutable(object, existing, SPEC, problems);
   }

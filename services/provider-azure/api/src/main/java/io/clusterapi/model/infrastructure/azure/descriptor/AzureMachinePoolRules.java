@@ -15,11 +15,7 @@ final class AzureMachinePoolRules implements Rules {
   private static final String ROLLING = "spec.strategy.rollingUpdate";
 
   private static final List<String> UNSUPPORTED =
-      List.of(
-          "spec.roleAssignmentName",
-          "spec.systemAssignedIdentityRole",
-          TEMPLATE + ".vmExtensions",
-          TEMPLATE + ".osDisk.managedDisk.securityProfile");
+      List.of(TEMPLATE + ".vmExtensions", TEMPLATE + ".osDisk.managedDisk.securityProfile");
 
   /** A scale set keeps these for life, so a change would block all others. */
   private static final List<String> IMMUTABLE =
@@ -36,7 +32,6 @@ final class AzureMachinePoolRules implements Rules {
   public void refuseUnsupported(ObjectNode object, Problems problems) {
     refuse(object, TEMPLATE + ".osDisk.osType", "Windows", "Linux", problems);
     refuse(object, "spec.orchestrationMode", "Flexible", "Uniform", problems);
-    refuse(object, "spec.identity", "SystemAssigned", "UserAssigned", problems);
     refuse(object, ROLLING + ".deletePolicy", "Newest", "Oldest", problems);
     refuse(object, ROLLING + ".deletePolicy", "Random", "Oldest", problems);
     UNSUPPORTED.forEach(path -> refuseAny(Trees.at(object, path), path, problems));
@@ -74,6 +69,7 @@ final class AzureMachinePoolRules implements Rules {
     JsonNode spec = object.path("spec");
     AzureFieldRules.tags(spec.path("additionalTags"), "spec.additionalTags", problems);
     AzureMachineSpecRules.identity(spec, "spec", problems);
+    AzureRefusals.role(spec, "spec", problems);
     AzureMachineSpecRules.check(spec.path("template"), TEMPLATE, problems);
     boolean noSurge = isZero(object, ROLLING + ".maxSurge", "1", problems);
     if (isZero(object, ROLLING + ".maxUnavailable", "0", problems) && noSurge) {

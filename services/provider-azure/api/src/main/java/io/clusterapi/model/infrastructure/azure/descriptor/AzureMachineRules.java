@@ -41,6 +41,8 @@ final class AzureMachineRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AzureMachineSpecRules.check(object.path("spec"), "spec", problems);
+    AzureRefusals.refuseAdded(
+        object, existing, one -> AzureRefusals.ofMachine(one.path("spec"), "spec"), problems);
     existing.ifPresent(
         old -> {
           for (String field : IMMUTABLE) {

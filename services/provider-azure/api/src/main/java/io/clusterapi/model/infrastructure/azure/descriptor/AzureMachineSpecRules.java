@@ -141,9 +141,11 @@ final class AzureMachineSpecRules {
       problems.forbidden(
           path + ".systemAssignedIdentityRole", "can only be set when identity is SystemAssigned");
     }
-    if (spec.has("systemAssignedIdentityRole") && spec.has("roleAssignmentName")) {
+    if (!Trees.text(spec, "systemAssignedIdentityRole.name").isEmpty()
+        && !Trees.text(spec, "roleAssignmentName").isEmpty()) {
       problems.forbidden(
-          path + ".roleAssignmentName", "cannot be used together with systemAssignedIdentityRole");
+          path + ".roleAssignmentName",
+          "cannot be used together with systemAssignedIdentityRole.name");
     }
   }
 

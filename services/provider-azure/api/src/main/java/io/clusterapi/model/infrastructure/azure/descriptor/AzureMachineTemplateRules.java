@@ -31,10 +31,8 @@ final class AzureMachineTemplateRules implements Rules {
           SPEC + ".systemAssignedIdentityRole.name",
           "cannot be set in a template: it belongs to one machine");
     }
-    // A template that an earlier release stored can still be changed and deleted.
-    if (existing.isEmpty() && Trees.text(spec, "osDisk.osType").equals("Windows")) {
-      problems.forbidden(SPEC + ".osDisk.osType", "Windows is not supported: use Linux");
-    }
+    AzureRefusals.refuseAdded(
+        object, existing, one -> AzureRefusals.ofMachine(Trees.at(one, SPEC), SPEC), problems);
     AzureMachineSpecRules.check(spec, SPEC, problems);
     TemplateRules.metadata(object, problems);
     TemplateRules.immutable(object, existing, SPEC, problems);
