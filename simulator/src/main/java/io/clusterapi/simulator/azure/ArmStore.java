@@ -107,6 +107,9 @@ final class ArmStore {
       NetworkShapes.subnetsOf(call, ArmId.parse(resource.text("id")))
           .forEach(subnet -> subnets.add(subnet.shown()));
     }
+    if (resource.key().type().equalsIgnoreCase(AzureType.AVAILABILITY_SET.arm())) {
+      NetworkShapes.properties(copy).set("virtualMachines", ComputeShapes.members(call, resource));
+    }
     return copy;
   }
 
@@ -166,10 +169,14 @@ final class ArmStore {
           "The subscription cannot have more resources of type " + type.arm());
     }
     neighbours(call, type);
-    References.check(call, call.body().path("properties"));
+    References.check(call, type, call.body().path("properties"));
     ObjectNode document = document(call, type, before);
     EdgeZones.check(call, type, document, before);
     ObjectNode hidden = shapes.get(type).complete(call, document, before);
+    if (type == AzureType.AVAILABILITY_SET) {
+      // Azure writes it at once, and shows no provisioningState.
+      return ArmAnswer.ok(keep(call, before, document).shown());
+    }
     RoleAssignments.namePrincipal(document, before);
     boolean machine = type == AzureType.MACHINE && before.isEmpty();
     NetworkShapes.properties(document).put("provisioningState", machine ? "Creating" : "Updating");
@@ -284,17 +291,17 @@ final class ArmStore {
     document.put("id", call.id().text()).put("name", call.id().group()).put("type", ArmId.GROUPS);
     document.put("location", location);
     NetworkShapes.properties(document).put("provisioningState", Operations.SUCCEEDED);
-    Resource kept =
-        before.isEmpty()
-            ? Records.create(call, call.id(), document, object())
-            : call.transaction()
-                .put(
-                    new Resource(
-                        before.get().key(),
-                        before.get().sequence(),
-                        document,
-                        before.get().hidden()));
-    return new ArmAnswer(before.isEmpty() ? 201 : 200, kept.shown(), "");
+    return new ArmAnswer(before.isEmpty() ? 201 : 200, keep(call, before, document).shown(), "");
+  }
+
+  /** Stores a document that needs no operation. */
+  private static Resource keep(ArmCall call, Optional<Resource> before, ObjectNode document) {
+    return before.isEmpty()
+        ? Records.create(call, call.id(), document, object())
+        : call.transaction()
+            .put(
+                new Resource(
+                    before.get().key(), before.get().sequence(), document, before.get().hidden()));
   }
 
   ArmAnswer delete(ArmCall call) {
@@ -320,7 +327,7 @@ final class ArmStore {
       neighbours(call, type);
       if (type == AzureType.DNS_ZONE) {
         PrivateZones.checkUnlinked(call);
-      } else if (type == AzureType.DNS_RECORD) {
+      } else if (type == AzureType.DNS_RECORD || type == AzureType.AVAILABILITY_SET) {
         Records.delete(call, resource);
         return new ArmAnswer(200, null, "");
       }

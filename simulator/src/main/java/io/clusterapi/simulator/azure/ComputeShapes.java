@@ -34,8 +34,22 @@ final class ComputeShapes {
       throw ArmError.invalid(
           "InvalidParameter", "An availability set of managed machines has the sku Aligned.");
     }
-    NetworkShapes.properties(document);
+    NetworkShapes.properties(document).remove("virtualMachines");
     return null;
+  }
+
+  /** The machines of an availability set. */
+  static ArrayNode members(ArmCall call, Resource set) {
+    return Documents.arrayOf(
+        call.list(AzureType.MACHINE.arm()).stream()
+            .filter(
+                one ->
+                    one.shown()
+                        .at("/properties/availabilitySet/id")
+                        .asText()
+                        .equalsIgnoreCase(set.id()))
+            .map(one -> object("id", one.text("id")))
+            .toList());
   }
 
   static ObjectNode disk(ArmCall call, ObjectNode document, Optional<Resource> existing) {

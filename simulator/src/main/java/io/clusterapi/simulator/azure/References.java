@@ -46,9 +46,12 @@ final class References {
   }
 
   /** Refuses a document that names what does not exist. */
-  static void check(ArmCall call, JsonNode document) {
+  static void check(ArmCall call, AzureType type, JsonNode document) {
     for (String id : in(document, call.id().text())) {
       if (!exists(call, ArmId.parse(id))) {
+        if (type == AzureType.NAT_GATEWAY) {
+          throw new ArmError(404, "NotFound", "Resource %s not found.".formatted(id));
+        }
         throw ArmError.invalid(
             "InvalidResourceReference",
             ("Resource %s referenced by resource %s was not found. Please make sure"

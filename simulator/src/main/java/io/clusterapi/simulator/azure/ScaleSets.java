@@ -9,6 +9,8 @@ import io.clusterapi.simulator.cloud.Documents;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.Resource;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +30,9 @@ final class ScaleSets {
   private static final String INTERFACES = "/networkProfile/networkInterfaceConfigurations";
   private static final int MOST_INSTANCES = 1000;
   private static final int LONGEST_PREFIX = 58;
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSxxx").withZone(ZoneOffset.UTC);
 
   private static final List<String> FIXED =
       List.of(
@@ -158,12 +163,13 @@ final class ScaleSets {
     List<Resource> staying = staying(call, call.id());
     int capacity = set.shown().at("/sku/capacity").asInt();
     staying.stream().skip(capacity).forEach(instance -> operations.beginDeletion(call, instance));
+    String time = TIME.format(nextTime(call));
     int number = 0;
     for (int count = staying.size(); count < capacity; count++) {
       while (call.find(instance(call, number)).isPresent()) {
         number++;
       }
-      start(call, set, number);
+      start(call, set, number, time);
     }
   }
 
@@ -171,7 +177,7 @@ final class ScaleSets {
     return call.id().child("virtualMachines", Integer.toString(number));
   }
 
-  private void start(ArmCall call, Resource set, int number) {
+  private void start(ArmCall call, Resource set, int number, String time) {
     ArmId id = instance(call, number);
     ObjectNode properties = asMachine(set.shown());
     JsonNode subnet = properties.at(INTERFACES + "/0/properties/ipConfigurations/0/properties");
@@ -183,7 +189,7 @@ final class ScaleSets {
         os.remove("computerNamePrefix").asText() + "0".repeat(6 - digits.length()) + digits);
     properties
         .put("vmId", UUID.randomUUID().toString())
-        .put("timeCreated", nextTime(call).toString())
+        .put("timeCreated", time)
         .put("provisioningState", "Creating");
     ObjectNode shown =
         object(
@@ -208,7 +214,7 @@ final class ScaleSets {
         call, id, shown, hidden.put("operation", operations.begin(call, ArmCall.key(id))));
   }
 
-  /** A real instance takes minutes, so two are never of the same millisecond across a change. */
+  /** The instances of one change share their time. Real changes lie minutes apart. */
   private Instant nextTime(ArmCall call) {
     return Stream.concat(
             Stream.of(operations.now()),

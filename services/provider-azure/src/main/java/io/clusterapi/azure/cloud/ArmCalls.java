@@ -92,7 +92,10 @@ public final class ArmCalls {
     Map<String, String> headers = new HashMap<>(conditions);
     headers.put("Content-Type", "application/json");
     return registered(
-        account, send(account, WRITE, "PUT", path(id, type), headers, body, verb + name(id)));
+        account,
+        send(account, WRITE, "PUT", path(id, type), headers, body, verb + name(id))
+            .onFailure()
+            .transform(AzureFailures::ofWrite));
   }
 
   /** Adds tags and changes nothing else, which a PUT of the whole resource cannot promise. */

@@ -88,6 +88,16 @@ final class AzureFailures {
         action + " got no answer from Azure; the provider checks the result before it tries again");
   }
 
+  /**
+   * The failure of a PUT. Its plain NotFound is about a resource that the document names, and does
+   * not say that the written one is gone.
+   */
+  static Throwable ofWrite(Throwable failure) {
+    return failure instanceof CloudException cloud && cloud.failure().code().equals("NotFound")
+        ? exception(Category.NOT_YET, "NotFound", cloud.failure().message())
+        : failure;
+  }
+
   /** For how long a service has throttled the resource of a failed call. */
   static Optional<Duration> findHold(Throwable failure) {
     return failure.getCause() instanceof ArmFailure arm
