@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The parts of an AWSManagedMachinePool: role, node group, and on request a launch template. */
@@ -135,16 +136,11 @@ public final class NodeGroupParts {
   }
 
   private Set<String> findZones(List<String> subnets) {
-    Set<String> zones = new TreeSet<>();
-    for (String prefix : List.of(PartKinds.subnet(false, ""), PartKinds.subnet(true, ""))) {
-      clusterParts
-          .ofKind(PartKinds.SUBNET)
-          .filter(
-              part ->
-                  part.id() != null && subnets.contains(part.id()) && part.key().startsWith(prefix))
-          .forEach(part -> zones.add(part.key().substring(prefix.length())));
-    }
-    return zones;
+    return clusterParts
+        .ofKind(PartKinds.SUBNET)
+        .filter(part -> part.id() != null && subnets.contains(part.id()))
+        .map(part -> part.attribute("zone"))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Optional<NodeGroupParams> applied(Parts known) {
