@@ -140,7 +140,7 @@ public final class OwnRoleDriver implements PartDriver {
     return readOwn(attempt, arn)
         .call(
             role ->
-                listPolicies(attempt, role.roleName(), null)
+                listPolicies(attempt, role.roleName())
                     .call(found -> detach(attempt, role.roleName(), without(found, policies)))
                     .invoke(() -> refuseUnlisted(wanted))
                     .call(found -> attach(attempt, role.roleName(), without(policies, found))))
@@ -152,25 +152,14 @@ public final class OwnRoleDriver implements PartDriver {
     return all.stream().filter(policy -> !others.contains(policy)).toList();
   }
 
-  /**
-   * @param marker of the page to begin with; null for the first
-   */
-  private Uni<List<String>> listPolicies(PartTry attempt, String role, String marker) {
+  private Uni<List<String>> listPolicies(PartTry attempt, String role) {
     return calls
         .iam(
             attempt.account(),
             AwsCalls.READ,
             "ListAttachedRolePolicies " + role,
-            iam -> iam.listAttachedRolePolicies(r -> r.roleName(role).marker(marker)))
-        .flatMap(
-            page -> {
-              List<String> found =
-                  page.attachedPolicies().stream().map(AttachedPolicy::policyArn).toList();
-              return Boolean.TRUE.equals(page.isTruncated())
-                  ? listPolicies(attempt, role, page.marker())
-                      .map(more -> Stream.concat(found.stream(), more.stream()).toList())
-                  : Uni.createFrom().item(found);
-            });
+            iam -> iam.listAttachedRolePolicies(r -> r.roleName(role)))
+        .map(answer -> answer.attachedPolicies().stream().map(AttachedPolicy::policyArn).toList());
   }
 
   private Uni<Void> attach(PartTry attempt, String role, List<String> policies) {
@@ -236,7 +225,7 @@ public final class OwnRoleDriver implements PartDriver {
   public Uni<PartOutcome> delete(PartTry attempt, String arn) {
     return readOwn(attempt, arn)
         .map(Role::roleName)
-        .call(name -> listPolicies(attempt, name, null).call(found -> detach(attempt, name, found)))
+        .call(name -> listPolicies(attempt, name).call(found -> detach(attempt, name, found)))
         .call(
             name ->
                 calls.iam(
