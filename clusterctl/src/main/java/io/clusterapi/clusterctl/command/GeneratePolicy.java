@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     description = {
       "Prints the rights that a provider needs: an IAM policy, an Azure role, or vSphere's"
           + " privileges. Changes nothing.",
-      "Without -f and --features it prints those of all features. Notes go to standard error."
+      "Without -f and --features it leaves out only the rights to grant rights. Notes go to standard error."
     },
     footer = {
       "",
@@ -132,7 +132,7 @@ final class GeneratePolicy implements Runnable {
       }
     }
     if (files.isEmpty() && features.isEmpty()) {
-      return policy.features();
+      return listFeatures ? policy.features() : policy.defaultFeatures();
     }
     List<String> used = policy.featuresOf(objects);
     return policy.features().stream()

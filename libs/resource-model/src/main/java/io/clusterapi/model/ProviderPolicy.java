@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>{@code [FEATURE] SIGN...} begins a feature. Objects use it when one shows a sign: a kind,
  *       which includes its template, a field anywhere in the spec, or {@code FIELD=VALUE}. A
- *       feature without signs is always in use.
+ *       feature without signs is always in use. {@code [FEATURE?]} lets the provider grant rights.
  *   <li>{@code ACTION [RESOURCE [CONDITION]] [# REASON]} is a right of that feature. A right that
  *       the code does not call by name has a reason.
  *   <li>{@code > TEXT} is a note for the users of that feature.
@@ -46,7 +46,8 @@ public final class ProviderPolicy {
     String write(List<Right> rights, List<? extends JsonNode> objects);
   }
 
-  private record Feature(List<String> signs, List<Right> rights, List<String> notes) {}
+  private record Feature(
+      boolean grantsRights, List<String> signs, List<Right> rights, List<String> notes) {}
 
   private final Map<String, Feature> features = new LinkedHashMap<>();
   private final Format format;
@@ -60,9 +61,14 @@ public final class ProviderPolicy {
       }
       String[] commented = line.split("\\s+# ", 2);
       List<String> words = List.of(commented[0].split("\\s+"));
-      if (words.get(0).matches("\\[[a-z0-9-]+]")) {
-        feature = new Feature(words.subList(1, words.size()), new ArrayList<>(), new ArrayList<>());
-        if (features.put(words.get(0).replaceAll("[\\[\\]]", ""), feature) != null) {
+      if (words.get(0).matches("\\[[a-z0-9-]+\\??]")) {
+        feature =
+            new Feature(
+                words.get(0).contains("?"),
+                words.subList(1, words.size()),
+                new ArrayList<>(),
+                new ArrayList<>());
+        if (features.put(words.get(0).replaceAll("[\\[\\]?]", ""), feature) != null) {
           throw new IllegalArgumentException("The policy has a feature twice: " + line);
         }
       } else if (feature != null && line.startsWith("> ")) {
@@ -95,6 +101,11 @@ public final class ProviderPolicy {
   /** The names of all features, in the order of the table. */
   public List<String> features() {
     return List.copyOf(features.keySet());
+  }
+
+  /** All features except those that let the provider grant rights, which users must ask for. */
+  public List<String> defaultFeatures() {
+    return features().stream().filter(name -> !features.get(name).grantsRights()).toList();
   }
 
   /** The features that these objects use, with those that are always in use. */

@@ -74,9 +74,10 @@ class AwsPolicyTest extends PolicyContract<AwsFixture> {
   }
 
   @Test
-  void allFeaturesFitIntoOneManagedPolicy() {
-    String document = policy.write(policy.features(), List.of());
+  void theDefaultFitsIntoOneManagedPolicyAndMakesNoRoles() {
+    String document = policy.write(policy.defaultFeatures(), List.of());
 
+    assertThat(document).doesNotContain("iam:CreateRole", "iam:AttachRolePolicy");
     assertThat(document.replaceAll("\\s", "").length()).isLessThanOrEqualTo(6_144);
   }
 }

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 /** The actions that a call needs: one by its method and path, and one for each linked resource. */
 final class RoleActions {
   private static final String GROUPS = "Microsoft.Resources/subscriptions/resourceGroups";
+  private static final String ASSIGNMENTS = "Microsoft.Authorization/roleAssignments";
 
   /** By the last step of a linked resource's type, the verb that the link needs. */
   private static final Map<String, String> LINKS =
@@ -76,6 +77,9 @@ final class RoleActions {
         };
     if (path.endsWith(ResourceTags.PATH)) {
       return "Microsoft.Resources/tags" + verb;
+    }
+    if (path.contains("/providers/" + ASSIGNMENTS + "/")) {
+      return ASSIGNMENTS + verb;
     }
     // The name of a POST's action stands where the type of a nested list would.
     return ArmId.parse(path).type().replace(ArmId.GROUPS, GROUPS) + verb;

@@ -37,7 +37,8 @@ public record Features(List<Feature> all) {
               Feature.field(2, "AWSManagedControlPlane", "spec.network.subnets.tags"),
               Feature.field(2, "AWSManagedControlPlane", "spec.network.vpc.secondaryCidrBlocks"),
               Feature.field(2, "AWSManagedControlPlane", "spec.secondaryCidrBlock"),
-              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.secondaryCidrBlock"),
+              Feature.field(
+                  2, "AWSManagedControlPlaneTemplate", "spec.template.spec.secondaryCidrBlock"),
               Feature.field(2, "AWSMachinePool", "spec.subnets.filters"),
               Feature.field(2, "AWSMachinePool", "spec.mixedInstancesPolicy"),
               Feature.field(2, "AWSMachinePool", "spec.lifecycleHooks"),
@@ -45,14 +46,20 @@ public record Features(List<Feature> all) {
               Feature.kind(2, "AWSMachinePoolTemplate"),
               Feature.kind(2, "AzureMachinePoolTemplate"),
               Feature.field(2, "AWSManagedControlPlane", "spec.roleAdditionalPolicies"),
-              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.roleAdditionalPolicies"),
+              Feature.field(
+                  2, "AWSManagedControlPlaneTemplate", "spec.template.spec.roleAdditionalPolicies"),
               Feature.field(2, "AWSManagedMachinePool", "spec.roleAdditionalPolicies"),
-              Feature.field(2, "AWSManagedControlPlane", "spec.oidcIdentityProviderConfig.issuerUrl"),
-              Feature.field(2, "AWSManagedControlPlaneTemplate", "spec.template.spec.oidcIdentityProviderConfig.issuerUrl"),
+              Feature.field(
+                  2, "AWSManagedControlPlane", "spec.oidcIdentityProviderConfig.issuerUrl"),
+              Feature.field(
+                  2,
+                  "AWSManagedControlPlaneTemplate",
+                  "spec.template.spec.oidcIdentityProviderConfig.issuerUrl"),
               Feature.field(2, "VSphereMachine", "spec.pciDevices"),
               Feature.field(2, "VSphereMachineTemplate", "spec.template.spec.pciDevices"),
               Feature.value(2, "AzureMachine", "spec.identity", "SystemAssigned"),
-              Feature.value(2, "AzureMachineTemplate", "spec.template.spec.identity", "SystemAssigned"),
+              Feature.value(
+                  2, "AzureMachineTemplate", "spec.template.spec.identity", "SystemAssigned"),
               Feature.value(2, "AzureMachinePool", "spec.identity", "SystemAssigned"),
               Feature.field(2, "AzureMachinePool", "spec.systemAssignedIdentityRole"),
               Feature.field(2, "AzureMachinePool", "spec.roleAssignmentName")));
