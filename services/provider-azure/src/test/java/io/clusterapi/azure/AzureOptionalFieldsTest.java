@@ -107,6 +107,13 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   @Override
+  protected Map<String, String> values() {
+    String key = "\"c3NoLWVkMjU1MTkgQUFBQQ==\"";
+    return Map.of(
+        "AzureMachine spec.sshPublicKey", key, "AzureMachinePool spec.template.sshPublicKey", key);
+  }
+
+  @Override
   protected Map<String, String> attributes(PartRequest request) {
     return Map.of("managed", "true", "zones", "1,2,3", "fqdn", "demo.example", "zone", "1");
   }
