@@ -328,6 +328,7 @@ spec:
                                 type: string
                               heartbeatTimeout:
                                 description: "How long an instance waits for an answer, 30s to 2h. Default 1h."
+                                minLength: 1
                                 type: string
                               lifecycleTransition:
                                 description: Whether the hook holds instances that start or instances that end.

@@ -52,7 +52,7 @@ spec:
                           description: "Tags of the scale set, beside those of the AzureCluster."
                           type: object
                         identity:
-                          description: The kind of the instances' identity. SystemAssigned is not supported.
+                          description: The kind of the instances' identity.
                           enum:
                             - None
                             - SystemAssigned
@@ -81,6 +81,9 @@ spec:
                           items:
                             type: string
                           type: array
+                        roleAssignmentName:
+                          description: "Deprecated: name of the role assignment; use systemAssignedIdentityRole."
+                          type: string
                         strategy:
                           description: How outdated instances are replaced.
                           properties:
@@ -111,6 +114,19 @@ spec:
                               description: The kind of strategy.
                               enum:
                                 - RollingUpdate
+                              type: string
+                          type: object
+                        systemAssignedIdentityRole:
+                          description: "Role of the scale set's own identity, if identity is SystemAssigned."
+                          properties:
+                            definitionID:
+                              description: The role. Default Contributor.
+                              type: string
+                            name:
+                              description: "Name of the assignment, a UUID."
+                              type: string
+                            scope:
+                              description: Scope of the role. Default the subscription.
                               type: string
                           type: object
                         template:

@@ -20,6 +20,7 @@ public class AWSLifecycleHook {
   public String lifecycleTransition;
 
   @JsonPropertyDescription("How long an instance waits for an answer, 30s to 2h. Default 1h.")
+  @Size(min = 1)
   public String heartbeatTimeout;
 
   @JsonPropertyDescription("The result if no answer comes. Default ABANDON.")
