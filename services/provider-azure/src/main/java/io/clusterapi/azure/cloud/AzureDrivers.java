@@ -20,7 +20,7 @@ public final class AzureDrivers {
       SteadyClock clock) {
     List<PartDriver> all = new ArrayList<>();
     Absences absences = new Absences(clock);
-    Offers offers = new Offers(calls, clock);
+    Offers offers = new Offers(calls::sizes, clock);
     all.add(new ZonesDriver(offers));
     all.add(new SizeDriver(offers));
     all.add(new CapacityDriver(offers));

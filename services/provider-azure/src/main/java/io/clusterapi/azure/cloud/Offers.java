@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /**
  * The virtual machine sizes and zones of a region. Azure's answer has megabytes and takes ten times
@@ -49,12 +50,12 @@ final class Offers {
     }
   }
 
-  private final ArmCalls calls;
+  private final BiFunction<Account, String, Uni<List<ObjectNode>>> listSizes;
   private final SteadyClock clock;
   private final Map<Region, Held> regions = new Recent<>(MOST_REGIONS);
 
-  Offers(ArmCalls calls, SteadyClock clock) {
-    this.calls = calls;
+  Offers(BiFunction<Account, String, Uni<List<ObjectNode>>> listSizes, SteadyClock clock) {
+    this.listSizes = listSizes;
     this.clock = clock;
   }
 
@@ -66,18 +67,24 @@ final class Offers {
 
   private synchronized Held held(Region region) {
     Instant now = clock.instant();
+    // Each cluster may have an identity of its own, whose offer nobody asks for again.
+    regions.values().removeIf(held -> !now.isBefore(held.end));
     Held known = regions.get(region);
-    if (known != null && now.isBefore(known.end)) {
+    if (known != null) {
       return known;
     }
     Held asked =
         new Held(
-            calls
-                .sizes(region.account(), region.location())
+            listSizes
+                .apply(region.account(), region.location())
                 .map(all -> read(all, region.location())),
             now.plus(KEPT));
     regions.put(region, asked);
     return asked;
+  }
+
+  synchronized int countKept() {
+    return regions.size();
   }
 
   private synchronized void forget(Region region, Held failed) {
