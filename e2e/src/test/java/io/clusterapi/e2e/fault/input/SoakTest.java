@@ -30,12 +30,17 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * F25: clusters come, change and go for half an hour ({@code capi.fault.soak}: minutes); no service
- * grows, in memory, files, threads, stored rows or complaints.
+ * grows, in memory, files, threads, stored rows or complaints. The small size ends before the
+ * services are warm, so it judges only the rows and the recording.
  */
 @Tag("long")
 @OnTheStack
 class SoakTest {
-  private static final int MINUTES = Integer.getInteger("capi.fault.soak", 30);
+  private static final int MINUTES =
+      Integer.getInteger("capi.fault.soak", FaultSettings.size(1, 30));
+
+  /** The journal for watches fills for 15 minutes. */
+  private static final boolean GETS_WARM = MINUTES >= 30;
 
   /** Proves that the row sees a leak: a service that is made to have one. */
   private static final String LEAKING = System.getProperty("capi.fault.leak", "");
@@ -95,6 +100,7 @@ class SoakTest {
         }
       }
       run.awaitQuiet();
+      rows.add(StoredRows.of(stack.local(), TABLES));
       // Before the recording is judged, which may fail.
       System.out.printf("F25: %d rounds of four clusters in %d min%n", rounds, MINUTES);
       uses.forEach(
@@ -104,9 +110,11 @@ class SoakTest {
       agent.removeAll();
     }
     List<String> grown = new ArrayList<>();
-    uses.forEach(
-        (service, all) ->
-            new Growth(all).found().forEach(found -> grown.add(service.id() + ": " + found)));
+    if (GETS_WARM || !LEAKING.isEmpty()) {
+      uses.forEach(
+          (service, all) ->
+              new Growth(all).found().forEach(found -> grown.add(service.id() + ": " + found)));
+    }
     Map<String, Long> early = rows.get(Growth.warm(rows.size()));
     Map<String, Long> late = rows.get(rows.size() - 1);
     System.out.printf("F25 rows while there is no cluster: %s, then %s%n", early, late);
