@@ -87,7 +87,7 @@ public final class SimulatedClouds implements AutoCloseable {
     return live;
   }
 
-  /** Stops the instances of these Machines. The simulated AWS checks no signature. */
+  /** Stops the instances of these Machines. */
   public void stopInstances(String region, List<ObjectNode> machines)
       throws IOException, InterruptedException {
     StringBuilder form = new StringBuilder("Action=StopInstances&Version=2016-11-15");
@@ -95,17 +95,25 @@ public final class SimulatedClouds implements AutoCloseable {
       String id = machines.get(i).at("/spec/providerID").asText().replaceFirst(".*/", "");
       form.append("&InstanceId.%d=%s".formatted(i + 1, id));
     }
+    callAws(region, "ec2", form.toString());
+  }
+
+  /** Makes a query call, and returns its XML. The simulated AWS checks no signature. */
+  public String callAws(String region, String service, String form)
+      throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
             .header(
                 "Authorization",
-                "AWS4-HMAC-SHA256 Credential=test/20260101/%s/ec2/aws4_request".formatted(region))
-            .POST(BodyPublishers.ofString(form.toString()))
+                "AWS4-HMAC-SHA256 Credential=test/20260101/%s/%s/aws4_request"
+                    .formatted(region, service))
+            .POST(BodyPublishers.ofString(form))
             .build();
     HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
     if (answer.statusCode() != 200) {
-      throw new IllegalStateException("the simulator stopped no instance: " + answer.body());
+      throw new IllegalStateException("the simulator refused " + form + ": " + answer.body());
     }
+    return answer.body();
   }
 
   private String send(String method, String body) throws IOException, InterruptedException {
