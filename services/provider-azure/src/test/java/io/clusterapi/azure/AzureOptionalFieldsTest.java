@@ -110,7 +110,12 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
   protected Map<String, String> values() {
     String key = "\"c3NoLWVkMjU1MTkgQUFBQQ==\"";
     return Map.of(
-        "AzureMachine spec.sshPublicKey", key, "AzureMachinePool spec.template.sshPublicKey", key);
+        "AzureMachine spec.sshPublicKey",
+        key,
+        "AzureMachinePool spec.template.sshPublicKey",
+        key,
+        "AzureMachinePoolTemplate spec.template.spec.template.sshPublicKey",
+        key);
   }
 
   @Override
