@@ -60,19 +60,25 @@ public final class Adoption implements ClusterPlanner {
       return Optional.empty();
     }
     String clusterName = cluster.getMeta().getName();
+    // A deleted Cluster may be gone already, and would take its successor's control plane along.
+    // Its own control plane needs only the label to be deleted in its stage.
+    boolean owns = cluster.getMeta().getDeletedAt() == null;
     return snapshot
         .sharedNamed(KubeadmControlPlane.class, reference.getName())
         .filter(
             found ->
                 !clusterName.equals(Metadata.labels(found).get(Labels.CLUSTER))
-                    || !found.hasOwnerReferenceFor(cluster.getMeta().getUid())
-                    || lacksController(found, cluster))
+                    || (owns
+                        && (!found.hasOwnerReferenceFor(cluster.getMeta().getUid())
+                            || lacksController(found, cluster))))
         .map(
             found -> {
               KubeadmControlPlane next = Mapper.copy(found, KubeadmControlPlane.class);
               Metadata.setLabel(next, Labels.CLUSTER, clusterName);
-              ClusterOwner.add(next, cluster.getMeta());
-              if (lacksController(next, cluster)) {
+              if (owns) {
+                ClusterOwner.add(next, cluster.getMeta());
+              }
+              if (owns && lacksController(next, cluster)) {
                 next.getOwnerReferenceFor(cluster.getMeta().getUid())
                     .orElseThrow()
                     .setController(true);

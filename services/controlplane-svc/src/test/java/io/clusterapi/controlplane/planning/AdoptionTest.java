@@ -55,6 +55,23 @@ class AdoptionTest {
     assertThat(cluster.reconcile().isIdle()).isTrue();
   }
 
+  /** The Cluster's end is on its way over Kafka, and a user declares everything again. */
+  @Test
+  void aDeletedClusterDoesNotTakeANewControlPlaneAlong() throws JsonProcessingException {
+    ClusterDesired deleted = cluster();
+    deleted.setPaused(true);
+    deleted.getMeta().setDeletedAt(Instant.EPOCH);
+    cluster.publish(deleted);
+    declareControlPlane();
+
+    cluster.reconcile();
+
+    KubeadmControlPlane found = cluster.get(KubeadmControlPlane.class, "cp");
+    assertThat(Metadata.labels(found)).containsEntry(Labels.CLUSTER, "c1");
+    assertThat(Metadata.owners(found)).isEmpty();
+    assertThat(cluster.reconcile().isIdle()).isTrue();
+  }
+
   /** The configuration of a pool names the template of the class, which other clusters need. */
   @Test
   void aClusterDoesNotOwnATemplateOfItsClass() {
