@@ -11,6 +11,9 @@ public final class Groups {
 
   public static final String RUNTIME = "runtime.cluster.x-k8s.io";
 
+  /** This project's own kinds. Upstream has none of them. */
+  public static final String OPERATIONS = "operations.clusterapi.io";
+
   /** The group of Secret, ConfigMap and Namespace has no name. */
   public static final String CORE = "";
 

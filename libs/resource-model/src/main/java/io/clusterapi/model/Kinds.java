@@ -36,8 +36,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Every kind of the API: the table here, then the kinds of each provider. The tables are code, so
- * that the start parses no schemas.
+ * Every kind of the API: the table here, {@link OperationKinds}, then the kinds of each provider.
+ * The tables are code, so that the start parses no schemas.
  */
 public final class Kinds {
 
@@ -273,7 +273,7 @@ public final class Kinds {
 
   private static final List<Kind> ALL =
       Stream.concat(
-              COMMON.stream(),
+              Stream.concat(COMMON.stream(), OperationKinds.ALL.stream()),
               ProviderCatalog.all().stream().flatMap(provider -> provider.kinds().stream()))
           .toList();
 

@@ -57,7 +57,7 @@ public final class ObjectShape {
    * restrictions would not apply. Templates and identities in a namespace belong to none either,
    * since several Clusters may refer to them. Nor do address pools, claims and addresses: one
    * planner must see them all. Infrastructure and control plane belong to the Cluster that owns
-   * them.
+   * them. The label does not count for stores and schedules, which serve many Clusters.
    */
   public static String cluster(Kind kind, JsonNode object) {
     if (!kind.namespaced() || isForAll(kind)) {
@@ -68,7 +68,7 @@ public final class ObjectShape {
       return metadata.path("name").asText();
     }
     String named = object.path("spec").path("clusterName").asText("");
-    if (!named.isEmpty()) {
+    if (!named.isEmpty() || kind.group().equals(Groups.OPERATIONS)) {
       return named;
     }
     String label = metadata.path("labels").path(CLUSTER_LABEL).asText("");

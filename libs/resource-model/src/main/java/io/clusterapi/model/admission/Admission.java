@@ -10,6 +10,7 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.Schemas;
+import io.clusterapi.model.operations.ProgressStatus;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.model.schema.UnknownFields;
@@ -48,6 +49,11 @@ public final class Admission {
           Map.entry("ClusterResourceSet", new ClusterResourceSetRules()),
           Map.entry("ClusterResourceSetBinding", new ClusterResourceSetBindingRules()),
           Map.entry("ExtensionConfig", new ExtensionConfigRules()),
+          Map.entry("SnapshotStore", new SnapshotStoreRules()),
+          Map.entry("EtcdSnapshotSchedule", new EtcdSnapshotScheduleRules()),
+          Map.entry("EtcdSnapshot", new EtcdSnapshotRules()),
+          Map.entry("EtcdRestore", new EtcdRestoreRules()),
+          Map.entry("DeletionRequest", new DeletionRequestRules()),
           Map.entry("Secret", new SecretRules()),
           Map.entry("ConfigMap", new ConfigMapRules()));
 
@@ -165,6 +171,9 @@ public final class Admission {
   static void applyDefaults(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     if (!kind.specRequired() && !object.has("spec") && Schemas.of(kind).admitsEmptySpec()) {
       object.putObject("spec");
+    }
+    if (kind.group().equals(Groups.OPERATIONS) && kind.statusSubresource()) {
+      Trees.setDefault(object, "status.observedGeneration", ProgressStatus.NOT_OBSERVED);
     }
     RULES.getOrDefault(kind.kind(), NONE).applyDefaults(object, existing);
     Schemas.of(kind).applyDefaults(object);

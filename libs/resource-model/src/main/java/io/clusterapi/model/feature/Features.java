@@ -30,6 +30,11 @@ public record Features(List<Feature> all) {
       new Features(
           List.of(
               WORKER_METADATA,
+              Feature.kind(2, "DeletionRequest"),
+              Feature.kind(2, "EtcdRestore"),
+              Feature.kind(2, "EtcdSnapshot"),
+              Feature.kind(2, "EtcdSnapshotSchedule"),
+              Feature.kind(2, "SnapshotStore"),
               Feature.field(2, "AWSCluster", "spec.controlPlaneLoadBalancer.additionalListeners"),
               Feature.field(2, "AWSCluster", "spec.controlPlaneLoadBalancer.subnets"),
               Feature.field(2, "AWSCluster", "spec.secondaryControlPlaneLoadBalancer.name"),

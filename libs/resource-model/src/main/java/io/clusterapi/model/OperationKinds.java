@@ -1,0 +1,81 @@
+package io.clusterapi.model;
+
+import static io.clusterapi.model.KindEntry.AGE;
+import static io.clusterapi.model.KindEntry.column;
+import static io.clusterapi.model.KindEntry.condition;
+import static io.clusterapi.model.KindEntry.entry;
+import static io.clusterapi.model.KindEntry.wide;
+
+import io.clusterapi.model.operations.DeletionRequest;
+import io.clusterapi.model.operations.EtcdRestore;
+import io.clusterapi.model.operations.EtcdSnapshot;
+import io.clusterapi.model.operations.EtcdSnapshotSchedule;
+import io.clusterapi.model.operations.SnapshotStore;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The rows of {@link Kinds} for {@code operations.clusterapi.io}. An object with {@code
+ * spec.clusterName} is planned with that cluster; all others are shared in their namespace.
+ */
+final class OperationKinds {
+  private static final String READY = ".status.conditions[?(@.type==\"Ready\")]";
+  private static final Column CLUSTER = column("Cluster", "string", ".spec.clusterName");
+  private static final Column STORE = column("Store", "string", ".spec.storeName");
+
+  static final List<Kind> ALL =
+      List.of(
+          row(
+              SnapshotStore.class,
+              "snapshotstores",
+              Owner.CONTROLPLANE,
+              column("Location", "string", ".status.location")),
+          row(
+              EtcdSnapshotSchedule.class,
+              "etcdsnapshotschedules",
+              Owner.CONTROLPLANE,
+              STORE,
+              column("Every", "string", ".spec.every")),
+          row(
+              EtcdSnapshot.class,
+              "etcdsnapshots",
+              Owner.CONTROLPLANE,
+              CLUSTER,
+              STORE,
+              column("Version", "string", ".status.kubernetesVersion"),
+              column("Bytes", "integer", ".status.sizeBytes"),
+              wide("Revision", "integer", ".status.revision")),
+          row(
+              EtcdRestore.class,
+              "etcdrestores",
+              Owner.CONTROLPLANE,
+              CLUSTER,
+              column("Snapshot", "string", ".spec.snapshotName"),
+              column("Phase", "string", ".status.phase")),
+          row(
+              DeletionRequest.class,
+              "deletionrequests",
+              Owner.CLUSTER,
+              CLUSTER,
+              column("Delete at", "string", ".status.deleteAt")));
+
+  private OperationKinds() {}
+
+  private static Kind row(
+      Class<? extends HasMetadata> type, String plural, Owner owner, Column... own) {
+    Stream<Column> progress =
+        Stream.of(
+            condition("Ready", "Ready"),
+            column("Reason", "string", READY + ".reason"),
+            AGE,
+            wide("Message", "string", READY + ".message"));
+    return entry(type, Groups.OPERATIONS, owner)
+        .plural(plural)
+        .onlyVersion(Groups.V1ALPHA1)
+        .specRequired()
+        .status()
+        .columns(Stream.concat(Stream.of(own), progress).toArray(Column[]::new))
+        .build();
+  }
+}

@@ -1,0 +1,13 @@
+package io.clusterapi.model.admission;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+
+/** A snapshot keeps its Cluster and its store. */
+final class EtcdSnapshotRules implements Rules {
+  @Override
+  public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    OperationFields.checkNames(object, problems, "spec.clusterName", "spec.storeName");
+    OperationFields.checkSpecUnchanged(object, existing, "create another EtcdSnapshot", problems);
+  }
+}

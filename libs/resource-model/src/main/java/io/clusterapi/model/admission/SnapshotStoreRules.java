@@ -1,0 +1,40 @@
+package io.clusterapi.model.admission;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+
+/** A store is either a bucket or a folder. */
+final class SnapshotStoreRules implements Rules {
+  @Override
+  public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    JsonNode spec = object.path("spec");
+    if (spec.has("s3") == spec.has("folder")) {
+      problems.required("spec", "exactly one of s3 and folder must be set");
+    }
+    OperationFields.checkNames(
+        object,
+        problems,
+        "spec.folder.name",
+        "spec.s3.bucket",
+        "spec.s3.secretName",
+        "spec.encryption.secretName");
+    if (spec.path("s3").has("endpoint") && !isServer(Trees.text(spec, "s3.endpoint"))) {
+      // The value is not quoted, since it may hold a password.
+      problems.forbidden(
+          "spec.s3.endpoint",
+          "must be https:// or http:// and a host, without user, query or fragment");
+    }
+  }
+
+  private static boolean isServer(String text) {
+    try {
+      URI url = new URI(text);
+      return text.matches("https?://[^@?#]+") && url.getHost() != null;
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.clusterapi.model.operations;
+
+import io.clusterapi.model.Groups;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Categories;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+
+/** Replaces a Cluster's control plane with one that starts from a snapshot. It runs once. */
+@Group(Groups.OPERATIONS)
+@Version(Groups.V1ALPHA1)
+@Kind("EtcdRestore")
+@Plural("etcdrestores")
+@Singular("etcdrestore")
+@Categories(Groups.CATEGORY)
+public class EtcdRestore extends CustomResource<EtcdRestoreSpec, EtcdRestoreStatus>
+    implements Namespaced {
+  @Override
+  protected EtcdRestoreSpec initSpec() {
+    return null;
+  }
+
+  @Override
+  protected EtcdRestoreStatus initStatus() {
+    return null;
+  }
+}

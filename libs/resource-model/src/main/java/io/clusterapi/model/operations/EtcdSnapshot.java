@@ -1,0 +1,31 @@
+package io.clusterapi.model.operations;
+
+import io.clusterapi.model.Groups;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Categories;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+
+/** One snapshot of a Cluster's etcd and keys. It outlives the Cluster. */
+@Group(Groups.OPERATIONS)
+@Version(Groups.V1ALPHA1)
+@Kind("EtcdSnapshot")
+@Plural("etcdsnapshots")
+@Singular("etcdsnapshot")
+@Categories(Groups.CATEGORY)
+public class EtcdSnapshot extends CustomResource<EtcdSnapshotSpec, EtcdSnapshotStatus>
+    implements Namespaced {
+  @Override
+  protected EtcdSnapshotSpec initSpec() {
+    return null;
+  }
+
+  @Override
+  protected EtcdSnapshotStatus initStatus() {
+    return null;
+  }
+}

@@ -1,0 +1,59 @@
+package io.clusterapi.model.operations;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+
+/** Which Clusters get snapshots, how often, and how many stay. */
+public class EtcdSnapshotScheduleSpec {
+  @JsonPropertyDescription("Selects Clusters of this namespace. An empty selector selects all.")
+  @Required
+  public LabelSelector clusterSelector;
+
+  @JsonPropertyDescription("Name of the SnapshotStore, in this namespace.")
+  @Required
+  @Size(min = 1, max = 253)
+  public String storeName;
+
+  @JsonPropertyDescription("Time between two snapshots of a Cluster, such as 1h.")
+  @Required
+  @Size(min = 1, max = 63)
+  public String every;
+
+  @JsonPropertyDescription("Which snapshots stay. The newest verified one always does.")
+  public Keep keep;
+
+  @JsonPropertyDescription("Holds each upgrade of a control plane until a snapshot is verified.")
+  public Boolean beforeUpgrade;
+
+  @JsonPropertyDescription("When etcd's members are defragmented, one at a time.")
+  public Defragment defragment;
+
+  public static class Keep {
+    @JsonPropertyDescription("Number of hours whose newest snapshot stays.")
+    @Min(0)
+    @Max(1000)
+    public Integer hourly;
+
+    @JsonPropertyDescription("Number of days whose newest snapshot stays.")
+    @Min(0)
+    @Max(1000)
+    public Integer daily;
+
+    @JsonPropertyDescription("Number of weeks whose newest snapshot stays.")
+    @Min(0)
+    @Max(1000)
+    public Integer weekly;
+  }
+
+  public static class Defragment {
+    @JsonPropertyDescription("Unused share of a member's database from which it is defragmented.")
+    @Required
+    @Min(1)
+    @Max(99)
+    public Integer unusedPercent;
+  }
+}

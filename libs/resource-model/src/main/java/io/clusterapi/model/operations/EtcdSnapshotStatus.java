@@ -1,0 +1,34 @@
+package io.clusterapi.model.operations;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.Format;
+import io.fabric8.generator.annotation.Size;
+
+/** What the snapshot holds. Ready means that the stored file was read back and verified. */
+public class EtcdSnapshotStatus extends ProgressStatus {
+  @JsonPropertyDescription("The metadata.uid of the Cluster when the snapshot was taken.")
+  @Size(min = 1, max = 63)
+  public String clusterUID;
+
+  @JsonPropertyDescription("When the snapshot was taken.")
+  @Format("date-time")
+  public String takenAt;
+
+  @JsonPropertyDescription("etcd's revision in the snapshot.")
+  public Long revision;
+
+  @JsonPropertyDescription("Size of the snapshot before compression.")
+  public Long sizeBytes;
+
+  @JsonPropertyDescription("SHA-256 of the decrypted file, in hexadecimal.")
+  @Size(min = 64, max = 64)
+  public String sha256;
+
+  @JsonPropertyDescription("Version of the control plane when the snapshot was taken.")
+  @Size(min = 1, max = 253)
+  public String kubernetesVersion;
+
+  @JsonPropertyDescription("Name of the file in the store.")
+  @Size(min = 1, max = 1024)
+  public String path;
+}
