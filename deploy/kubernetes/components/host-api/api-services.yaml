@@ -148,3 +148,13 @@ spec:
   groupPriorityMinimum: 1100
   versionPriority: 10
   service: {namespace: capi-system, name: gateway, port: 443}
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata: {name: v1alpha1.operations.clusterapi.io}
+spec:
+  group: operations.clusterapi.io
+  version: v1alpha1
+  groupPriorityMinimum: 1100
+  versionPriority: 20
+  service: {namespace: capi-system, name: gateway, port: 443}

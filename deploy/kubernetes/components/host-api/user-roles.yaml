@@ -14,6 +14,7 @@ rules:
   - ipam.cluster.x-k8s.io
   - runtime.cluster.x-k8s.io
   - clusterctl.cluster.x-k8s.io
+  - operations.clusterapi.io
   # This includes clusterhistories.
   resources: ["*"]
   verbs: [get, list, watch]
@@ -39,6 +40,9 @@ rules:
 - apiGroups: [addons.cluster.x-k8s.io]
   resources: [clusterresourcesets, clusterresourcesetbindings]
   verbs: [create, update, patch, delete, deletecollection]
+- apiGroups: [operations.clusterapi.io]
+  resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, deletionrequests]
+  verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [ipam.cluster.x-k8s.io]
   resources: [inclusterippools, ipaddressclaims, ipaddresses]
   verbs: [create, update, patch, delete, deletecollection]
@@ -51,7 +55,7 @@ rules:
     maasclusters, maasclustertemplates, maasmachines, maasmachinetemplates,
     vsphereclusters, vsphereclustertemplates, vspheremachines, vspheremachinetemplates, vspherevms]
   verbs: [create, update, patch, delete, deletecollection]
-- apiGroups: [cluster.x-k8s.io, controlplane.cluster.x-k8s.io, bootstrap.cluster.x-k8s.io, infrastructure.cluster.x-k8s.io, addons.cluster.x-k8s.io, ipam.cluster.x-k8s.io]
+- apiGroups: [cluster.x-k8s.io, controlplane.cluster.x-k8s.io, bootstrap.cluster.x-k8s.io, infrastructure.cluster.x-k8s.io, addons.cluster.x-k8s.io, ipam.cluster.x-k8s.io, operations.clusterapi.io]
   resources: ["*/scale", "*/finalizers"]
   verbs: [update, patch]
 ---

@@ -22,8 +22,8 @@ public record LeftVersions(SortedSet<String> apiVersions) {
   public static final String KEY = "capi.host.left-versions";
   public static final LeftVersions NONE = new LeftVersions(new TreeSet<>());
 
-  /** Every provider needs these groups, so the gateway keeps them. */
-  private static final Set<String> KEPT = Set.of(Groups.CORE, Groups.CLUSTER);
+  /** The gateway keeps these groups: every provider needs them, or no provider has them. */
+  private static final Set<String> KEPT = Set.of(Groups.CORE, Groups.CLUSTER, Groups.OPERATIONS);
 
   /** The pools of other IPAM providers have CRDs in this version. An APIService would hide them. */
   private static final String ALWAYS = Groups.IPAM + "/" + Groups.V1ALPHA1;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The rows of {@link Kinds} for {@code operations.clusterapi.io}. An object with {@code
  * spec.clusterName} is planned with that cluster; all others are shared in their namespace.
  */
-final class OperationKinds {
+public final class OperationKinds {
   private static final String READY = ".status.conditions[?(@.type==\"Ready\")]";
   private static final Column CLUSTER = column("Cluster", "string", ".spec.clusterName");
   private static final Column STORE = column("Store", "string", ".spec.storeName");
@@ -61,6 +61,18 @@ final class OperationKinds {
               column("Delete at", "string", ".status.deleteAt")));
 
   private OperationKinds() {}
+
+  /** Whether a kind of this name is in the group. */
+  public static boolean contains(String kind) {
+    return Kinds.find(Groups.OPERATIONS, kind).isPresent();
+  }
+
+  /** Whether it is in the group and names no Cluster, so that many Clusters may use one object. */
+  public static boolean isShared(String kind) {
+    return Kinds.find(Groups.OPERATIONS, kind)
+        .filter(found -> !found.columns().contains(CLUSTER))
+        .isPresent();
+  }
 
   private static Kind row(
       Class<? extends HasMetadata> type, String plural, Owner owner, Column... own) {

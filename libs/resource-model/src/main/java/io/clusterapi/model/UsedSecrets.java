@@ -33,6 +33,7 @@ public final class UsedSecrets {
                   kind(Groups.CONTROL_PLANE, "KubeadmControlPlane"),
                   kind(Groups.BOOTSTRAP, "KubeadmConfig"),
                   kind(Groups.BOOTSTRAP, "KubeadmConfigTemplate"),
+                  kind(Groups.OPERATIONS, "SnapshotStore"),
                   kind(Groups.ADDONS, "ClusterResourceSet")),
               Kinds.all().stream().filter(kind -> providerReader(kind).isPresent()))
           .toList();
@@ -74,6 +75,8 @@ public final class UsedSecrets {
       case "MachineSet", "MachineDeployment", "MachinePool" ->
           Stream.of(
               UsedObject.secret(namespace, spec.at("/template/spec/bootstrap/dataSecretName")));
+      case "SnapshotStore" ->
+          spec.findValues("secretName").stream().map(name -> UsedObject.secret(namespace, name));
       case "ClusterResourceSet" ->
           spec.path("resources")
               .valueStream()

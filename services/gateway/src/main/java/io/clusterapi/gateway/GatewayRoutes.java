@@ -15,6 +15,7 @@ import io.clusterapi.gateway.page.PageRoutes;
 import io.clusterapi.gateway.plan.Checks;
 import io.clusterapi.gateway.plan.Plans;
 import io.clusterapi.gateway.reference.NamedSources;
+import io.clusterapi.gateway.reference.OperationRights;
 import io.clusterapi.gateway.reference.PoolRights;
 import io.clusterapi.gateway.reference.ReferenceRights;
 import io.clusterapi.gateway.reference.TopologyWriters;
@@ -92,8 +93,9 @@ public class GatewayRoutes {
                     ? List.of(
                         new ReferenceRights(authorization, naming),
                         new PoolRights(authorization),
-                        new TopologyWriters(authorization))
-                    : List.of(),
+                        new TopologyWriters(authorization),
+                        new OperationRights(authorization))
+                    : List.of(new OperationRights(authorization)),
                 connections.owners(),
                 connections.forwarding(),
                 namespaces,

@@ -202,6 +202,31 @@ final class Objects {
                 clusterSelector: {matchLabels: {cni: calico}}
                 resources: [{kind: ConfigMap, name: calico}]
               ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: SnapshotStore
+              metadata: {name: o1, namespace: default}
+              spec: {folder: {name: nightly}, encryption: {secretName: keys}}
+              ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: EtcdSnapshotSchedule
+              metadata: {name: o1, namespace: default}
+              spec: {clusterSelector: {matchLabels: {tier: prod}}, storeName: o1, every: 1h, keep: {hourly: 24}}
+              ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: EtcdSnapshot
+              metadata: {name: o1, namespace: default}
+              spec: {clusterName: c1, storeName: o1}
+              ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: EtcdRestore
+              metadata: {name: o1, namespace: default}
+              spec: {clusterName: c1, clusterUID: u1, snapshotName: o1, destroyControlPlane: true}
+              ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: DeletionRequest
+              metadata: {name: o1, namespace: default}
+              spec: {clusterName: c1, clusterUID: u1, gracePeriod: 24h}
+              ---
               apiVersion: runtime.cluster.x-k8s.io/v1beta2
               kind: ExtensionConfig
               metadata: {name: ext}

@@ -10,7 +10,6 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.Schemas;
-import io.clusterapi.model.operations.ProgressStatus;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.model.schema.UnknownFields;
@@ -172,8 +171,8 @@ public final class Admission {
     if (!kind.specRequired() && !object.has("spec") && Schemas.of(kind).admitsEmptySpec()) {
       object.putObject("spec");
     }
-    if (kind.group().equals(Groups.OPERATIONS) && kind.statusSubresource()) {
-      Trees.setDefault(object, "status.observedGeneration", ProgressStatus.NOT_OBSERVED);
+    if (kind.group().equals(Groups.OPERATIONS)) {
+      OperationFields.applyDefaults(object);
     }
     RULES.getOrDefault(kind.kind(), NONE).applyDefaults(object, existing);
     Schemas.of(kind).applyDefaults(object);

@@ -2,15 +2,27 @@ package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.conversion.Durations;
+import io.clusterapi.model.operations.ProgressStatus;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks that the kinds of {@code operations.clusterapi.io} share. Absent fields pass. */
+/** Defaults and checks that the kinds of {@code operations.clusterapi.io} share. */
 final class OperationFields {
   private OperationFields() {}
+
+  /** Clients find the objects of a cluster by its label, as they find its Machines. */
+  static void applyDefaults(ObjectNode object) {
+    Trees.setDefault(object, "status.observedGeneration", ProgressStatus.NOT_OBSERVED);
+    JsonNode cluster = Trees.at(object, "spec.clusterName");
+    ObjectNode labels = cluster.isTextual() ? Trees.objectAt(object, "metadata.labels") : null;
+    if (labels != null) {
+      labels.set(Groups.CLUSTER_NAME_LABEL, cluster);
+    }
+  }
 
   /** Fields that name an object of the same namespace. */
   static void checkNames(ObjectNode object, Problems problems, String... paths) {

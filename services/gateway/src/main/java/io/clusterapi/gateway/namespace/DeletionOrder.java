@@ -2,6 +2,7 @@ package io.clusterapi.gateway.namespace;
 
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.operations.SnapshotStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
@@ -9,7 +10,7 @@ import java.util.function.Predicate;
 /**
  * The order in which a namespace is emptied. Each stage begins when the previous stage has no
  * objects left. A Cluster deletes its own dependants, and needs its templates, identities and
- * Secrets until its last machine is gone.
+ * Secrets until its last machine is gone. A snapshot needs its store to delete its files.
  */
 final class DeletionOrder {
   private DeletionOrder() {}
@@ -21,6 +22,7 @@ final class DeletionOrder {
     Predicate<Kind> needed =
         kind ->
             kind.group().equals(Groups.CORE)
+                || kind.type() == SnapshotStore.class
                 || kind.kind().endsWith("Template")
                 || kind.kind().endsWith("Identity");
     List<Kind> all = kinds.stream().filter(Kind::namespaced).toList();

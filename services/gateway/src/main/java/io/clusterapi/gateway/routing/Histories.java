@@ -8,6 +8,7 @@ import io.clusterapi.http.protocol.HistoryProtocol;
 import io.clusterapi.http.protocol.ListOptions;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.core.Cluster;
 import io.vertx.core.Future;
@@ -34,6 +35,7 @@ public final class Histories {
         Kinds.all().stream()
             .filter(kind -> kind.namespaced() && !kind.group().isEmpty() && !kind.equals(CLUSTER))
             .filter(kind -> !kind.kind().endsWith("Template"))
+            .filter(kind -> !OperationKinds.isShared(kind.kind()))
             .filter(kind -> owners.present(kind) && !kind.owner().equals(Owner.GATEWAY))
             .toList();
   }

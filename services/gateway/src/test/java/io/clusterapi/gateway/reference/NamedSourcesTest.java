@@ -28,6 +28,7 @@ class NamedSourcesTest {
         "ClusterResourceSet | {resources: [{kind: ConfigMap, name: cni}, {kind: Secret, name: csi}]} | ConfigMap a/cni, Secret a/csi",
         "KubeadmControlPlane | {kubeadmConfigSpec: {files: [{contentFrom: {secret: {name: f}}}], users: [{passwdFrom: {secret: {name: p}}}]}} | Secret a/f, Secret a/p",
         "KubeadmConfigTemplate | {template: {spec: {files: [{path: /x, content: y}, {contentFrom: {secret: {name: f}}}]}}} | Secret a/f",
+        "SnapshotStore | {s3: {secretName: s3}, encryption: {secretName: keys}} | Secret a/s3, Secret a/keys",
         "AWSClusterStaticIdentity | {secretRef: keys} | Secret capa-system/keys",
         "VSphereClusterIdentity | {secretName: login} | Secret capv-system/login",
         "VSphereCluster | {identityRef: {kind: Secret, name: login}} | Secret a/login",

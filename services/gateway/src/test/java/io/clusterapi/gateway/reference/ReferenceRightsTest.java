@@ -291,7 +291,7 @@ class ReferenceRightsTest {
     }
   }
 
-  private static ObjectNode empty(Kind kind) {
+  static ObjectNode empty(Kind kind) {
     ObjectNode object =
         Mapper.json()
             .createObjectNode()
@@ -322,8 +322,7 @@ class ReferenceRightsTest {
     return refusal(rights, user, kind, object, old);
   }
 
-  private static String refusal(
-      UserReview check, User user, Kind kind, ObjectNode object, ObjectNode old) {
+  static String refusal(UserReview check, User user, Kind kind, ObjectNode object, ObjectNode old) {
     ApiCall call =
         ApiCall.of(
             old == null ? "POST" : "PUT",

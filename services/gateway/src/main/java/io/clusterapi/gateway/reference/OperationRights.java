@@ -1,0 +1,142 @@
+package io.clusterapi.gateway.reference;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.gateway.access.Authorization;
+import io.clusterapi.gateway.access.Right;
+import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.api.ApiCall;
+import io.clusterapi.gateway.api.UserReview;
+import io.clusterapi.gateway.api.WriteReview;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.core.Machine;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Lets a user order only what the user could do or read without the order. The services carry out
+ * the objects of {@code operations.clusterapi.io} with their own rights. They also act on the
+ * status, so a change of it needs the same rights as a change of the spec.
+ */
+public final class OperationRights implements UserReview {
+  /** The powers that an object of each kind lends to its writer. */
+  private static final Map<String, List<Power>> POWERS =
+      Map.of(
+          "SnapshotStore", List.of(Power.READ_ALL_KEYS),
+          "EtcdSnapshotSchedule", List.of(Power.READ_ALL_KEYS),
+          "EtcdSnapshot", List.of(Power.READ_KEYS),
+          "EtcdRestore", List.of(Power.DESTROY_CONTROL_PLANE, Power.READ_KEYS),
+          "DeletionRequest", List.of(Power.DELETE_CLUSTER));
+
+  private enum Power {
+    READ_ALL_KEYS("spec decides where the keys of the namespace's Clusters are stored"),
+    READ_KEYS("a snapshot holds the keys of the Cluster in spec.clusterName"),
+    DESTROY_CONTROL_PLANE("it destroys the control plane of the Cluster in spec.clusterName"),
+    DELETE_CLUSTER("it deletes the Cluster in spec.clusterName");
+
+    private final String why;
+
+    Power(String why) {
+      this.why = why;
+    }
+
+    /**
+     * @param cluster empty for any Cluster of the namespace
+     */
+    List<Right> rights(String namespace, String cluster) {
+      return switch (this) {
+        case READ_ALL_KEYS -> List.of(Source.secret(namespace, "").rightToRead());
+        case READ_KEYS ->
+            cluster.isEmpty()
+                ? READ_ALL_KEYS.rights(namespace, cluster)
+                : Stream.of("-ca", "-etcd", "-proxy", "-sa")
+                    .map(suffix -> Source.secret(namespace, cluster + suffix).rightToRead())
+                    .toList();
+        case DESTROY_CONTROL_PLANE ->
+            List.of(
+                toDelete(Kinds.of(KubeadmControlPlane.class), namespace, ""),
+                toDelete(Kinds.of(Machine.class), namespace, ""));
+        case DELETE_CLUSTER -> List.of(toDelete(Kinds.of(Cluster.class), namespace, cluster));
+      };
+    }
+
+    private static Right toDelete(Kind kind, String namespace, String name) {
+      return new Right(
+          "delete", kind.group(), kind.storageVersion(), kind.plural(), "", namespace, name);
+    }
+  }
+
+  private final BiFunction<User, Right, Future<Boolean>> allows;
+
+  public OperationRights(Authorization authorization) {
+    this(authorization::allows);
+  }
+
+  OperationRights(BiFunction<User, Right, Future<Boolean>> allows) {
+    this.allows = allows;
+  }
+
+  /** A user who has the powers over every Cluster of the namespace needs no review. */
+  @Override
+  public Future<Optional<WriteReview>> find(ApiCall write) {
+    if (!write.storesWholeObject() || !POWERS.containsKey(write.kind().kind())) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    return findRefusal(write, "").map(refusal -> refusal.map(any -> new Review()));
+  }
+
+  /** Names the first right that the writer lacks. */
+  private Future<Optional<String>> findRefusal(ApiCall write, String cluster) {
+    List<Future<Optional<String>>> answers = new ArrayList<>();
+    for (Power power : POWERS.get(write.kind().kind())) {
+      for (Right right : power.rights(write.namespace(), cluster)) {
+        answers.add(
+            allows
+                .apply(write.user(), right)
+                .map(
+                    allowed ->
+                        allowed
+                            ? Optional.empty()
+                            : Optional.of(explain(power, right, write.user()))));
+      }
+    }
+    return Future.all(answers)
+        .map(all -> answers.stream().flatMap(answer -> answer.result().stream()).findFirst());
+  }
+
+  private static String explain(Power power, Right right, User user) {
+    return "%s, but %s; the user needs that right for %s"
+        .formatted(
+            power.why, right.refusal(user), right.name().isEmpty() ? "all of them" : right.name());
+  }
+
+  private final class Review implements WriteReview {
+    @Override
+    public boolean appliesTo(ApiCall write) {
+      return true;
+    }
+
+    @Override
+    public Future<Void> validate(Change change) {
+      ObjectNode object = change.object();
+      if (change.oldObject() != null
+          && Stream.of("spec", "status")
+              .allMatch(part -> object.path(part).equals(change.oldObject().path(part)))) {
+        return Future.succeededFuture();
+      }
+      return findRefusal(change.call(), object.at("/spec/clusterName").asText())
+          .compose(
+              refusal ->
+                  refusal.isEmpty()
+                      ? Future.succeededFuture()
+                      : Future.failedFuture(change.forbid(refusal.get())));
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.clusterapi.gateway.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.gateway.access.User;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.OperationKinds;
+import io.vertx.core.Future;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OperationRightsTest {
+  private static final User USER = new User("kim", "", List.of());
+  private static final String KEYS =
+      "get secrets web-ca,get secrets web-etcd,get secrets web-proxy,get secrets web-sa";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "SnapshotStore | get secrets",
+        "EtcdSnapshotSchedule | get secrets",
+        "EtcdSnapshot | " + KEYS,
+        "EtcdRestore | delete kubeadmcontrolplanes,delete machines," + KEYS,
+        "DeletionRequest | delete clusters web"
+      })
+  void aWriterNeedsEachOfTheseRightsAndNoOther(String kind, String rights) {
+    List<String> all = List.of(rights.split(","));
+
+    assertThat(refusal(all, order(kind, "web"), null)).isEmpty();
+    for (String missing : all) {
+      List<String> others = all.stream().filter(right -> !right.equals(missing)).toList();
+      assertThat(refusal(others, order(kind, "web"), null)).contains(missing.split(" "));
+    }
+  }
+
+  @Test
+  void rightsOnOneClusterDoNotReachAnother() {
+    List<String> rights = List.of((KEYS + ",delete clusters web").split(","));
+
+    assertThat(refusal(rights, order("EtcdSnapshot", "shop"), null)).endsWith("for shop-ca");
+    assertThat(refusal(rights, order("DeletionRequest", "shop"), null)).endsWith("for shop");
+    assertThat(refusal(rights, order("SnapshotStore", "web"), null)).endsWith("for all of them");
+  }
+
+  @Test
+  void aLabelNeedsNoRightButTheStatusDoes() {
+    ObjectNode old = order("DeletionRequest", "web");
+    ObjectNode changed = old.deepCopy();
+
+    changed.withObject("/metadata/labels").put("a", "b");
+    assertThat(refusal(List.of(), changed, old)).isEmpty();
+    changed.withObject("/status").put("deleteAt", "2020-01-01T00:00:00Z");
+    assertThat(refusal(List.of(), changed, old)).contains("cannot delete");
+  }
+
+  @Test
+  void everyKindOfTheGroupHasItsRow() {
+    assertThat(Kinds.all().stream().map(Kind::kind).filter(OperationKinds::contains))
+        .isNotEmpty()
+        .noneMatch(kind -> refusal(List.of(), order(kind, "web"), null).isEmpty());
+  }
+
+  private static ObjectNode order(String kind, String cluster) {
+    ObjectNode object = ReferenceRightsTest.empty(Kinds.findByArgument(kind).orElseThrow());
+    object.putObject("spec").put("clusterName", cluster);
+    return object;
+  }
+
+  private static String refusal(List<String> granted, ObjectNode object, ObjectNode old) {
+    OperationRights rights =
+        new OperationRights(
+            (user, right) ->
+                Future.succeededFuture(
+                    right.namespace().equals("team")
+                        && granted.contains(
+                            String.join(" ", right.verb(), right.resource(), right.name())
+                                .strip())));
+    Kind kind = Kinds.findByArgument(object.path("kind").asText()).orElseThrow();
+    return ReferenceRightsTest.refusal(rights, USER, kind, object, old);
+  }
+}
