@@ -17,6 +17,8 @@ import io.clusterapi.simulator.machine.MachineRegistry;
 import io.clusterapi.simulator.machine.Machines;
 import io.clusterapi.simulator.registry.RegistryApi;
 import io.clusterapi.simulator.vsphere.VSphereCloud;
+import io.clusterapi.simulator.workload.EtcdControls;
+import io.clusterapi.simulator.workload.WorkloadClusters;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -111,6 +113,9 @@ public final class Simulator implements AutoCloseable {
     machines.connect(kubeadm);
     List<CloudApi> apis = new ArrayList<>(List.of(new EngineApi(world, faults, scheduler)));
     apis.add(new RegistryApi(world, faults));
+    if (kubeadm instanceof WorkloadClusters clusters) {
+      apis.add(new EtcdControls(clusters));
+    }
     clouds.forEach(cloud -> apis.add(cloud.api()));
     server = listen(settings, new SimulatorServer(apis, ledger, faults, machines));
   }

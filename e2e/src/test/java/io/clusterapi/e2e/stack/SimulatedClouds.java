@@ -123,6 +123,16 @@ public final class SimulatedClouds implements AutoCloseable {
     return calls;
   }
 
+  /** Sets the sizes of a cluster's etcd and the fault of its snapshots; see the simulator's README. */
+  public void fillEtcd(String cluster, Map<String, Object> contents) throws IOException, InterruptedException {
+    send("PUT", "/etcd/" + cluster, JSON.writeValueAsString(contents));
+  }
+
+  /** The leader, members and past defragmentations of a cluster's etcd. */
+  public JsonNode etcd(String cluster) throws IOException, InterruptedException {
+    return JSON.readTree(send("GET", "/etcd/" + cluster, ""));
+  }
+
   private String send(String method, String body) throws IOException, InterruptedException {
     return send(method, "/faults", body);
   }

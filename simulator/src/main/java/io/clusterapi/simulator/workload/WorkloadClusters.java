@@ -9,6 +9,7 @@ import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.machine.Machines;
 import io.clusterapi.simulator.workload.api.ApiException;
 import io.clusterapi.simulator.workload.controllers.NodeHost;
+import io.clusterapi.simulator.workload.etcd.EtcdCluster;
 import io.clusterapi.simulator.workload.kubeadm.Arguments;
 import io.clusterapi.simulator.workload.kubeadm.InitPlan;
 import io.clusterapi.simulator.workload.kubeadm.JoinPlan;
@@ -117,6 +118,13 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   /** The clusters there are, for inspection. */
   public List<ClusterView> clusters() {
     return byEndpoint.values().stream().map(WorkloadClusters::view).toList();
+  }
+
+  Optional<EtcdCluster> findEtcd(String clusterName) {
+    return byEndpoint.values().stream()
+        .filter(cluster -> cluster.name().equals(clusterName))
+        .map(WorkloadCluster::etcd)
+        .findFirst();
   }
 
   private static ClusterView view(WorkloadCluster cluster) {

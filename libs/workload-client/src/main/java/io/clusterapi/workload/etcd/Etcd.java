@@ -12,10 +12,13 @@ import io.etcd.jetcd.api.MemberListResponse;
 import io.etcd.jetcd.api.MemberRemoveRequest;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 
@@ -30,6 +33,9 @@ public final class Etcd {
           .setKey(ByteString.copyFromUtf8("/cluster-api/quorum"))
           .setCountOnly(true)
           .build();
+
+  /** The number of this alarm. These Java classes of the protocol have no name for it. */
+  private static final int CORRUPT = 2;
 
   private final String cluster;
   private final EtcdTunnels tunnels;
@@ -81,18 +87,98 @@ public final class Etcd {
    * the Nodes whose member answers, votes and knows a leader.
    */
   public Set<String> answering(List<String> nodeNames) {
-    Set<String> answering = new TreeSet<>();
+    return databases(nodeNames).keySet();
+  }
+
+  /** The databases of the members that are {@link #answering}, by their Nodes. */
+  public Map<String, EtcdDatabase> databases(List<String> nodeNames) {
+    Map<String, EtcdDatabase> databases = new TreeMap<>();
     for (String nodeName : nodeNames) {
-      try (EtcdSession session =
-          EtcdSession.open(nodeName, tunnels, identity, executor, settings)) {
-        if (session.status().getLeader() != 0 && !session.status().getIsLearner()) {
-          answering.add(nodeName);
+      try (EtcdSession session = open(nodeName)) {
+        StatusResponse status = session.status();
+        if (status.getLeader() != 0 && !status.getIsLearner()) {
+          databases.put(nodeName, new EtcdDatabase(status.getDbSize(), status.getDbSizeInUse()));
         }
       } catch (WorkloadException silent) {
         // A silent member is left out of the result.
       }
     }
-    return answering;
+    return databases;
+  }
+
+  /**
+   * Opens a snapshot, which the caller closes. A follower sends it if one can, to spare the leader.
+   * A snapshot is only one member's database, so that member first proves by a linearizable read
+   * that it has every change. A member that etcd found corrupt is never asked.
+   *
+   * @param nodeNames as for {@link #view}
+   */
+  public SnapshotStream snapshot(List<String> nodeNames) {
+    EtcdView view = view(nodeNames);
+    if (!view.quorate()) {
+      throw new WorkloadException(Problem.OTHER, "etcd of " + cluster + " has no quorum");
+    }
+    String leader = view.leader().map(EtcdMember::name).orElse("");
+    List<String> failures = new ArrayList<>();
+    for (String nodeName :
+        nodeNames.stream().sorted(Comparator.comparing(leader::equals)).toList()) {
+      if (view.member(nodeName)
+          .map(view::alarmsOf)
+          .orElse(List.of())
+          .contains(EtcdView.Alarm.CORRUPT)) {
+        failures.add(nodeName + " reports alarm CORRUPT");
+        continue;
+      }
+      try {
+        return snapshot(open(nodeName));
+      } catch (WorkloadException refused) {
+        failures.add(refused.getMessage());
+      }
+    }
+    throw new WorkloadException(
+        Problem.OTHER,
+        "no etcd member of %s gives a snapshot (%s)"
+            .formatted(cluster, String.join("; ", failures)));
+  }
+
+  private SnapshotStream snapshot(EtcdSession session) {
+    try {
+      return new SnapshotStream(session, session.read(ANY_KEY), settings.etcdCallTimeout());
+    } catch (RuntimeException failure) {
+      session.close();
+      throw failure;
+    }
+  }
+
+  /** Drops the old revisions of all members, and waits until this Node's member has done so. */
+  public void compact(String nodeName) {
+    try (EtcdSession session = open(nodeName)) {
+      session.compact(session.read(ANY_KEY));
+    }
+  }
+
+  /** Rewrites one member's database without its free pages. Meanwhile the member serves nobody. */
+  public void defragment(String nodeName) {
+    try (EtcdSession session = open(nodeName)) {
+      session.defragment();
+    }
+  }
+
+  /**
+   * Disarms a member's alarm NOSPACE, if it is still raised.
+   *
+   * @param nodeNames as for {@link #view}
+   */
+  public void disarmNoSpace(List<String> nodeNames, long memberId) {
+    AlarmRequest request =
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+            .setMemberID(memberId)
+            .setAlarm(AlarmType.NOSPACE)
+            .build();
+    callAnyMember(
+        nodeNames,
+        session -> session.maintenance("disarm etcd's alarm", stub -> stub.alarm(request)));
   }
 
   /**
@@ -164,7 +250,13 @@ public final class Etcd {
             .getAlarmsList()
             .stream()
             .filter(a -> a.getAlarm() != AlarmType.NONE)
-            .map(a -> new EtcdView.Alarm(a.getMemberID(), a.getAlarm().name()))
+            .map(
+                a ->
+                    new EtcdView.Alarm(
+                        a.getMemberID(),
+                        a.getAlarmValue() == CORRUPT
+                            ? EtcdView.Alarm.CORRUPT
+                            : a.getAlarm().name()))
             .toList();
     return new EtcdView(
         session.nodeName(),
@@ -195,13 +287,17 @@ public final class Etcd {
         "list etcd members", stub -> stub.memberList(MemberListRequest.getDefaultInstance()));
   }
 
+  private EtcdSession open(String nodeName) {
+    return EtcdSession.open(nodeName, tunnels, identity, executor, settings);
+  }
+
   private <T> T callAnyMember(List<String> nodeNames, Function<EtcdSession, T> work) {
     List<String> failures = new ArrayList<>();
     WorkloadException refusal = null;
     for (String nodeName : nodeNames) {
       EtcdSession session;
       try {
-        session = EtcdSession.open(nodeName, tunnels, identity, executor, settings);
+        session = open(nodeName);
       } catch (WorkloadException unreachable) {
         failures.add(nodeName + ": " + unreachable.getMessage());
         continue;

@@ -4,12 +4,17 @@ import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadException.Problem;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.DefragmentRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -22,6 +27,12 @@ import java.util.function.Function;
 
 /** A connection to one etcd member, through its tunnel. */
 final class EtcdSession implements AutoCloseable {
+  /** The most bytes that etcd may send ahead. It allows 40 MB/s at a round trip of 25 ms. */
+  private static final int WINDOW = 2 << 20;
+
+  /** A compaction or a defragmentation answers only when it has gone through the database. */
+  private static final Duration REWRITE_TIMEOUT = Duration.ofMinutes(5);
+
   private final String nodeName;
   private final EtcdTunnels.Tunnel tunnel;
   private final ManagedChannel channel;
@@ -63,6 +74,7 @@ final class EtcdSession implements AutoCloseable {
               .overrideAuthority(tunnel.serverName())
               .sslContext(EtcdTls.naming(tls, tunnel.serverName()))
               .executor(executor)
+              .flowControlWindow(WINDOW)
               .build();
       session = new EtcdSession(nodeName, tunnel, channel, settings.etcdCallTimeout());
       session.status =
@@ -95,20 +107,23 @@ final class EtcdSession implements AutoCloseable {
     return call(action, ClusterGrpc.newBlockingStub(channel), callTimeout, call);
   }
 
-  /** Reads through the quorum. Upstream's in-memory etcd has no keys, so its leader must do. */
-  void read(RangeRequest request) {
-    call(
+  /**
+   * Reads through the quorum, and returns the revision. Upstream's in-memory etcd has no keys, so
+   * its leader must do.
+   */
+  long read(RangeRequest request) {
+    return call(
         "read from etcd",
         KVGrpc.newBlockingStub(channel),
         callTimeout,
         stub -> {
           try {
-            return stub.range(request);
+            return stub.range(request).getHeader().getRevision();
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED || status.getLeader() == 0) {
               throw e;
             }
-            return null;
+            return 0L;
           }
         });
   }
@@ -117,14 +132,51 @@ final class EtcdSession implements AutoCloseable {
     return call(action, MaintenanceGrpc.newBlockingStub(channel), callTimeout, call);
   }
 
+  /** etcd refuses a revision that is compacted, but only after this member has freed its pages. */
+  void compact(long revision) {
+    call(
+        "compact etcd",
+        KVGrpc.newBlockingStub(channel),
+        REWRITE_TIMEOUT,
+        stub -> {
+          try {
+            return stub.compact(
+                CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+          } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.OUT_OF_RANGE) {
+              throw e;
+            }
+            return null;
+          }
+        });
+  }
+
+  void defragment() {
+    call(
+        "defragment etcd",
+        MaintenanceGrpc.newBlockingStub(channel),
+        REWRITE_TIMEOUT,
+        stub -> stub.defragment(DefragmentRequest.getDefaultInstance()));
+  }
+
+  /** A call without a deadline. Its listener runs on the network's thread and must not block. */
+  <Q, R> ClientCall<Q, R> newStream(MethodDescriptor<Q, R> method) {
+    return channel.newCall(method, CallOptions.DEFAULT.withExecutor(Runnable::run));
+  }
+
   private <S extends AbstractStub<S>, T> T call(
       String action, S stub, Duration timeout, Function<S, T> call) {
     try {
       return call.apply(stub.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (StatusRuntimeException e) {
-      throw new WorkloadException(
-          problem(e.getStatus()), action + " on " + nodeName + ": " + describe(e, timeout));
+      throw classify(action, e, timeout);
     }
+  }
+
+  WorkloadException classify(String action, StatusRuntimeException failure, Duration timeout) {
+    return new WorkloadException(
+        problem(failure.getStatus()),
+        action + " on " + nodeName + ": " + describe(failure, timeout));
   }
 
   // etcd itself also answers UNAVAILABLE, for example without quorum. Its messages begin with its

@@ -25,7 +25,10 @@ public record EtcdView(
   }
 
   /** An alarm of a member; type is NOSPACE or CORRUPT. */
-  public record Alarm(long memberId, String type) {}
+  public record Alarm(long memberId, String type) {
+    public static final String NOSPACE = "NOSPACE";
+    public static final String CORRUPT = "CORRUPT";
+  }
 
   public Optional<EtcdMember> leader() {
     return members.stream().filter(m -> leaderId != 0 && m.id() == leaderId).findFirst();

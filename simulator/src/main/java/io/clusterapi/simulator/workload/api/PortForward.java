@@ -17,6 +17,9 @@ final class PortForward {
   private static final byte DATA = 0;
   private static final byte ERROR = 1;
 
+  /** A kubelet copies this much at a time, so a message is never split into frames. */
+  private static final int MAX_DATA = 32 * 1024;
+
   private final ServedCluster cluster;
   private final NetClient client;
 
@@ -94,7 +97,10 @@ final class PortForward {
             target.close();
             return;
           }
-          socket.writeBinaryMessage(message(DATA).appendBuffer(bytes));
+          for (int at = 0; at < bytes.length(); at += MAX_DATA) {
+            int length = Math.min(MAX_DATA, bytes.length() - at);
+            socket.writeBinaryMessage(message(DATA).appendBuffer(bytes, at, length));
+          }
           if (socket.writeQueueFull()) {
             target.pause();
             socket.drainHandler(drained -> target.resume());

@@ -31,6 +31,7 @@ public final class EtcdCluster {
 
   private final List<EtcdMember> members = new ArrayList<>();
   private final NavigableMap<String, String> keys = new TreeMap<>();
+  private final EtcdStorage storage = new EtcdStorage();
   private final Runnable changed;
   private final long clusterId;
   private long term;
@@ -263,13 +264,37 @@ public final class EtcdCluster {
     for (EtcdMember member : List.copyOf(members)) {
       if (id == 0 || member.id() == id) {
         Set<String> alarms = new HashSet<>(member.alarms());
-        boolean differs = raised ? alarms.add(alarm) : alarms.remove(alarm);
+        // The API server's next write would raise the alarm of a full member again.
+        boolean full = alarm.equals("NOSPACE") && storage.isFull(member.id());
+        boolean differs = raised || full ? alarms.add(alarm) : alarms.remove(alarm);
         if (differs) {
           replace(member.id(), one -> one.withAlarms(alarms));
         }
       }
     }
     committed();
+  }
+
+  public EtcdStorage storage() {
+    return storage;
+  }
+
+  /** Gives every member's database these contents. A full one raises NOSPACE. */
+  public synchronized void fill(EtcdStorage.Contents contents) {
+    requireQuorum();
+    storage.fill(contents);
+    revision++;
+    if (storage.isFull(leader)) {
+      alarm(0, "NOSPACE", true);
+    }
+  }
+
+  synchronized void compact(long upTo) {
+    requireQuorum();
+    if (upTo > revision) {
+      throw EtcdException.futureRevision();
+    }
+    storage.compact(upTo);
   }
 
   public synchronized void put(byte[] key, byte[] value) {

@@ -91,6 +91,14 @@ public final class EtcdException extends RuntimeException {
     return new EtcdException(Code.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
   }
 
+  static EtcdException compacted() {
+    return new EtcdException(Code.OUT_OF_RANGE, "mvcc: required revision has been compacted");
+  }
+
+  static EtcdException futureRevision() {
+    return new EtcdException(Code.OUT_OF_RANGE, "mvcc: required revision is a future revision");
+  }
+
   static EtcdException emptyKey() {
     return new EtcdException(Code.INVALID_ARGUMENT, "key is not provided");
   }

@@ -7,6 +7,8 @@ import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.CompactionResponse;
+import io.etcd.jetcd.api.DefragmentResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -32,13 +34,18 @@ import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.ServiceName;
 import io.vertx.grpc.server.GrpcServer;
+import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** The gRPC interface of one member: what clients find behind its port 2379. */
 final class EtcdService {
   private static final int LINEARIZABLE_FIELD = 1;
   private static final String VERSION = "3.5.21";
+
+  /** By their numbers. The generated enum lacks the last. */
+  private static final List<String> ALARMS = List.of("NONE", "NOSPACE", "CORRUPT");
 
   private final EtcdCluster cluster;
   private final long self;
@@ -93,11 +100,40 @@ final class EtcdService {
           cluster.put(request.getKey().toByteArray(), request.getValue().toByteArray());
           return PutResponse.newBuilder().setHeader(header()).build();
         });
+    serveStorage(server);
     return server;
+  }
+
+  private void serveStorage(GrpcServer server) {
+    on(
+        server,
+        KVGrpc.getCompactMethod(),
+        request -> {
+          cluster.compact(request.getRevision());
+          return CompactionResponse.newBuilder().setHeader(header()).build();
+        });
+    on(
+        server,
+        MaintenanceGrpc.getDefragmentMethod(),
+        request -> {
+          cluster.storage().defragment(self);
+          return DefragmentResponse.getDefaultInstance();
+        });
+    serve(
+        server,
+        MaintenanceGrpc.getSnapshotMethod(),
+        (call, request) -> new SnapshotSender(call, cluster, self).sendNext());
   }
 
   private <Q extends Message, R extends Message> void on(
       GrpcServer server, MethodDescriptor<Q, R> method, Function<Q, R> answer) {
+    serve(server, method, (call, request) -> call.response().end(answer.apply(request)));
+  }
+
+  private <Q extends Message, R extends Message> void serve(
+      GrpcServer server,
+      MethodDescriptor<Q, R> method,
+      BiConsumer<GrpcServerRequest<Q, R>, Q> answer) {
     var served =
         ServiceMethod.server(
             ServiceName.create(method.getServiceName()),
@@ -113,7 +149,7 @@ final class EtcdService {
                     if (cluster.member(self).isEmpty()) {
                       throw EtcdException.stopped();
                     }
-                    call.response().end(answer.apply(request));
+                    answer.accept(call, request);
                   } catch (EtcdException refused) {
                     call.response()
                         .status(GrpcStatus.valueOf(refused.code().number()))
@@ -174,8 +210,8 @@ final class EtcdService {
         StatusResponse.newBuilder()
             .setHeader(header())
             .setVersion(VERSION)
-            .setDbSize(2L << 20)
-            .setDbSizeInUse(1L << 20)
+            .setDbSize(cluster.storage().size(self))
+            .setDbSizeInUse(cluster.storage().inUse())
             .setLeader(cluster.leader())
             .setRaftTerm(cluster.term())
             .setRaftIndex(cluster.revision())
@@ -190,16 +226,18 @@ final class EtcdService {
   private AlarmResponse alarm(AlarmRequest request) {
     AlarmResponse.Builder answer = AlarmResponse.newBuilder();
     switch (request.getAction()) {
-      case ACTIVATE -> cluster.alarm(request.getMemberID(), request.getAlarm().name(), true);
-      case DEACTIVATE -> cluster.alarm(request.getMemberID(), request.getAlarm().name(), false);
+      case ACTIVATE ->
+          cluster.alarm(request.getMemberID(), ALARMS.get(request.getAlarmValue()), true);
+      case DEACTIVATE ->
+          cluster.alarm(request.getMemberID(), ALARMS.get(request.getAlarmValue()), false);
       default -> {}
     }
     for (EtcdMember member : cluster.members()) {
       for (String alarm : member.alarms()) {
-        AlarmType type = AlarmType.valueOf(alarm);
-        boolean asked = request.getAlarm() == AlarmType.NONE || request.getAlarm() == type;
+        int type = ALARMS.indexOf(alarm);
+        boolean asked = request.getAlarm() == AlarmType.NONE || request.getAlarmValue() == type;
         if (asked && (request.getMemberID() == 0 || request.getMemberID() == member.id())) {
-          answer.addAlarms(AlarmMember.newBuilder().setMemberID(member.id()).setAlarm(type));
+          answer.addAlarms(AlarmMember.newBuilder().setMemberID(member.id()).setAlarmValue(type));
         }
       }
     }

@@ -1,0 +1,9 @@
+package io.clusterapi.workload.etcd;
+
+/**
+ * The database file of one member.
+ *
+ * @param size its bytes, which count against etcd's quota
+ * @param inUse the bytes that a defragmentation would leave
+ */
+public record EtcdDatabase(long size, long inUse) {}
