@@ -7,6 +7,8 @@
   <dependencies>
     <!-- Only signing needs it. A module that signs declares it; a module that reads PEM stays 10 MB smaller. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><optional>true</optional></dependency>
+    <!-- Only sealed files need it. -->
+    <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
