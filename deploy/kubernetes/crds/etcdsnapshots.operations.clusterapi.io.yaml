@@ -56,10 +56,22 @@ spec:
                   maxLength: 63
                   minLength: 1
                   type: string
+                deletionPolicy:
+                  description: Whether the stored files go with this object. Default Retain.
+                  enum:
+                    - Retain
+                    - Delete
+                  type: string
                 storeName:
                   description: "Name of the SnapshotStore, in this namespace."
                   maxLength: 253
                   minLength: 1
+                  type: string
+                storedID:
+                  description: "Imports a snapshot that is in the store, and takes none: its ID, or latest."
+                  maxLength: 63
+                  minLength: 1
+                  pattern: "^[a-z0-9][-a-z0-9]*$"
                   type: string
               required:
                 - clusterName
@@ -113,6 +125,15 @@ spec:
                   x-kubernetes-list-map-keys:
                     - type
                   x-kubernetes-list-type: map
+                etcdVersion:
+                  description: Version of the etcd member that gave the snapshot.
+                  maxLength: 63
+                  type: string
+                id:
+                  description: "ID in the store, by which spec.storedID imports the snapshot."
+                  maxLength: 253
+                  minLength: 1
+                  type: string
                 kubernetesVersion:
                   description: Version of the control plane when the snapshot was taken.
                   maxLength: 253
@@ -126,6 +147,14 @@ spec:
                   description: Name of the file in the store.
                   maxLength: 1024
                   minLength: 1
+                  type: string
+                phase:
+                  description: How far the snapshot is. Ready and Failed are final.
+                  enum:
+                    - Pending
+                    - Running
+                    - Ready
+                    - Failed
                   type: string
                 revision:
                   description: etcd's revision in the snapshot.

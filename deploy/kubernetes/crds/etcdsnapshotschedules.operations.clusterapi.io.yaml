@@ -87,7 +87,7 @@ spec:
                   minLength: 1
                   type: string
                 keep:
-                  description: Which snapshots stay. The newest verified one always does.
+                  description: "Which snapshots stay. Default: 24 hourly, 7 daily and 4 weekly."
                   properties:
                     daily:
                       description: Number of days whose newest snapshot stays.
@@ -100,6 +100,12 @@ spec:
                       format: int32
                       maximum: 1000.0
                       minimum: 0.0
+                      type: integer
+                    last:
+                      description: Number of newest snapshots that stay. Default 1.
+                      format: int32
+                      maximum: 1000.0
+                      minimum: 1.0
                       type: integer
                     weekly:
                       description: Number of weeks whose newest snapshot stays.

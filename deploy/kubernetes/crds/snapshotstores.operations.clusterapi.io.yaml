@@ -42,7 +42,7 @@ spec:
                   description: How snapshots are encrypted.
                   properties:
                     secretName:
-                      description: "The Secret with the keys, in this namespace. The first key encrypts, and all decrypt."
+                      description: The Secret whose entry keys has a key on each line. The first encrypts; all decrypt.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -68,6 +68,11 @@ spec:
                       maxLength: 63
                       minLength: 3
                       type: string
+                    caBundle:
+                      description: "The server's authorities as PEM text. Default: those that Java trusts."
+                      maxLength: 65536
+                      minLength: 1
+                      type: string
                     endpoint:
                       description: "URL of the server, such as https://s3.eu-west-1.amazonaws.com."
                       maxLength: 512
@@ -76,13 +81,20 @@ spec:
                     pathStyle:
                       description: "Puts the bucket into the URL's path, not into its host name."
                       type: boolean
+                    prefix:
+                      description: "Folder in the bucket, such as backups/etcd. Default none."
+                      maxLength: 253
+                      minLength: 1
+                      pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
+                      type: string
                     region:
                       description: Region for signatures. Default us-east-1.
                       maxLength: 63
                       minLength: 1
+                      pattern: "^[-A-Za-z0-9_]+$"
                       type: string
                     secretName:
-                      description: "The Secret with the access key, in this namespace."
+                      description: "The Secret with accessKeyID and secretAccessKey, in this namespace."
                       maxLength: 253
                       minLength: 1
                       type: string

@@ -111,6 +111,7 @@ public final class KnownConditions {
               CertificatesAvailable: True=Available False=NotAvailable
               KubeconfigAvailable: True=Available False=NotAvailable
               AddOnsUpToDate: False=NotUpToDate
+              EtcdSnapshotsCurrent: True=SnapshotVerified False=SnapshotLate,SnapshotFailed,NotSupported Unknown=WaitingForSnapshot
               MachinesAdopted: False=AdoptionFailed
               EtcdClusterHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
               ControlPlaneComponentsHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown

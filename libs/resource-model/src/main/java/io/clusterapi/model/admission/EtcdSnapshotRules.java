@@ -8,6 +8,18 @@ final class EtcdSnapshotRules implements Rules {
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     OperationFields.checkNames(object, problems, "spec.clusterName", "spec.storeName");
-    OperationFields.checkSpecUnchanged(object, existing, "create another EtcdSnapshot", problems);
+    OperationFields.checkSpecUnchanged(
+        withoutPolicy(object),
+        existing.map(EtcdSnapshotRules::withoutPolicy),
+        "create another EtcdSnapshot",
+        problems);
+  }
+
+  private static ObjectNode withoutPolicy(ObjectNode object) {
+    ObjectNode copy = object.deepCopy();
+    if (copy.path("spec") instanceof ObjectNode spec) {
+      spec.remove("deletionPolicy");
+    }
+    return copy;
   }
 }

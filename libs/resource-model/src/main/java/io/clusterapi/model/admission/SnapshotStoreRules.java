@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Optional;
 
 /** A store is either a bucket or a folder. */
@@ -26,6 +27,21 @@ final class SnapshotStoreRules implements Rules {
       problems.forbidden(
           "spec.s3.endpoint",
           "must be https:// or http:// and a host, without user, query or fragment");
+    }
+    String endpoint = Trees.text(spec, "s3.endpoint");
+    if (endpoint.matches("https?://([0-9.]+([:/].*)?|\\[.*)")
+        && !spec.at("/s3/pathStyle").asBoolean()) {
+      problems.required("spec.s3.pathStyle", "must be true for an endpoint with an IP address");
+    }
+    if (endpoint.startsWith("http:") && spec.path("s3").has("caBundle")) {
+      problems.forbidden("spec.s3.caBundle", "needs an endpoint with https://");
+    }
+    for (String place : List.of("spec.folder.name", "spec.s3.bucket", "spec.s3.prefix")) {
+      if (!Trees.text(object, place).equals(Trees.text(existing.orElse(object), place))) {
+        problems.forbidden(
+            place,
+            "cannot be changed, since snapshots would lose their files: create another SnapshotStore");
+      }
     }
   }
 

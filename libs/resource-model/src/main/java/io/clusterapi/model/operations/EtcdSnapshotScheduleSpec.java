@@ -23,7 +23,7 @@ public class EtcdSnapshotScheduleSpec {
   @Size(min = 1, max = 63)
   public String every;
 
-  @JsonPropertyDescription("Which snapshots stay. The newest verified one always does.")
+  @JsonPropertyDescription("Which snapshots stay. Default: 24 hourly, 7 daily and 4 weekly.")
   public Keep keep;
 
   @JsonPropertyDescription("Holds each upgrade of a control plane until a snapshot is verified.")
@@ -33,6 +33,11 @@ public class EtcdSnapshotScheduleSpec {
   public Defragment defragment;
 
   public static class Keep {
+    @JsonPropertyDescription("Number of newest snapshots that stay. Default 1.")
+    @Min(1)
+    @Max(1000)
+    public Integer last;
+
     @JsonPropertyDescription("Number of hours whose newest snapshot stays.")
     @Min(0)
     @Max(1000)

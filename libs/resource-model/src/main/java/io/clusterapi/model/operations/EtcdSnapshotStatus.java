@@ -2,10 +2,28 @@ package io.clusterapi.model.operations;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterapi.model.schema.Format;
+import io.clusterapi.model.schema.OneOf;
 import io.fabric8.generator.annotation.Size;
 
 /** What the snapshot holds. Ready means that the stored file was read back and verified. */
 public class EtcdSnapshotStatus extends ProgressStatus {
+  public static final String PENDING = "Pending";
+  public static final String RUNNING = "Running";
+  public static final String READY = "Ready";
+  public static final String FAILED = "Failed";
+
+  @JsonPropertyDescription("How far the snapshot is. Ready and Failed are final.")
+  @OneOf({PENDING, RUNNING, READY, FAILED})
+  public String phase;
+
+  @JsonPropertyDescription("ID in the store, by which spec.storedID imports the snapshot.")
+  @Size(min = 1, max = 253)
+  public String id;
+
+  @JsonPropertyDescription("Version of the etcd member that gave the snapshot.")
+  @Size(max = 63)
+  public String etcdVersion;
+
   @JsonPropertyDescription("The metadata.uid of the Cluster when the snapshot was taken.")
   @Size(min = 1, max = 63)
   public String clusterUID;

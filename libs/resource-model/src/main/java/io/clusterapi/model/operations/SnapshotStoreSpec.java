@@ -1,6 +1,7 @@
 package io.clusterapi.model.operations;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
@@ -24,6 +25,7 @@ public class SnapshotStoreSpec {
 
     @JsonPropertyDescription("Region for signatures. Default us-east-1.")
     @Size(min = 1, max = 63)
+    @Pattern("^[-A-Za-z0-9_]+$")
     public String region;
 
     @JsonPropertyDescription("Name of the bucket, which must exist.")
@@ -31,10 +33,20 @@ public class SnapshotStoreSpec {
     @Size(min = 3, max = 63)
     public String bucket;
 
+    @JsonPropertyDescription("Folder in the bucket, such as backups/etcd. Default none.")
+    @Size(min = 1, max = 253)
+    @Pattern("^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$")
+    public String prefix;
+
+    @JsonPropertyDescription(
+        "The server's authorities as PEM text. Default: those that Java trusts.")
+    @Size(min = 1, max = 65536)
+    public String caBundle;
+
     @JsonPropertyDescription("Puts the bucket into the URL's path, not into its host name.")
     public Boolean pathStyle;
 
-    @JsonPropertyDescription("The Secret with the access key, in this namespace.")
+    @JsonPropertyDescription("The Secret with accessKeyID and secretAccessKey, in this namespace.")
     @Required
     @Size(min = 1, max = 253)
     public String secretName;
@@ -49,7 +61,7 @@ public class SnapshotStoreSpec {
 
   public static class Encryption {
     @JsonPropertyDescription(
-        "The Secret with the keys, in this namespace. The first key encrypts, and all decrypt.")
+        "The Secret whose entry keys has a key on each line. The first encrypts; all decrypt.")
     @Required
     @Size(min = 1, max = 253)
     public String secretName;

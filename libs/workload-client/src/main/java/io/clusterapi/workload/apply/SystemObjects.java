@@ -19,6 +19,14 @@ public final class SystemObjects {
     this.connection = connection;
   }
 
+  /** The UID of kube-system, which tells one cluster's data from another's. */
+  public String namespaceUid() {
+    return connection.call(
+        "read Namespace kube-system",
+        () ->
+            connection.client().namespaces().withName(NAMESPACE).require().getMetadata().getUid());
+  }
+
   public Optional<ConfigMap> findConfigMap(String name) {
     return connection.call(
         "read ConfigMap kube-system/" + name,

@@ -4,10 +4,13 @@ import io.clusterapi.controlplane.messaging.ControlPlaneEvents;
 import io.clusterapi.controlplane.planning.Adoption;
 import io.clusterapi.controlplane.planning.BootstrapCommands;
 import io.clusterapi.controlplane.planning.ControlPlaneForecast;
+import io.clusterapi.controlplane.planning.EtcdSnapshotController;
 import io.clusterapi.controlplane.planning.KubeadmConfigController;
 import io.clusterapi.controlplane.planning.KubeadmControlPlaneController;
 import io.clusterapi.controlplane.planning.MachineReports;
 import io.clusterapi.controlplane.planning.PublishedEndpoint;
+import io.clusterapi.controlplane.planning.SnapshotScheduleController;
+import io.clusterapi.controlplane.planning.SnapshotStoreController;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.InfraClusterObserved;
@@ -53,7 +56,12 @@ public class ControlPlaneService implements ServiceDefinition {
 
   @Override
   public List<Controller<?>> controllers() {
-    return List.of(new KubeadmControlPlaneController(), new KubeadmConfigController());
+    return List.of(
+        new KubeadmControlPlaneController(),
+        new KubeadmConfigController(),
+        new SnapshotStoreController(),
+        new SnapshotScheduleController(),
+        new EtcdSnapshotController());
   }
 
   @Override

@@ -87,7 +87,8 @@ public final class ClusterSecrets {
         .orElseThrow(() -> new PkiException(describe(secret) + ": key value is missing"));
   }
 
-  private static Optional<String> value(Secret secret, String key) {
+  /** The text of one entry of any Secret. */
+  public static Optional<String> value(Secret secret, String key) {
     if (secret.getStringData() != null && secret.getStringData().containsKey(key)) {
       return Optional.of(secret.getStringData().get(key));
     }

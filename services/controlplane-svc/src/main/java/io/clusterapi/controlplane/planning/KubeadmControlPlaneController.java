@@ -76,7 +76,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     }
     KnownCluster cluster = known.get();
     if (cluster.pauses(controlPlane)) {
-      return planPaused(controlPlane, snapshot);
+      return planPaused(controlPlane, cluster, snapshot);
     }
     updateInitialized(controlPlane, snapshot);
     ControlPlaneScope scope = new ControlPlaneScope(controlPlane, cluster, snapshot);
@@ -102,6 +102,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     }
     MachineRequests.resendUnanswered(scope);
     conditions.update();
+    SnapshotHealth.report(scope, cluster);
     MachineReports.publish(scope);
     return scope.build();
   }
@@ -113,6 +114,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     conditions.setCertificates(certificates);
     KubeconfigUpkeep.plan(certificates.complete(), scope);
     EtcdWatch.plan(scope);
+    SnapshotSchedules.plan(scope);
     if (!scope.adoption().isDone()) {
       scope.block("control-plane Machines without a controller are adopted first");
       MemberRemoval.cancel(scope);
@@ -129,9 +131,9 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     }
   }
 
-  /** Only sets the condition Paused, and stops the removal of etcd members. */
+  /** Only reports the pause and the snapshots, and stops the removal of etcd members. */
   private static ResourcePlan<KubeadmControlPlane> planPaused(
-      KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
+      KubeadmControlPlane controlPlane, KnownCluster cluster, ClusterSnapshot snapshot) {
     controlPlane.getStatus().conditions =
         Conditions.set(
             controlPlane.getStatus().conditions,
@@ -142,6 +144,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
         new PlanningScope<>(
             controlPlane, snapshot, ControlPlaneMemory.class, ControlPlaneMemory.NOTHING);
     MemberRemoval.cancel(scope);
+    SnapshotHealth.report(scope, cluster);
     return scope.build();
   }
 

@@ -70,6 +70,9 @@ public final class Scaling {
     if (!blockers.isEmpty() && up && Remediation.isInProgress(scope)) {
       blockers = Preflight.blockersOfReplacement(etcd, scope);
     }
+    if (blockers.isEmpty()) {
+      blockers = SnapshotSchedules.holdUpgrade(scope);
+    }
     if (!blockers.isEmpty()) {
       blockers.forEach(scope::block);
     } else if (up) {

@@ -1,0 +1,139 @@
+package io.clusterapi.controlplane.storage;
+
+import io.clusterapi.certificates.Pem;
+import io.clusterapi.certificates.Tls;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.TrustOptions;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.UnknownHostException;
+import java.nio.BufferOverflowException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import software.amazon.awssdk.http.SdkHttpRequest;
+
+/**
+ * HTTP to a server that a tenant named. It follows no redirect, and limits the size of each answer,
+ * the time of each call, and its own life.
+ */
+public final class S3Connection implements AutoCloseable {
+  /** The most that a request or an answer holds. S3 takes no smaller parts. */
+  static final int PIECE = 5 * 1024 * 1024;
+
+  private static final Duration LIFE = Duration.ofHours(1);
+  private static final int CONNECT_MILLIS = 10_000;
+
+  private final HttpClient client;
+  private final Duration callTimeout;
+  private final long openedAt = System.nanoTime();
+
+  /**
+   * @param authorities PEM text; empty for those that the JDK trusts
+   */
+  public S3Connection(Vertx vertx, Optional<String> authorities, Duration callTimeout) {
+    HttpClientOptions options =
+        new HttpClientOptions()
+            .setConnectTimeout(CONNECT_MILLIS)
+            .setForceSni(true)
+            .setMaxChunkSize(64 * 1024);
+    authorities.ifPresent(
+        pem -> options.setTrustOptions(TrustOptions.wrap(Tls.trustManager(Pem.certificates(pem)))));
+    this.client = vertx.createHttpClient(options);
+    this.callTimeout = callTimeout;
+  }
+
+  /**
+   * @throws InterruptedIOException if the time is over
+   */
+  S3Answer send(SdkHttpRequest signed, Buffer body) throws IOException {
+    if (System.nanoTime() - openedAt > LIFE.toNanos()) {
+      throw new InterruptedIOException("the transfer took more than an hour");
+    }
+    RequestOptions options =
+        new RequestOptions()
+            .setMethod(HttpMethod.valueOf(signed.method().name()))
+            .setAbsoluteURI(signed.getUri().toString())
+            .setFollowRedirects(false);
+    signed.forEachHeader((name, values) -> options.putHeader(name, values.get(0)));
+    CompletableFuture<S3Answer> answer = new CompletableFuture<>();
+    client
+        .request(options)
+        .onFailure(answer::completeExceptionally)
+        .onSuccess(request -> exchange(request, body, answer));
+    try {
+      return answer.get(callTimeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw new IOException(explain(e.getCause()), e);
+    } catch (TimeoutException e) {
+      throw new InterruptedIOException(
+          "spec.s3.endpoint did not answer within " + callTimeout.toSeconds() + " s");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the service is stopping");
+    } finally {
+      answer.cancel(false);
+    }
+  }
+
+  private static void exchange(
+      HttpClientRequest request, Buffer body, CompletableFuture<S3Answer> answer) {
+    request.exceptionHandler(answer::completeExceptionally);
+    request
+        .response()
+        .onFailure(answer::completeExceptionally)
+        .onSuccess(response -> collect(response, answer));
+    request.end(body);
+    answer.whenComplete(
+        (whole, failure) -> {
+          if (failure != null) {
+            request.reset();
+          }
+        });
+  }
+
+  private static void collect(HttpClientResponse response, CompletableFuture<S3Answer> answer) {
+    Buffer body = Buffer.buffer();
+    response.exceptionHandler(answer::completeExceptionally);
+    response.handler(
+        piece -> {
+          if (body.length() + piece.length() > PIECE) {
+            answer.completeExceptionally(new BufferOverflowException());
+          } else {
+            body.appendBuffer(piece);
+          }
+        });
+    response.endHandler(
+        end -> answer.complete(new S3Answer(response.statusCode(), response.headers(), body)));
+  }
+
+  /** The failure's own message may hold bytes that the server sent. */
+  private static String explain(Throwable failure) {
+    if (failure instanceof SSLException) {
+      return "TLS with spec.s3.endpoint failed; check its host name and spec.s3.caBundle";
+    }
+    if (failure instanceof UnknownHostException) {
+      return "the bucket's host name is unknown; check spec.s3.endpoint and spec.s3.pathStyle";
+    }
+    if (failure instanceof BufferOverflowException) {
+      return "spec.s3.endpoint sent more than was asked for; check that it is an S3 server";
+    }
+    return "the connection to spec.s3.endpoint failed; check the address and the server";
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

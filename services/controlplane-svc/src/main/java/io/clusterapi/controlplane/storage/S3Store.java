@@ -1,0 +1,297 @@
+package io.clusterapi.controlplane.storage;
+
+import static io.clusterapi.controlplane.storage.S3Connection.PIECE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static software.amazon.awssdk.http.SdkHttpMethod.DELETE;
+import static software.amazon.awssdk.http.SdkHttpMethod.GET;
+import static software.amazon.awssdk.http.SdkHttpMethod.POST;
+import static software.amazon.awssdk.http.SdkHttpMethod.PUT;
+
+import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+
+/** Objects in an S3-compatible bucket, written in parts and read in ranges of 5 MiB. */
+public final class S3Store implements ObjectStore {
+  private static final int TRIES = 3;
+  private static final int MOST_NAMES = 20_000;
+  private static final int MOST_PARTS = 10_000;
+  private static final int LONGEST_NAME = 256;
+  private static final Pattern RANGE = Pattern.compile("bytes \\d+-\\d+/(\\d{1,15})");
+  private static final Pattern TAG = Pattern.compile("[^<>&]{1,128}");
+
+  private final S3Connection connection;
+  private final S3Requests requests;
+  private final String prefix;
+
+  /**
+   * @param folder the folder in the bucket that holds all objects
+   */
+  public S3Store(S3Connection connection, S3Requests requests, Optional<String> folder) {
+    this.connection = connection;
+    this.requests = requests;
+    this.prefix = folder.map(name -> name + "/").orElse("");
+  }
+
+  @Override
+  public void put(String name, Content content) throws IOException {
+    Upload upload = new Upload(name);
+    try {
+      content.writeTo(upload);
+      upload.finish();
+    } catch (IOException | RuntimeException e) {
+      upload.giveUp(e);
+      throw e;
+    }
+  }
+
+  @Override
+  public InputStream open(String name) throws IOException {
+    Download download = new Download(name);
+    download.fetch();
+    return download;
+  }
+
+  @Override
+  public List<String> list(String folder) throws IOException {
+    String start = prefix + folder;
+    SdkHttpRequest.Builder request =
+        requests
+            .to(GET, "")
+            .putRawQueryParameter("list-type", "2")
+            .putRawQueryParameter("prefix", start);
+    List<String> names = new ArrayList<>();
+    while (names.size() <= MOST_NAMES) {
+      S3Answer page = send(request).require("list " + folder);
+      page.texts("Key").stream()
+          .filter(key -> key.startsWith(start))
+          .map(key -> key.substring(start.length()))
+          .filter(name -> name.length() <= LONGEST_NAME)
+          .forEach(names::add);
+      List<String> next = page.texts("NextContinuationToken");
+      if (next.isEmpty() || next.get(0).isEmpty()) {
+        return names.stream().sorted().toList();
+      }
+      request.putRawQueryParameter("continuation-token", next.get(0));
+    }
+    throw new IOException("cannot list %s: it has over %d objects".formatted(folder, MOST_NAMES));
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    S3Answer deleted = send(request(DELETE, name));
+    if (!isMissing(deleted)) {
+      deleted.require("delete " + name);
+    }
+    // A refusal lists nothing. The bucket's own rules must then remove unfinished uploads.
+    S3Answer unfinished =
+        send(
+            requests
+                .to(GET, "")
+                .putRawQueryParameter("uploads", "")
+                .putRawQueryParameter("prefix", prefix + name));
+    for (String upload : unfinished.texts("UploadId")) {
+      abort(name, upload);
+    }
+  }
+
+  @Override
+  public Optional<URI> presign(String name, Instant signedAt, Duration life) {
+    return Optional.of(requests.presign(prefix + name, signedAt, life));
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+
+  private void abort(String name, String upload) throws IOException {
+    send(request(DELETE, name).putRawQueryParameter("uploadId", upload));
+  }
+
+  private static boolean isMissing(S3Answer answer) {
+    return answer.status() == 404 && answer.texts("Code").contains("NoSuchKey");
+  }
+
+  private SdkHttpRequest.Builder request(SdkHttpMethod method, String name) {
+    return requests.to(method, prefix + name);
+  }
+
+  private S3Answer send(SdkHttpRequest.Builder request) throws IOException {
+    return send(request, new byte[0], 0);
+  }
+
+  /** Repeats a call, so that one lost connection among hundreds does not restart the snapshot. */
+  private S3Answer send(SdkHttpRequest.Builder request, byte[] body, int length)
+      throws IOException {
+    SdkHttpRequest signed = requests.sign(request.build(), body, length);
+    Buffer bytes = Buffer.buffer(length).appendBytes(body, 0, length);
+    for (int tries = 1; ; tries++) {
+      try {
+        S3Answer answer = connection.send(signed, bytes);
+        if (answer.status() < 500 || tries == TRIES) {
+          return answer;
+        }
+      } catch (IOException e) {
+        if (e instanceof InterruptedIOException || tries == TRIES) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** One PutObject for a small object, else a multipart upload. */
+  private final class Upload extends OutputStream {
+    private final String name;
+    private final String act;
+    private final List<String> parts = new ArrayList<>();
+    private byte[] part = new byte[64 * 1024];
+    private int filled;
+    private String id;
+
+    Upload(String name) {
+      this.name = name;
+      this.act = "write " + name;
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+      write(new byte[] {(byte) one});
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      for (int done = 0; done < length; ) {
+        if (filled == PIECE) {
+          sendPart();
+        } else if (filled == part.length) {
+          part = Arrays.copyOf(part, PIECE);
+        }
+        int count = Math.min(length - done, part.length - filled);
+        System.arraycopy(bytes, offset + done, part, filled, count);
+        filled += count;
+        done += count;
+      }
+    }
+
+    void finish() throws IOException {
+      if (id == null) {
+        send(request(PUT, name), part, filled).require(act);
+        return;
+      }
+      sendPart();
+      byte[] list =
+          ("<CompleteMultipartUpload>" + String.join("", parts) + "</CompleteMultipartUpload>")
+              .getBytes(UTF_8);
+      S3Answer joined =
+          send(
+              request(POST, name)
+                  .putRawQueryParameter("uploadId", id)
+                  .putHeader("Content-Type", "application/xml"),
+              list,
+              list.length);
+      // This call can fail after it has sent the status 200.
+      if (joined.require(act).texts("ETag").isEmpty()) {
+        throw joined.refusal(act);
+      }
+    }
+
+    void giveUp(Exception cause) {
+      try {
+        if (id != null) {
+          abort(name, id);
+        }
+      } catch (IOException e) {
+        cause.addSuppressed(e);
+      }
+    }
+
+    private void sendPart() throws IOException {
+      if (id == null) {
+        S3Answer begun = send(request(POST, name).putRawQueryParameter("uploads", "")).require(act);
+        id = begun.texts("UploadId").stream().findFirst().orElseThrow(() -> begun.refusal(act));
+      }
+      if (parts.size() == MOST_PARTS) {
+        throw new IOException("cannot %s: it has over %d parts".formatted(act, MOST_PARTS));
+      }
+      String number = String.valueOf(parts.size() + 1);
+      S3Answer stored =
+          send(
+                  request(PUT, name)
+                      .putRawQueryParameter("partNumber", number)
+                      .putRawQueryParameter("uploadId", id),
+                  part,
+                  filled)
+              .require(act);
+      String tag = stored.headers().get("ETag");
+      if (tag == null || !TAG.matcher(tag).matches()) {
+        throw stored.refusal(act);
+      }
+      parts.add("<Part><PartNumber>%s</PartNumber><ETag>%s</ETag></Part>".formatted(number, tag));
+      filled = 0;
+    }
+  }
+
+  private final class Download extends InputStream {
+    private final String name;
+    private InputStream piece = InputStream.nullInputStream();
+    private long fetched;
+    private long size;
+
+    Download(String name) {
+      this.name = name;
+    }
+
+    void fetch() throws IOException {
+      S3Answer answer =
+          send(
+              request(GET, name)
+                  .putHeader("Range", "bytes=" + fetched + "-" + (fetched + PIECE - 1)));
+      if (isMissing(answer)) {
+        throw new NoSuchFileException(name);
+      }
+      if (answer.status() == 416 && fetched == 0) {
+        return; // An empty object has no range.
+      }
+      if (!answer.succeeded() || (fetched > 0 && answer.body().length() == 0)) {
+        throw answer.refusal("read " + name);
+      }
+      piece = new ByteArrayInputStream(answer.body().getBytes());
+      fetched += answer.body().length();
+      Matcher range = RANGE.matcher(String.valueOf(answer.headers().get("Content-Range")));
+      size = range.matches() ? Long.parseLong(range.group(1)) : fetched;
+    }
+
+    @Override
+    public int read() throws IOException {
+      return current().read();
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      return current().read(bytes, offset, length);
+    }
+
+    private InputStream current() throws IOException {
+      if (piece.available() == 0 && fetched < size) {
+        fetch();
+      }
+      return piece;
+    }
+  }
+}
