@@ -3,11 +3,13 @@ package io.clusterapi.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.docker.planning.PartKinds;
+import io.clusterapi.events.MachineDesired;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.docker.DevCluster;
 import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
+import io.clusterapi.model.operations.HeldDeletion;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.part.PartPhase;
@@ -81,6 +83,30 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
     run.deprovision("cp-0");
     run.until("it has left", () -> !haproxy(run).contains(first));
     assertThat(haproxy(run)).contains(address(run, "cp-1") + ":");
+  }
+
+  @Test
+  void aDeletedMachineStaysBehindTheLoadBalancerWhileItIsHeld() {
+    ProviderRun run = clusterWith(docker -> {});
+    run.create();
+    String first = address(run, "cp-0") + ":";
+    markDeleted(run, Map.of(HeldDeletion.ANNOTATION, ""));
+    run.provision("cp-1", true, "");
+    run.until("it runs", () -> run.provisioned("cp-1"));
+    assertThat(haproxy(run)).contains(first);
+    markDeleted(run, Map.of());
+    run.until("it has left", () -> !haproxy(run).contains(first));
+  }
+
+  private static void markDeleted(ProviderRun run, Map<String, String> annotations) {
+    MachineDesired machine =
+        MachineDesired.newBuilder(
+                run.snapshot().view(MachineDesired.class, "Machine", "cp-0").orElseThrow())
+            .build();
+    machine.setControlPlane(true);
+    machine.getMeta().setDeletedAt(run.now());
+    machine.getMeta().setAnnotations(annotations);
+    run.snapshot().view("Machine", "cp-0", machine);
   }
 
   @Test

@@ -84,7 +84,7 @@ public final class KnownConditions {
               EtcdMemberHealthy: True=Healthy False=NotHealthy,Deleting Unknown=InspectionFailed,ConnectionDown
               ExternallyRemediated: False=WaitingForRemediation,RemediationTemplateNotFound,RemediationRequestCreationFailed
               Paused: True=Paused False=NotPaused
-              Deleting: False=NotDeleting True=Deleting,WaitingForPreDrainHook,DrainingNode,WaitingForVolumeDetach,WaitingForPreTerminateHook,WaitingForInfrastructureDeletion,WaitingForBootstrapDeletion,DeletingNode,DeletionCompleted
+              Deleting: False=NotDeleting True=Deleting,WaitingForReplacement,WaitingForPreDrainHook,DrainingNode,WaitingForVolumeDetach,WaitingForPreTerminateHook,WaitingForInfrastructureDeletion,WaitingForBootstrapDeletion,DeletingNode,DeletionCompleted
               """),
           "MachineSet",
           rows("Deleting: True=Deleting False=NotDeleting\n" + MACHINES + SCALING),

@@ -193,6 +193,10 @@ final class OlderStatus {
       return;
     }
     String stage = conditions.reason("Deleting");
+    if (stage.equals("Deleting") || stage.equals("WaitingForReplacement")) {
+      // No step has begun.
+      return;
+    }
     JsonNode deleting = conditions.current("Deleting").orElseThrow();
     for (Map.Entry<String, String> step : DELETION) {
       boolean now = step.getValue().equals(stage);

@@ -32,6 +32,7 @@ record ControlPlaneMachine(
     boolean deletionAsked) {
 
   static final String ETCD = "etcd";
+  static final String API_SERVER = "kube-apiserver";
 
   /** All Machines of the control plane, sorted by name. */
   static List<ControlPlaneMachine> all(

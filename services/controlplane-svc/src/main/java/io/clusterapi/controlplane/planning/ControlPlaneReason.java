@@ -37,6 +37,7 @@ public enum ControlPlaneReason implements Reason {
   UpdatingCoreDns,
   ReadingCertificate,
   RemovingHook,
+  WaitingForReplacement,
   MachinesReported,
   NoReplicas,
   // health

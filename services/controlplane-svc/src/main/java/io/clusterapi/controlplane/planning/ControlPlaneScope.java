@@ -50,6 +50,16 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     return machines;
   }
 
+  /** Whether the Machine is deleted, but serves until it is replaced. */
+  boolean isHeld(ControlPlaneMachine machine) {
+    return machine.deleting() && HeldMachines.find(this).contains(machine.name());
+  }
+
+  /** Whether the Machine is deleted and not held. */
+  boolean isLeaving(ControlPlaneMachine machine) {
+    return machine.deleting() && !isHeld(machine);
+  }
+
   /** Which Machines match the spec. */
   UpToDate upToDate() {
     return upToDate;

@@ -26,10 +26,14 @@ final class MachineHealth {
 
   private static final Map<String, String> COMPONENTS =
       Map.of(
-          API_SERVER, "kube-apiserver",
-          CONTROLLER_MANAGER, "kube-controller-manager",
-          SCHEDULER, "kube-scheduler",
-          ETCD_POD, ControlPlaneMachine.ETCD);
+          API_SERVER,
+          ControlPlaneMachine.API_SERVER,
+          CONTROLLER_MANAGER,
+          "kube-controller-manager",
+          SCHEDULER,
+          "kube-scheduler",
+          ETCD_POD,
+          ControlPlaneMachine.ETCD);
 
   private static final String ROLE = "node-role.kubernetes.io/control-plane";
 
@@ -91,7 +95,7 @@ final class MachineHealth {
           Conditions.of(
               type, Conditions.UNKNOWN, ControlPlaneReason.ConnectionDown.name(), down.get()));
     }
-    if (machine.deleting() && (machine.node().isEmpty() || !type.equals(LABELS_AND_TAINTS))) {
+    if (scope.isLeaving(machine) && (machine.node().isEmpty() || !type.equals(LABELS_AND_TAINTS))) {
       return Optional.of(
           Conditions.of(type, false, ControlPlaneReason.Deleting.name(), "Machine is deleting"));
     }

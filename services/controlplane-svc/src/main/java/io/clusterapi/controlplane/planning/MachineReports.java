@@ -68,6 +68,9 @@ public final class MachineReports implements ClusterPlanner {
   private static MachineReport report(ControlPlaneMachine machine, ControlPlaneScope scope) {
     List<Condition> conditions = new ArrayList<>(scope.health(machine));
     scope.remediation(machine).ifPresent(conditions::add);
+    if (scope.isHeld(machine)) {
+      conditions.add(HeldMachines.condition(machine, scope));
+    }
     return MachineReport.newBuilder()
         .setName(machine.name())
         .setUid(machine.uid())

@@ -29,9 +29,10 @@ public final class MemberRemoval {
    */
   private static Optional<ControlPlaneMachine> next(ControlPlaneScope scope) {
     return scope.machines().stream()
-        .filter(machine -> !machine.pending() && machine.deleting())
+        .filter(machine -> !machine.pending() && scope.isLeaving(machine))
         .filter(machine -> !scope.memory().hookRemoved().contains(machine.uid()))
-        .filter(machine -> machine.waitsAtHook() && !machine.heldByOthers())
+        .filter(machine -> machine.waitsAtHook() || hasBegun(machine, scope))
+        .filter(machine -> !machine.heldByOthers())
         .min(
             Comparator.comparing(
                     (ControlPlaneMachine machine) -> removal(machine, scope).state().isEmpty())
@@ -50,6 +51,12 @@ public final class MemberRemoval {
   private static boolean needsEtcd(ControlPlaneMachine machine, ControlPlaneScope scope) {
     return scope.stackedEtcd()
         && others(machine, scope).stream().anyMatch(other -> !other.nodeName().isEmpty());
+  }
+
+  /** Whether the Machine's member is being removed, or its deletion may go on already. */
+  static boolean hasBegun(ControlPlaneMachine machine, ControlPlaneScope scope) {
+    return scope.memory().hookRemoved().contains(machine.uid())
+        || removal(machine, scope).state().isPresent();
   }
 
   /** Whether a member is being removed. */
@@ -90,21 +97,6 @@ public final class MemberRemoval {
   }
 
   private static void plan(ControlPlaneMachine machine, ControlPlaneScope scope) {
-    List<ControlPlaneMachine> others = others(machine, scope);
-    Optional<ControlPlaneMachine> successor =
-        others.stream().filter(other -> !other.deleting()).findFirst();
-    if (successor.isPresent()
-        && !machine.nodeName().isEmpty()
-        && others.stream().allMatch(other -> other.nodeName().isEmpty())) {
-      // The successor joins through this Machine's API server and gets the data from its etcd.
-      scope.block(
-          "Machine "
-              + machine.name()
-              + " is the only one with a Node and stays until Machine "
-              + successor.get().name()
-              + " has joined");
-      return;
-    }
     if (!needsEtcd(machine, scope)) {
       release(machine, "no etcd member has to be removed", scope);
       return;

@@ -29,7 +29,10 @@ final class Preflight {
     List<String> blockers = commonBlockers(scope);
     String exempt = victim.map(ControlPlaneMachine::name).orElse("");
     for (ControlPlaneMachine machine : scope.machines()) {
-      if (machine.deleting() || machine.name().equals(exempt)) {
+      // A held Machine need not be healthy, but without its Node no other can join.
+      boolean excused =
+          machine.nodeName().isEmpty() ? scope.isLeaving(machine) : machine.deleting();
+      if (excused || machine.name().equals(exempt)) {
         continue;
       }
       if (machine.nodeName().isEmpty()) {
@@ -71,7 +74,7 @@ final class Preflight {
 
   private static List<String> commonBlockers(ControlPlaneScope scope) {
     List<String> blockers = new ArrayList<>();
-    if (scope.machines().stream().anyMatch(ControlPlaneMachine::deleting)) {
+    if (scope.machines().stream().anyMatch(scope::isLeaving)) {
       blockers.add("waiting for a control plane Machine to complete deletion");
     }
     if (!scope.connected()) {

@@ -120,8 +120,10 @@ final class Remediation {
       return;
     }
     Optional<RemediationData> data = inProgress(scope);
+    // A held Machine stays until others are repaired, so they must not wait for it.
     boolean gone =
         scope.machines().stream()
+            .filter(machine -> !scope.isHeld(machine))
             .noneMatch(
                 machine -> machine.name().equals(data.map(RemediationData::machine).orElse("")));
     boolean replaced =
@@ -275,8 +277,7 @@ final class Remediation {
           Objection.refused(
               "It is the only control-plane Machine, and the cluster's data would go with it"));
     }
-    Optional<ControlPlaneMachine> deleting =
-        machines.stream().filter(ControlPlaneMachine::deleting).findFirst();
+    Optional<ControlPlaneMachine> deleting = machines.stream().filter(scope::isLeaving).findFirst();
     if (deleting.isPresent()) {
       return Optional.of(
           Objection.deferred("Waiting until Machine " + deleting.get().name() + " is deleted"));

@@ -20,12 +20,18 @@ public final class Scaling {
    */
   static String purpose(ControlPlaneScope scope) {
     int existing = scope.machines().size();
-    boolean wanted = existing > 0 && (isOutdated(scope) || existing != replicas(scope.object()));
+    boolean wanted =
+        existing > 0
+            && (isOutdated(scope) || existing != replicas(scope.object()) || held(scope) > 0);
     return wanted ? purpose(scope.object()) : "";
   }
 
   static String purpose(KubeadmControlPlane controlPlane) {
     return "scale for generation " + controlPlane.getMetadata().getGeneration();
+  }
+
+  private static int held(ControlPlaneScope scope) {
+    return HeldMachines.find(scope).size();
   }
 
   private static boolean isOutdated(ControlPlaneScope scope) {
@@ -53,6 +59,12 @@ public final class Scaling {
   private static void scale(ControlPlaneScope scope) {
     boolean outdated = isOutdated(scope);
     boolean up = wantsAnother(scope);
+    if (!up && held(scope) > 0) {
+      // The replacement exists. No other Machine may go before it has joined.
+      Preflight.blockers(Optional.empty(), Optional.ofNullable(scope.memory().etcd()), scope)
+          .forEach(scope::block);
+      return;
+    }
     boolean down = !up && (outdated || scope.machines().size() > replicas(scope.object()));
     if (!up && !down) {
       if (scope.connected()) {
@@ -82,9 +94,9 @@ public final class Scaling {
     }
   }
 
-  /** Whether a Machine is missing, or a rollout needs a surge Machine. */
+  /** Whether a Machine is missing or held, or a rollout needs a surge Machine. */
   static boolean wantsAnother(ControlPlaneScope scope) {
-    int surge = isOutdated(scope) ? maxSurge(scope.object()) : 0;
+    int surge = Math.max(held(scope), isOutdated(scope) ? maxSurge(scope.object()) : 0);
     return scope.machines().size() < (long) replicas(scope.object()) + surge;
   }
 
@@ -104,7 +116,8 @@ public final class Scaling {
     if (scope.initialized()) {
       scope.block(
           "all Machines of the initialized control plane are gone, and its etcd "
-              + "with them; delete the Cluster and create it again");
+              + "with them; restore a snapshot with an EtcdRestore, or "
+              + "delete the Cluster and create it again");
       return;
     }
     // kubeadm init writes all of these.
@@ -133,19 +146,23 @@ public final class Scaling {
       scope.block(blocker.get());
       return;
     }
-    MachineRequests.create(
-        false,
-        failureDomain(scope),
-        rollout
-            ? Note.of(
-                ControlPlaneReason.RollingOut,
-                "adding an up-to-date Machine before removing an outdated one")
-            : Note.of(
-                ControlPlaneReason.ScalingUp,
-                "%d of %d Machines exist",
-                scope.machines().size(),
-                replicas(scope.object())),
-        scope);
+    MachineRequests.create(false, failureDomain(scope), whyAnother(rollout, scope), scope);
+  }
+
+  private static Note whyAnother(boolean rollout, ControlPlaneScope scope) {
+    if (held(scope) > 0) {
+      return Note.of(
+          ControlPlaneReason.ScalingUp, "replacing a deleted Machine that the cluster still needs");
+    }
+    return rollout
+        ? Note.of(
+            ControlPlaneReason.RollingOut,
+            "adding an up-to-date Machine before removing an outdated one")
+        : Note.of(
+            ControlPlaneReason.ScalingUp,
+            "%d of %d Machines exist",
+            scope.machines().size(),
+            replicas(scope.object()));
   }
 
   private static void scaleDown(

@@ -36,6 +36,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
+import io.clusterapi.planning.FixedPoint;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -158,6 +159,21 @@ final class FakeCluster {
   void delete(DeletionStage next) {
     stage = next;
     publishCluster();
+  }
+
+  void play() {
+    play(1, () -> {});
+  }
+
+  /** Lets all actors take turns until none has anything to do. */
+  void play(long seed, Runnable invariant) {
+    new FixedPoint(
+            actors().entrySet().stream()
+                .map(actor -> new FixedPoint.Actor(actor.getKey(), actor.getValue()))
+                .toList(),
+            invariant,
+            5_000)
+        .run(seed);
   }
 
   /** Lets one actor do its next step, if it has any. */

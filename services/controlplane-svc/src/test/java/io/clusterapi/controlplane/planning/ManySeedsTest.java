@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.controlplane.planning.FakeCluster.FakeMachine;
 import io.clusterapi.events.CreateMachine;
-import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.planning.FixedPoint;
 import io.clusterapi.planning.Seeds;
 import java.util.HashSet;
@@ -72,27 +71,20 @@ class ManySeedsTest {
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
     }
-    // A healthy Machine that was to go when another died stays, or etcd would lose its quorum.
-    // While it is going nothing else may, as upstream.
-    boolean stuck =
-        !cluster.dead.isEmpty()
-            && cluster.machines.values().stream().anyMatch(m -> m.deletedAt != null);
-    if (!stuck) {
-      assertThat(cluster.machines.values())
-          .as(
-              "seed %d: dead %s, sick %s, members %s, conditions %s, done %s",
-              seed,
-              cluster.dead,
-              cluster.sick,
-              cluster.members,
-              cluster.controlPlane().getStatus().conditions.stream()
-                  .map(c -> c.getType() + "=" + c.getStatus() + " " + c.getMessage())
-                  .toList(),
-              cluster.done)
-          .hasSize(Scaling.replicas(cluster.controlPlane()))
-          .allMatch(machine -> machine.joined && !cluster.dead.contains(machine.name()));
-      assertThat(cluster.members).as("seed %d", seed).isEqualTo(cluster.machines.keySet());
-    }
+    assertThat(cluster.machines.values())
+        .as(
+            "seed %d: dead %s, sick %s, members %s, conditions %s, done %s",
+            seed,
+            cluster.dead,
+            cluster.sick,
+            cluster.members,
+            cluster.controlPlane().getStatus().conditions.stream()
+                .map(c -> c.getType() + "=" + c.getStatus() + " " + c.getMessage())
+                .toList(),
+            cluster.done)
+        .hasSize(Scaling.replicas(cluster.controlPlane()))
+        .allMatch(machine -> machine.joined && !cluster.dead.contains(machine.name()));
+    assertThat(cluster.members).as("seed %d", seed).isEqualTo(cluster.machines.keySet());
   }
 
   private static void trouble(FakeCluster cluster, Random random) {
@@ -112,8 +104,7 @@ class ManySeedsTest {
         }
       }
       case 3 -> {
-        if (any.deletedAt == null
-            && machines.stream().anyMatch(other -> other != any && stays(other, cluster))) {
+        if (any.deletedAt == null) {
           any.deletedAt = cluster.table.now;
         }
       }
@@ -123,19 +114,9 @@ class ManySeedsTest {
     cluster.publishMachines();
   }
 
-  /** A user who deletes the last Machine that stays ends the cluster, as upstream. */
-  private static boolean stays(FakeMachine machine, FakeCluster cluster) {
-    return machine.deletedAt == null
-        && cluster.table.commands.stream()
-            .noneMatch(
-                command ->
-                    command instanceof DeleteMachine delete
-                        && delete.getName().equals(machine.name()));
-  }
-
   private static void check(FakeCluster cluster) {
     assertThat(cluster.inits).isLessThanOrEqualTo(1);
-    assertThat(cluster.members.isEmpty() || cluster.hasQuorum()).as("etcd has its quorum").isTrue();
+    assertThat(cluster.inits == 0 || cluster.hasQuorum()).as("etcd has its quorum").isTrue();
     Set<String> replaced = new HashSet<>();
     for (var command : cluster.table.commands) {
       if (command instanceof CreateMachine create

@@ -8,7 +8,6 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.CreateMachine;
 import io.clusterapi.loop.plan.OperationState;
-import io.clusterapi.planning.FixedPoint;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ class MembersGoSafelyTest {
   @Test
   void theOnlyMachineWithANodeStaysUntilItsSuccessorHasJoined() {
     FakeCluster cluster = new FakeCluster(1);
-    play(cluster);
+    cluster.play();
     FakeMachine old = cluster.machines.values().iterator().next();
     cluster.change(spec -> spec.version = "v1.35.4");
     FakeMachine successor = joining(cluster);
@@ -30,7 +29,7 @@ class MembersGoSafelyTest {
     assertThat(successor.joined).isTrue();
     // As the operation does that removes a leading member.
     cluster.leader = successor.name();
-    play(cluster);
+    cluster.play();
     assertThat(cluster.machines).containsOnlyKeys(successor.name());
     assertThat(cluster.members).containsExactly(successor.name());
   }
@@ -39,12 +38,12 @@ class MembersGoSafelyTest {
   @Test
   void aMachineDeletedBetweenItsMemberAndItsNodeLeavesNoMemberBehind() {
     FakeCluster cluster = new FakeCluster(1);
-    play(cluster);
+    cluster.play();
     cluster.change(spec -> spec.replicas = 3);
     FakeMachine joining = joining(cluster);
     cluster.members.add(joining.name());
     delete(cluster, joining);
-    play(cluster);
+    cluster.play();
     assertThat(cluster.machines).hasSize(3).doesNotContainKey(joining.name());
     assertThat(cluster.members).isEqualTo(cluster.machines.keySet());
   }
@@ -58,7 +57,7 @@ class MembersGoSafelyTest {
     assertThat(released(cluster)).isEmpty();
 
     cluster.table.now = cluster.table.now.plusSeconds(60);
-    play(cluster);
+    cluster.play();
 
     assertThat(cluster.machines).hasSize(3).doesNotContainKey(booting.name());
   }
@@ -71,7 +70,7 @@ class MembersGoSafelyTest {
 
     cluster.members.add(booting.name());
     cluster.table.now = cluster.table.now.plusSeconds(60);
-    play(cluster);
+    cluster.play();
 
     assertThat(cluster.done)
         .containsSubsequence(MemberRemoval.REMOVE, "terminate " + booting.name());
@@ -87,14 +86,14 @@ class MembersGoSafelyTest {
   }
 
   private static FakeMachine deletedWhileBooting(FakeCluster cluster, int replicas) {
-    play(cluster);
+    cluster.play();
     cluster.stuck = true;
     cluster.change(spec -> spec.replicas = replicas);
     FakeMachine booting = joining(cluster);
-    play(cluster);
+    cluster.play();
     delete(cluster, booting);
     cluster.stuck = false;
-    play(cluster);
+    cluster.play();
     return booting;
   }
 
@@ -102,14 +101,14 @@ class MembersGoSafelyTest {
   @Test
   void aMemberWithoutAMachineIsRemovedBeforeAnotherJoins() {
     FakeCluster cluster = new FakeCluster(1);
-    play(cluster);
+    cluster.play();
     cluster.learners.add("never-started");
     cluster.change(spec -> spec.replicas = 3);
-    play(cluster);
+    cluster.play();
     assertThat(cluster.machines).as("what tells of its Machine may be on its way").hasSize(1);
     for (int minute = 0; minute < 5; minute++) {
       cluster.table.now = cluster.table.now.plusSeconds(60);
-      play(cluster);
+      cluster.play();
     }
     assertThat(cluster.learners).isEmpty();
     assertThat(cluster.members).hasSize(3).isEqualTo(cluster.machines.keySet());
@@ -119,17 +118,17 @@ class MembersGoSafelyTest {
   @Test
   void aNewMemberWithoutAMachineStaysAtFirstThoughNothingElseHasChangedForLong() {
     FakeCluster cluster = new FakeCluster(1);
-    play(cluster);
+    cluster.play();
     cluster.table.now = cluster.table.now.plusSeconds(660);
-    play(cluster);
+    cluster.play();
     cluster.learners.add("not-started-yet");
     cluster.done.clear();
     cluster.table.now = cluster.table.now.plusSeconds(660);
-    play(cluster);
+    cluster.play();
     assertThat(cluster.done).contains(EtcdWatch.OBSERVE).doesNotContain(MemberRemoval.REMOVE);
     for (int minute = 0; minute < 5; minute++) {
       cluster.table.now = cluster.table.now.plusSeconds(60);
-      play(cluster);
+      cluster.play();
     }
     assertThat(cluster.learners).isEmpty();
   }
@@ -138,7 +137,7 @@ class MembersGoSafelyTest {
   @Test
   void theMemberOfAMachineThatIsJoiningStays() {
     FakeCluster cluster = new FakeCluster(1);
-    play(cluster);
+    cluster.play();
     cluster.change(spec -> spec.replicas = 3);
     joining(cluster);
     cluster.learners.add("not-started-yet");
@@ -156,12 +155,12 @@ class MembersGoSafelyTest {
   @Test
   void aLivingMemberWithoutAMachineIsLeftAlone() {
     FakeCluster cluster = new FakeCluster(3);
-    play(cluster);
+    cluster.play();
     cluster.members.add("by-hand");
     cluster.publishNode("by-hand", ConditionStatus.TRUE);
     for (int minute = 0; minute < 15; minute++) {
       cluster.table.now = cluster.table.now.plusSeconds(60);
-      play(cluster);
+      cluster.play();
     }
     assertThat(cluster.members).contains("by-hand");
   }
@@ -170,7 +169,7 @@ class MembersGoSafelyTest {
   @Test
   void aFailedMemberGoesBeforeAHealthyOneThatWasDeletedEarlier() {
     FakeCluster cluster = new FakeCluster(3);
-    play(cluster);
+    cluster.play();
     List<FakeMachine> machines = List.copyOf(cluster.machines.values());
     cluster.publishNode(machines.get(1).name(), ConditionStatus.FALSE);
     delete(cluster, machines.get(0));
@@ -188,7 +187,7 @@ class MembersGoSafelyTest {
   @Test
   void aRemovalUnderWayIsTakenBackWhenAnotherMemberFails() {
     FakeCluster cluster = new FakeCluster(3);
-    play(cluster);
+    cluster.play();
     List<FakeMachine> machines = List.copyOf(cluster.machines.values());
     delete(cluster, machines.get(0));
     cluster.table.settle();
@@ -208,7 +207,7 @@ class MembersGoSafelyTest {
   @Test
   void noMemberIsRemovedWhileTheClusterIsPaused() {
     FakeCluster cluster = new FakeCluster(3);
-    play(cluster);
+    cluster.play();
     delete(cluster, cluster.machines.values().iterator().next());
     cluster.table.settle();
     look(cluster);
@@ -270,15 +269,5 @@ class MembersGoSafelyTest {
         .filter(AnnotateMachine.class::isInstance)
         .map(command -> ((AnnotateMachine) command).getName())
         .toList();
-  }
-
-  private static void play(FakeCluster cluster) {
-    new FixedPoint(
-            cluster.actors().entrySet().stream()
-                .map(actor -> new FixedPoint.Actor(actor.getKey(), actor.getValue()))
-                .toList(),
-            () -> {},
-            5_000)
-        .run(1);
   }
 }

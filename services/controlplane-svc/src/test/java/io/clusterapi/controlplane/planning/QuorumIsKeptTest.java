@@ -9,7 +9,6 @@ import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.planning.FixedPoint;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +26,7 @@ class QuorumIsKeptTest {
   void noPlanTakesTheMajorityAway(@ForAll long seed) {
     Random random = new Random(seed);
     FakeCluster cluster = new FakeCluster(3);
-    grow(cluster, seed);
+    cluster.play(seed, () -> {});
     cluster.table.commands.clear();
     // Any replicas, any Machine being deleted, any member failing, missing or learning
     cluster.change(spec -> spec.replicas = 1 + 2 * random.nextInt(3));
@@ -83,7 +82,8 @@ class QuorumIsKeptTest {
       } else if (command instanceof CreateMachine) {
         assertThat(healthy).as("nothing grows unhealthy").hasSize(3);
         assertThat(learner || !quorate).isFalse();
-        assertThat(cluster.machines.values()).allMatch(machine -> machine.deletedAt == null);
+        assertThat(cluster.table.operations.values())
+            .noneMatch(operation -> operation.type().equals(MemberRemoval.REMOVE));
       }
     }
   }
@@ -91,16 +91,6 @@ class QuorumIsKeptTest {
   private static void keeps(List<String> members, Set<String> healthy, String gone) {
     List<String> rest = members.stream().filter(member -> !member.equals(gone)).toList();
     assertThat(rest.stream().filter(healthy::contains).count() * 2).isGreaterThan(rest.size());
-  }
-
-  private static void grow(FakeCluster cluster, long seed) {
-    new FixedPoint(
-            cluster.actors().entrySet().stream()
-                .map(actor -> new FixedPoint.Actor(actor.getKey(), actor.getValue()))
-                .toList(),
-            () -> {},
-            5_000)
-        .run(seed);
   }
 
   private static String etcd(List<String> members, boolean learner, boolean quorate) {

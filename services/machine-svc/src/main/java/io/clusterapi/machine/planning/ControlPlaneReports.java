@@ -44,6 +44,9 @@ final class ControlPlaneReports {
       conditions = Conditions.remove(conditions, OWNER_REMEDIATED);
     }
     for (ReportedCondition reported : report.get().getConditions()) {
+      if (reported.getType().equals(ControlPlaneHold.DELETING)) {
+        continue;
+      }
       // Only a health check begins a remediation. The report may be older than the end of that
       // remediation.
       if (isMarked || !reported.getType().equals(OWNER_REMEDIATED)) {

@@ -61,6 +61,9 @@ public final class MachineDeletion {
       complete(scope, Note.of(MachineReason.Duplicate, "host and Node stay with Machine %s", name));
       return;
     }
+    if (ControlPlaneHold.plan(othersStay(scope), scope)) {
+      return;
+    }
     boolean needsNodeCleanup = needsNodeCleanup(scope);
     if (needsNodeCleanup && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
       if (status.deletion.waitForPreDrainHookStartTime == null) {
@@ -128,11 +131,15 @@ public final class MachineDeletion {
   private static boolean needsNodeCleanup(MachineScope scope) {
     return scope.object().getStatus().nodeRef != null
         && scope.summary().node().isPresent()
-        && scope.cluster().isPresent()
-        && !scope.cluster().get().deleting()
-        && !isDeletedWithControlPlane(scope)
+        && othersStay(scope)
         && !isLastOfControlPlane(scope)
         && !Duplicates.borrowsNode(scope);
+  }
+
+  private static boolean othersStay(MachineScope scope) {
+    return scope.cluster().isPresent()
+        && !scope.cluster().get().deleting()
+        && !isDeletedWithControlPlane(scope);
   }
 
   /** The API server ends with this Machine's host, so the Node could not be deleted. */

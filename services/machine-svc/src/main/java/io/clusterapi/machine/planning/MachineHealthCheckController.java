@@ -123,7 +123,8 @@ public final class MachineHealthCheckController implements Controller<MachineHea
         unhealthy.add(new Unhealthy(machine, health));
       } else if (health.due() != null) {
         scope.wakeAt(health.due());
-      } else if (node.isPresent() && !Objects.isDeleting(machine)) {
+      } else if (node.isPresent()
+          && (!Objects.isDeleting(machine) || ControlPlaneHold.holds(machine))) {
         healthy.add(machine);
       }
     }

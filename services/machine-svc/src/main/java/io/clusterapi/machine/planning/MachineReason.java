@@ -39,6 +39,7 @@ public enum MachineReason implements Reason {
   Paused,
   NotDeleting,
   Deleting,
+  WaitingForReplacement,
   WaitingForPreDrainHook,
   DrainingNode,
   WaitingForVolumeDetach,

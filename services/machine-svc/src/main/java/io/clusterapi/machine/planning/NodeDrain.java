@@ -58,6 +58,18 @@ public final class NodeDrain {
     return drain.evictPods() && drain.awaitVolumes();
   }
 
+  /** Interrupts the drain. The timeout of an unfinished step starts again with that step. */
+  static void suspend(MachineScope scope) {
+    cancel(scope);
+    MachineStatus.Deletion progress = scope.object().getStatus().deletion;
+    if (!scope.memory().drained()) {
+      progress.nodeDrainStartTime = null;
+    }
+    if (!scope.memory().detached()) {
+      progress.waitForNodeVolumeDetachStartTime = null;
+    }
+  }
+
   /** Ends the operations of the drain. */
   static void cancel(MachineScope scope) {
     scope.operations(PODS).forEach(Operation::forget);

@@ -92,6 +92,58 @@ class ControlPlaneReportsTest {
     assertThat(Objects.annotations(world.machine("m"))).containsKey(Labels.KCP_HOOK);
   }
 
+  @Test
+  void aDeletedMachineIsDrainedOnlyWhenItsControlPlaneCanSpareIt() {
+    deleteWhileItServes();
+    assertThat(Conditions.reason(conditions(), "Deleting")).isEqualTo("Deleting");
+
+    hold();
+    assertThat(Conditions.message(conditions(), "Deleting")).isEqualTo("it is the last");
+    assertThat(ControlPlaneHold.holds(world.machine("m"))).isTrue();
+    assertThat(world.machine("m").getStatus().deletion.nodeDrainStartTime).isNull();
+
+    tell(List.of(), reported("EtcdPodHealthy", ConditionStatus.FALSE, "Deleting"));
+    assertThat(Conditions.reason(conditions(), "Deleting")).isEqualTo("DrainingNode");
+    assertThat(ControlPlaneHold.holds(world.machine("m"))).isFalse();
+
+    hold();
+    assertThat(world.machine("m").getStatus().deletion.nodeDrainStartTime).isNull();
+  }
+
+  @Test
+  void aHoldEndsWithTheHookOfTheControlPlane() {
+    deleteWhileItServes();
+    hold();
+
+    setHook(null);
+    world.settle();
+
+    assertThat(world.story).contains("deprovision m");
+  }
+
+  private void deleteWhileItServes() {
+    Machine other = World.standalone("other");
+    other.getMetadata().setLabels(new HashMap<>(Map.of(Labels.CONTROL_PLANE, "")));
+    world.cluster.put(other);
+    setHook("");
+    world.settle();
+    tell(List.of(), reported("EtcdPodHealthy", ConditionStatus.TRUE, "Running"));
+    world.cluster.delete(world.machine("m"));
+    world.settle();
+  }
+
+  private void setHook(String value) {
+    Machine machine = world.machine("m");
+    Objects.setAnnotation(machine, Labels.KCP_HOOK, value);
+    world.cluster.put(machine);
+  }
+
+  private void hold() {
+    ReportedCondition hold = reported("Deleting", ConditionStatus.TRUE, "WaitingForReplacement");
+    hold.setMessage("it is the last");
+    tell(List.of(), hold);
+  }
+
   private void mark(boolean healthy) {
     Machine machine = world.machine("m");
     List<Condition> next =

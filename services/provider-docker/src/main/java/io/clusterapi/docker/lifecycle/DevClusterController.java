@@ -14,6 +14,7 @@ import io.clusterapi.model.infrastructure.docker.DevClusterSpec;
 import io.clusterapi.model.infrastructure.docker.DevClusterStatus;
 import io.clusterapi.model.infrastructure.docker.DevMachine;
 import io.clusterapi.model.infrastructure.docker.DevMachinePool;
+import io.clusterapi.model.operations.HeldDeletion;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraContract;
@@ -85,7 +86,9 @@ public final class DevClusterController extends InfraClusterController<DevCluste
   }
 
   // A Machine that is being deleted soon loses its etcd member, so it gets no new connections.
-  // The last ones stay, since their own drain needs an API server.
+  // The last ones stay, since their own drain needs an API server. So does a held Machine, since
+  // its
+  // replacement joins through it.
   private static List<String> servers(ClusterSnapshot snapshot) {
     TreeSet<String> staying = new TreeSet<>();
     TreeSet<String> leaving = new TreeSet<>();
@@ -104,6 +107,7 @@ public final class DevClusterController extends InfraClusterController<DevCluste
     return snapshot
         .view(MachineDesired.class, "Machine", request.machine())
         .filter(machine -> machine.getMeta().getDeletedAt() != null)
+        .filter(machine -> !machine.getMeta().getAnnotations().containsKey(HeldDeletion.ANNOTATION))
         .isPresent();
   }
 
