@@ -29,3 +29,8 @@ spec:
       containers:
       - name: service
         image: clusterapi/capi-controlplane-svc:0.4.0
+        volumeMounts:
+        - {name: host, mountPath: /etc/capi/host, readOnly: true}
+      volumes:
+      # By this authority the service knows its own cluster, which it must not restore.
+      - {name: host, configMap: {name: kube-root-ca.crt, optional: true}}

@@ -18,6 +18,7 @@ import io.clusterapi.workload.kubeadm.KubeadmPermissions;
 import io.clusterapi.workload.node.Component;
 import io.clusterapi.workload.node.NodeWatch;
 import io.clusterapi.workload.node.Nodes;
+import io.clusterapi.workload.node.RestoredNodes;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
@@ -70,6 +71,10 @@ public final class WorkloadConnection implements AutoCloseable {
 
   public Nodes nodes() {
     return new Nodes(api);
+  }
+
+  public RestoredNodes restoredNodes() {
+    return new RestoredNodes(api);
   }
 
   /** Starts watching Nodes and control-plane Pods; see {@link NodeWatch}. */

@@ -19,6 +19,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Categories(Groups.CATEGORY)
 public class EtcdRestore extends CustomResource<EtcdRestoreSpec, EtcdRestoreStatus>
     implements Namespaced {
+  /**
+   * A control plane has this annotation, with the restore's name, while its Machines are replaced.
+   */
+  public static final String IN_PROGRESS = "operations.clusterapi.io/restore-in-progress";
+
   @Override
   protected EtcdRestoreSpec initSpec() {
     return null;

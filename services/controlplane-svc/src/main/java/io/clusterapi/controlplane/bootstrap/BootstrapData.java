@@ -51,6 +51,11 @@ public final class BootstrapData {
    * @throws BootstrapException naming the field that is missing or cannot be expressed
    */
   public static String init(Input input) {
+    return init(input, Optional.empty());
+  }
+
+  /** As {@link #init(Input)}, for a control plane that may start from a snapshot. */
+  public static String init(Input input, Optional<RestoreScript> restore) {
     if (input.spec().initConfiguration != null) {
       InTreeCloudProviders.check(
           "initConfiguration",
@@ -65,12 +70,16 @@ public final class BootstrapData {
             input.spec().initConfiguration,
             input.cluster(),
             input.kubernetesVersion());
-    JsonNode init =
+    ObjectNode init =
         KubeadmNodeConfiguration.init(input.spec().initConfiguration, input.kubernetesVersion());
     List<BootstrapFile> files =
         new ArrayList<>(PkiFiles.of(input.spec().clusterConfiguration, input.certificates()));
     files.addAll(userFiles(input));
-    return render(input, files, "init", INIT_FILE, cluster, init);
+    if (restore.isPresent()) {
+      files.add(restore.get().file());
+      RestoreScript.adapt(init, cluster);
+    }
+    return render(input, files, restore.isPresent(), "init", INIT_FILE, cluster, init);
   }
 
   /** Renders the data of a machine that joins the control plane. */
@@ -108,7 +117,7 @@ public final class BootstrapData {
             .orElse("");
     DiscoveryKubeconfig.of(input.spec().joinConfiguration, input.cluster(), clusterCa)
         .ifPresent(files::add);
-    return render(input, files, "join", JOIN_FILE, join);
+    return render(input, files, false, "join", JOIN_FILE, join);
   }
 
   /**
@@ -117,6 +126,7 @@ public final class BootstrapData {
   private static String render(
       Input input,
       List<BootstrapFile> files,
+      boolean restores,
       String verb,
       String cloudInitFile,
       JsonNode... configuration) {
@@ -129,6 +139,11 @@ public final class BootstrapData {
             + " --config "
             + path
             + (spec.verbosity == null ? "" : " --v " + spec.verbosity);
+    if (restores) {
+      // After a failed restore, kubeadm would start an empty cluster that the workers trust.
+      // Ignition's script ends at a failed line, but not at a failure before "&&".
+      command = "sh " + RestoreScript.PATH + " " + path + (ignition ? "\n" : " && ") + command;
+    }
     if (ignition) {
       files.add(BootstrapFile.ofRoot(path, "0600", YamlText.documents(configuration)));
       return IgnitionConfig.render(spec, files, command, users(input));

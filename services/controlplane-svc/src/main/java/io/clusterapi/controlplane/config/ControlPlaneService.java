@@ -4,6 +4,7 @@ import io.clusterapi.controlplane.messaging.ControlPlaneEvents;
 import io.clusterapi.controlplane.planning.Adoption;
 import io.clusterapi.controlplane.planning.BootstrapCommands;
 import io.clusterapi.controlplane.planning.ControlPlaneForecast;
+import io.clusterapi.controlplane.planning.EtcdRestoreController;
 import io.clusterapi.controlplane.planning.EtcdSnapshotController;
 import io.clusterapi.controlplane.planning.KubeadmConfigController;
 import io.clusterapi.controlplane.planning.KubeadmControlPlaneController;
@@ -61,7 +62,8 @@ public class ControlPlaneService implements ServiceDefinition {
         new KubeadmConfigController(),
         new SnapshotStoreController(),
         new SnapshotScheduleController(),
-        new EtcdSnapshotController());
+        new EtcdSnapshotController(),
+        new EtcdRestoreController());
   }
 
   @Override

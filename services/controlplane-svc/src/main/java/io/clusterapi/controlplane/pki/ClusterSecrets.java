@@ -44,7 +44,12 @@ public final class ClusterSecrets {
   }
 
   public static Secret kubeconfig(Scope scope, String kubeconfig) {
-    return secret(scope, kubeconfigName(scope.clusterName()), Map.of(VALUE, kubeconfig));
+    return ofValue(scope, kubeconfigName(scope.clusterName()), kubeconfig);
+  }
+
+  /** A Secret with the single key {@code value}. */
+  public static Secret ofValue(Scope scope, String name, String value) {
+    return secret(scope, name, Map.of(VALUE, value));
   }
 
   /**

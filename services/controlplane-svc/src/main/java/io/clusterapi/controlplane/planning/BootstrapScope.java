@@ -61,7 +61,7 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
   }
 
   /** The control plane the configuration was made for. */
-  private Optional<KubeadmControlPlane> controlPlane() {
+  Optional<KubeadmControlPlane> controlPlane() {
     String name = Metadata.labels(object()).get(Labels.CONTROL_PLANE_NAME);
     return snapshot().all(KubeadmControlPlane.class).stream()
         .filter(found -> Metadata.labelValue(Metadata.name(found)).equals(name))

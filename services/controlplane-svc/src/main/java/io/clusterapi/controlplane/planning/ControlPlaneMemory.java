@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.planning.Unanswered;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
@@ -13,7 +14,9 @@ import java.util.TreeSet;
  *
  * @param nextOrdinal numbers all requested Machines, so that no name is used twice
  * @param initConfig the KubeadmConfig that runs {@code kubeadm init}; null before. It is replaced
- *     only if the cluster is not initialized and that Machine and its host are gone
+ *     only by a restore, or if the cluster is not initialized and that Machine and its host are
+ *     gone
+ * @param restores names of the EtcdRestores that have replaced the Machines
  * @param kubeconfigRenewAt epoch milliseconds; 0 while unknown
  * @param deletionAsked UIDs of existing Machines whose deletion was requested
  * @param hookRemoved UIDs of existing Machines for which the removal of our hook was requested
@@ -37,6 +40,7 @@ import java.util.TreeSet;
 public record ControlPlaneMemory(
     long nextOrdinal,
     String initConfig,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> restores,
     long kubeconfigRenewAt,
     List<String> deletionAsked,
     List<String> hookRemoved,
@@ -53,6 +57,9 @@ public record ControlPlaneMemory(
 
   /** Memories of older releases lack the maps and the Secrets. */
   public ControlPlaneMemory {
+    if (restores == null) {
+      restores = List.of();
+    }
     if (strays == null) {
       strays = Map.of();
     }
@@ -66,12 +73,24 @@ public record ControlPlaneMemory(
 
   static final ControlPlaneMemory NOTHING =
       new ControlPlaneMemory(
-          0, null, 0, List.of(), List.of(), null, Map.of(), null, null, null, Map.of(), null, null,
-          List.of());
+          0, null, List.of(), 0, List.of(), List.of(), null, Map.of(), null, null, null, Map.of(),
+          null, null, List.of());
 
   ControlPlaneMemory withMachine(boolean init, String name) {
     return with(
         next -> next.nextOrdinal(nextOrdinal + 1).initConfig(init ? name : initConfig).asked(null));
+  }
+
+  /** Forgets what was known about the workload cluster, which goes back in time. */
+  ControlPlaneMemory restoredBy(String restore) {
+    return with(
+        next ->
+            next.restores(plus(restores, restore))
+                .etcd(null)
+                .strays(Map.of())
+                .configMapSynced(null)
+                .kubeProxySynced(null)
+                .coreDnsSynced(null));
   }
 
   ControlPlaneMemory askingToDelete(String uid) {

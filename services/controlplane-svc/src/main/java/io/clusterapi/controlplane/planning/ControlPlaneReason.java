@@ -26,6 +26,7 @@ public enum ControlPlaneReason implements Reason {
   NotRollingOut,
   Remediating,
   NotRemediating,
+  Restoring,
   CannotBeRemediated,
   RemediationDeferred,
   MachineDeleting,

@@ -96,7 +96,7 @@ final class ControlPlaneRemoval {
         + String.join(", ", shorten(remaining));
   }
 
-  private static List<String> shorten(List<String> all) {
+  static List<String> shorten(List<String> all) {
     if (all.size() <= MAX_NAMES) {
       return all;
     }

@@ -258,7 +258,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
                   certificates.get(CertificatePurpose.CLUSTER_CA).orElseThrow().certificate()));
       data =
           switch (role) {
-            case INIT -> BootstrapData.init(input);
+            case INIT -> BootstrapData.init(input, Rebuild.findScript(scope));
             case JOIN_CONTROL_PLANE -> BootstrapData.joinControlPlane(input, discovery);
             case JOIN_WORKER -> BootstrapData.joinWorker(input, discovery);
           };
@@ -331,7 +331,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
         && Boolean.TRUE.equals(config.getStatus().initialization.dataSecretCreated);
   }
 
-  private static Optional<String> secretValue(ClusterSnapshot snapshot, String secret, String key) {
+  static Optional<String> secretValue(ClusterSnapshot snapshot, String secret, String key) {
     return snapshot
         .sharedNamed(Secret.class, secret)
         .map(Secret::getData)

@@ -113,6 +113,9 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     Certificates.State certificates = Certificates.plan(scope);
     conditions.setCertificates(certificates);
     KubeconfigUpkeep.plan(certificates.complete(), scope);
+    if (Rebuild.plan(scope)) {
+      return;
+    }
     EtcdWatch.plan(scope);
     SnapshotSchedules.plan(scope);
     if (!scope.adoption().isDone()) {

@@ -216,7 +216,7 @@ public final class Scaling {
     throw new IllegalStateException("a control plane without Machines cannot shrink");
   }
 
-  private static String failureDomain(ControlPlaneScope scope) {
+  static String failureDomain(ControlPlaneScope scope) {
     return FailureDomains.forNext(
         scope.cluster().failureDomains(), scope.machines(), scope.upToDate()::test);
   }

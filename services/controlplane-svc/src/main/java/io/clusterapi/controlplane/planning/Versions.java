@@ -3,11 +3,11 @@ package io.clusterapi.controlplane.planning;
 import org.semver4j.Semver;
 
 /** Parses Kubernetes versions for comparison. */
-final class Versions {
+public final class Versions {
   private Versions() {}
 
   /** An unreadable version counts as the lowest, so that a valid version does not hide it. */
-  static Semver of(String version) {
+  public static Semver of(String version) {
     Semver parsed = Semver.coerce(version);
     return parsed == null ? Semver.ZERO : parsed;
   }

@@ -98,7 +98,7 @@ class UpdateKubeProxyTest {
         });
   }
 
-  private static String kubeconfig(int port) {
+  static String kubeconfig(int port) {
     return """
         apiVersion: v1
         kind: Config

@@ -36,6 +36,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
+import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.planning.FixedPoint;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -122,6 +123,13 @@ final class FakeCluster {
   final List<String> done = new ArrayList<>();
   String leader = "";
   int inits;
+
+  /** Machines that booted from a snapshot. */
+  int restores;
+
+  /** Types of operations that do not end. */
+  final Set<String> stalled = new TreeSet<>();
+
   boolean kubeadmConfig;
   DeletionStage stage = DeletionStage.NONE;
   private int taken;
@@ -289,7 +297,13 @@ final class FakeCluster {
 
   private void join(FakeMachine machine) {
     Secret secret = (Secret) table.objects.get("Secret/" + machine.name());
-    if (ClusterSecrets.readValue(secret).contains("kubeadm init")) {
+    if (ClusterSecrets.readValue(secret).contains("snapshot restore")) {
+      if (machines.size() > 1) {
+        throw new AssertionError(machine.name() + " restores beside " + machines.keySet());
+      }
+      restores++;
+      leader = machine.name();
+    } else if (ClusterSecrets.readValue(secret).contains("kubeadm init")) {
       inits++;
       kubeadmConfig = true;
       leader = machine.name();
@@ -306,8 +320,14 @@ final class FakeCluster {
     publishWorkload();
   }
 
+  private boolean etcdStays() {
+    return stage == DeletionStage.NONE
+        && (controlPlane() == null
+            || !Metadata.annotations(controlPlane()).containsKey(EtcdRestore.IN_PROGRESS));
+  }
+
   private void terminate(FakeMachine machine) {
-    if (stage == DeletionStage.NONE
+    if (etcdStays()
         && members.contains(machine.name())
         && machines.values().stream().anyMatch(other -> other != machine && other.joined)) {
       throw new AssertionError(machine.name() + " goes and is still a member of etcd");
@@ -330,7 +350,7 @@ final class FakeCluster {
 
   private boolean runOperation() {
     for (OperationState operation : List.copyOf(table.operations.values())) {
-      if (operation.inFlight() && isPossible(operation)) {
+      if (operation.inFlight() && !stalled.contains(operation.type()) && isPossible(operation)) {
         run(operation.intent());
         return true;
       }
@@ -385,6 +405,14 @@ final class FakeCluster {
         learners.remove(request.path("memberId").asText());
         table.succeed(intent, "{}", List.of());
       }
+      case Restores.COPY ->
+          table.succeed(
+              intent,
+              Mapper.valueToTree(new RestoreMemory.Copy(table.now.toEpochMilli(), 500, "system"))
+                  .toString(),
+              List.of(
+                  ClusterSecrets.ofValue(
+                      scope(request), Restores.copyName(intent.ownerUid()), "url\nkey\nhash")));
       case TokenUpkeep.DELETE -> {
         revoked.add(request.at("/owner/name").asText());
         table.succeed(intent, "{}", List.of());

@@ -41,7 +41,10 @@ final class PlanningTable implements ClusterSnapshot {
   final List<SpecificRecord> commands = new ArrayList<>();
 
   private final List<Controller<?>> controllers =
-      List.of(new KubeadmControlPlaneController(), new KubeadmConfigController());
+      List.of(
+          new KubeadmControlPlaneController(),
+          new KubeadmConfigController(),
+          new EtcdRestoreController());
   private int uids;
 
   /** By planner, or by stored object: that is never changed, only replaced. */

@@ -15,6 +15,7 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.MachineStatus;
+import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Unanswered;
@@ -152,8 +153,8 @@ public final class MachineDeletion {
   }
 
   /**
-   * A deleted control plane loses all its Machines at once. After the second of three hosts, etcd
-   * has no quorum, and a drain of the third Node would never end.
+   * A deleted or restored control plane loses all its Machines at once. After the second of three
+   * hosts, etcd has no quorum, and a drain of the third Node would never end.
    */
   private static boolean isDeletedWithControlPlane(MachineScope scope) {
     return Objects.controller(scope.object())
@@ -163,7 +164,9 @@ public final class MachineDeletion {
                     .map(ControlPlaneDesired::getMeta)
                     .anyMatch(
                         meta ->
-                            meta.getUid().equals(owner.getUid()) && meta.getDeletedAt() != null))
+                            meta.getUid().equals(owner.getUid())
+                                && (meta.getDeletedAt() != null
+                                    || meta.getAnnotations().containsKey(EtcdRestore.IN_PROGRESS))))
         .orElse(false);
   }
 

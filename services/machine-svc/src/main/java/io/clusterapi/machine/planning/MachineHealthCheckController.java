@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
+import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -47,6 +48,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     return change instanceof NodeObserved
         || change instanceof ClusterDesired
         || change instanceof ClusterObserved
+        || change instanceof ControlPlaneDesired
         || change instanceof WorkloadObserved
         || change instanceof Gone;
   }
@@ -85,7 +87,10 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             paused,
             (paused ? MachineReason.Paused : MachineReason.NotPaused).name(),
             ""));
-    if (paused || cluster.get().deleting() || isLinkDown(cluster.get(), snapshot)) {
+    if (paused
+        || cluster.get().deleting()
+        || isLinkDown(cluster.get(), snapshot)
+        || RestoreHold.find(snapshot).isPresent()) {
       return scope.build();
     }
     if (scope.memory().initializedAt() == 0 && cluster.get().controlPlaneInitialized()) {

@@ -44,6 +44,10 @@ final class PreflightChecks {
     if (controlPlane.isEmpty() || controlPlane.get().getVersion().isEmpty()) {
       return List.of();
     }
+    Optional<String> restore = RestoreHold.find(snapshot);
+    if (restore.isPresent()) {
+      return List.of("EtcdRestore " + restore.get() + " is restoring the control plane");
+    }
     Set<String> skipped = skipped(set, snapshot);
     List<String> failing = new ArrayList<>();
     for (Check check : Check.values()) {

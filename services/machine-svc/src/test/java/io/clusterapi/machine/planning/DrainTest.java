@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * When the Node of a Machine that is deleted is worth draining. A drain has no timeout unless one
@@ -227,8 +229,9 @@ class DrainTest {
    * All of its Machines are deleted at once. With the second host of three etcd has no majority any
    * more, and nothing can be evicted from the Node of the third.
    */
-  @Test
-  void theNodesOfAControlPlaneThatIsDeletedAreNotDrained() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theNodesOfAControlPlaneThatIsDeletedOrRestoredAreNotDrained(boolean restored) {
     Machine machine = World.standalone("m");
     machine.getMetadata().setLabels(new HashMap<>(Map.of(Labels.CONTROL_PLANE, "")));
     machine
@@ -250,7 +253,7 @@ class DrainTest {
     Reconciliation result = world.cluster.reconcile();
     assertThat(result.begun()).as("one Machine of many").hasSize(1);
     // The command to delete the Machine may be here before word of the control plane's deletion.
-    ControlPlaneDesired deleted = controlPlane(true);
+    ControlPlaneDesired deleted = restored ? world.restoreEtcd(true) : controlPlane(true);
     result = world.cluster.reconcile(List.of(), List.of(deleted), Set.of(), false);
     world.hear(result);
     assertThat(result.transition().end()).singleElement().asString().endsWith("/drain-node");

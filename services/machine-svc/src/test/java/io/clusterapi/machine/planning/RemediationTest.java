@@ -109,6 +109,26 @@ class RemediationTest {
   }
 
   @Test
+  void noWorkerIsReplacedOrAddedUntilARestoreHasEnded() {
+    workers(3, null);
+    world.cluster.put(check(NOT_READY));
+    world.settle();
+    String sick = name(0);
+    world.restoreEtcd(true);
+    world.nodeReady(sick, false);
+    world.cluster.delete(world.machine(name(1)));
+    world.settle();
+    world.cluster.advance(Duration.ofHours(2));
+    world.settle();
+    assertThat(names()).hasSize(2).contains(sick);
+    assertThat(reason(sick, "OwnerRemediated")).isEmpty();
+
+    world.restoreEtcd(false);
+    world.settle();
+    assertThat(names()).hasSize(3).doesNotContain(sick);
+  }
+
+  @Test
   void nobodyIsJudgedWhileTheLinkToTheClusterIsDown() {
     workers(3, null);
     world.cluster.put(check(NOT_READY));

@@ -5,6 +5,7 @@ import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.DeprovisionMachine;
 import io.clusterapi.events.DiscardBootstrap;
@@ -24,6 +25,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.operations.EtcdRestore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -415,5 +417,15 @@ final class World {
         .setCreatedAt(Instant.EPOCH)
         .setDeletedAt(deletedAt)
         .build();
+  }
+
+  /** Publishes a control plane that an EtcdRestore holds, or has let go. */
+  ControlPlaneDesired restoreEtcd(boolean running) {
+    Meta meta = meta("KubeadmControlPlane", "kcp", "uid-kcp", null);
+    meta.setAnnotations(running ? Map.of(EtcdRestore.IN_PROGRESS, "back") : Map.of());
+    ControlPlaneDesired state =
+        ControlPlaneDesired.newBuilder().setMeta(meta).setReplicas(0).setVersion("v1.34.0").build();
+    cluster.publish(state);
+    return state;
   }
 }
