@@ -70,7 +70,7 @@ spec:
                   type: object
                   x-kubernetes-map-type: atomic
                 defragment:
-                  description: "When etcd's members are defragmented, one at a time."
+                  description: "When etcd's members are defragmented. Needs three members, and a database of 100 MiB."
                   properties:
                     unusedPercent:
                       description: Unused share of a member's database from which it is defragmented.

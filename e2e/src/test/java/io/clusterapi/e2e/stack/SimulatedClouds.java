@@ -123,8 +123,11 @@ public final class SimulatedClouds implements AutoCloseable {
     return calls;
   }
 
-  /** Sets the sizes of a cluster's etcd and the fault of its snapshots; see the simulator's README. */
-  public void fillEtcd(String cluster, Map<String, Object> contents) throws IOException, InterruptedException {
+  /**
+   * Sets the sizes of a cluster's etcd and the fault of its snapshots; see the simulator's README.
+   */
+  public void fillEtcd(String cluster, Map<String, Object> contents)
+      throws IOException, InterruptedException {
     send("PUT", "/etcd/" + cluster, JSON.writeValueAsString(contents));
   }
 

@@ -29,7 +29,8 @@ public class EtcdSnapshotScheduleSpec {
   @JsonPropertyDescription("Holds each upgrade of a control plane until a snapshot is verified.")
   public Boolean beforeUpgrade;
 
-  @JsonPropertyDescription("When etcd's members are defragmented, one at a time.")
+  @JsonPropertyDescription(
+      "When etcd's members are defragmented. Needs three members, and a database of 100 MiB.")
   public Defragment defragment;
 
   public static class Keep {

@@ -40,11 +40,13 @@ final class PlanningTable implements ClusterSnapshot {
   final Map<String, Instant> wakes = new TreeMap<>();
   final List<SpecificRecord> commands = new ArrayList<>();
 
+  final Map<String, Object> watchRequests = new TreeMap<>();
+
   private final List<Controller<?>> controllers =
       List.of(
           new KubeadmControlPlaneController(),
           new KubeadmConfigController(),
-          new EtcdRestoreController());
+          new EtcdRestoreController(), new EtcdSnapshotController());
   private int uids;
 
   /** By planner, or by stored object: that is never changed, only replaced. */
@@ -155,6 +157,10 @@ final class PlanningTable implements ClusterSnapshot {
     if (effect instanceof Effect.Retract retract) {
       String id = retract.record().getName() + " " + retract.kind() + "/" + retract.name();
       return views.remove(id) != null;
+    }
+    if (effect instanceof Effect.Observe observe) {
+      watchRequests.put(observe.what(), observe.watchRequest());
+      return false;
     }
     throw new AssertionError("not expected: " + effect);
   }

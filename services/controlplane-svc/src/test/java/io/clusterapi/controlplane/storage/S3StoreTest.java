@@ -1,0 +1,197 @@
+package io.clusterapi.controlplane.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.clusterapi.certificates.CertificateAuthority;
+import io.clusterapi.certificates.Tls;
+import io.clusterapi.model.operations.SnapshotStoreSpec;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.KeyCertOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import javax.net.ssl.X509KeyManager;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+/** The answers that a good server rarely gives. The end-to-end tests have a real one. */
+class S3StoreTest {
+  private static final Vertx VERTX = Vertx.vertx();
+  private static final CertificateAuthority AUTHORITY =
+      CertificateAuthority.create("s3", Instant.now());
+
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+  private Optional<String> trusted = Optional.of(AUTHORITY.certificatePem());
+  private String certifiedName = "127.0.0.1";
+  private Duration timeout = Duration.ofSeconds(30);
+
+  @AfterAll
+  static void stop() {
+    VERTX.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  @Test
+  void aRedirectIsNotFollowedAndNoTextIsQuoted() {
+    S3Store store =
+        serve(
+            request ->
+                request
+                    .response()
+                    .setStatusCode(307)
+                    .putHeader("Location", "/elsewhere")
+                    .end("<Error><Code>inner text</Code></Error>"));
+    assertThatThrownBy(() -> store.open("a"))
+        .hasMessageContaining("307")
+        .hasMessageNotContaining("inner");
+    assertThat(calls).containsExactly("GET /etcd/p/a");
+  }
+
+  @Test
+  void aTooLargeAnswerIsRefused() {
+    S3Store store =
+        serve(request -> request.response().end(Buffer.buffer(new byte[S3Connection.PIECE + 1])));
+    assertThatThrownBy(() -> store.open("a")).hasMessageContaining("more than was asked for");
+  }
+
+  @Test
+  void anAnswerThatNeverEndsTimesOut() {
+    timeout = Duration.ofMillis(300);
+    S3Store store = serve(request -> request.response().setChunked(true).write("a"));
+    assertThatThrownBy(() -> store.open("a")).hasMessageContaining("did not answer");
+  }
+
+  @Test
+  void aLostConnectionAndABusyServerGetAnotherTry() throws IOException {
+    S3Store store =
+        serve(
+            request -> {
+              switch (calls.size()) {
+                case 1 -> request.connection().close();
+                case 2 -> request.response().setStatusCode(503).end();
+                default -> request.response().end("data");
+              }
+            });
+    assertThat(store.open("a")).hasContent("data");
+  }
+
+  @Test
+  void aMissingBucketIsNoMissingSnapshot() {
+    S3Store store =
+        serve(
+            request ->
+                request
+                    .response()
+                    .setStatusCode(404)
+                    .end("<Error><Code>NoSuchBucket</Code></Error>"));
+    assertThatThrownBy(() -> store.open("a"))
+        .isExactlyInstanceOf(IOException.class)
+        .hasMessageContaining("NoSuchBucket");
+  }
+
+  @Test
+  void anErrorAfterStatus200FailsAndAbortsTheUpload() {
+    S3Store store =
+        serve(
+            request ->
+                request
+                    .response()
+                    .putHeader("ETag", "t")
+                    .end(
+                        calls.size() == 1
+                            ? "<R><UploadId>u</UploadId></R>"
+                            : " <Error><Code>InternalError</Code></Error>"));
+    assertThatThrownBy(() -> store.put("a", out -> out.write(new byte[S3Connection.PIECE + 1])))
+        .hasMessageContaining("InternalError");
+    assertThat(calls).hasSize(5).endsWith("DELETE /etcd/p/a?uploadId=u");
+  }
+
+  @Test
+  void aListGoesThroughAllPages() throws IOException {
+    S3Store store =
+        serve(
+            request ->
+                request
+                    .response()
+                    .end(
+                        "+&/=".equals(request.getParam("continuation-token"))
+                            ? "<R><Key>p/f/2</Key></R>"
+                            : "<R><Key>p/f/1</Key><NextContinuationToken>+&amp;/=</NextContinuationToken></R>"));
+    assertThat(store.list("f/")).containsExactly("1", "2");
+  }
+
+  @Test
+  void aServerOfAnotherAuthorityGetsNoRequest() {
+    trusted = Optional.empty();
+    assertTlsFails();
+  }
+
+  @Test
+  void aServerWithAnotherNameGetsNoRequest() {
+    certifiedName = "other.test";
+    assertTlsFails();
+  }
+
+  /** The example of the S3 manual's page on authentication by query parameters. Nothing is sent. */
+  @Test
+  void aPresignedUrlHasTheSignatureOfTheManual() {
+    SnapshotStoreSpec.S3 spec = new SnapshotStoreSpec.S3();
+    spec.endpoint = "https://s3.amazonaws.com/";
+    spec.bucket = "examplebucket";
+    URI url =
+        new S3Requests(spec, "AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY")
+            .presign("test.txt", Instant.parse("2013-05-24T00:00:00Z"), Duration.ofDays(1));
+    assertThat(url)
+        .hasHost("examplebucket.s3.amazonaws.com")
+        .hasParameter(
+            "X-Amz-Signature", "aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404");
+  }
+
+  private void assertTlsFails() {
+    S3Store store = serve(request -> request.response().end());
+    assertThatThrownBy(() -> store.open("a")).hasMessageContaining("spec.s3.caBundle");
+    assertThat(calls).isEmpty();
+  }
+
+  private S3Store serve(Consumer<HttpServerRequest> answer) {
+    CertificateAuthority.Issued issued =
+        AUTHORITY.issue(
+            "CN=server",
+            CertificateAuthority.Use.SERVER,
+            List.of(certifiedName),
+            Duration.ofDays(1),
+            Instant.now());
+    KeyCertOptions key =
+        KeyCertOptions.wrap(
+            (X509KeyManager) Tls.keyManagers(issued.certificate(), issued.key())[0]);
+    int port =
+        VERTX
+            .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(key))
+            .requestHandler(
+                request -> {
+                  calls.add(request.method() + " " + request.uri());
+                  request.endHandler(end -> answer.accept(request));
+                })
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .join()
+            .actualPort();
+    SnapshotStoreSpec.S3 spec = new SnapshotStoreSpec.S3();
+    spec.endpoint = "https://127.0.0.1:" + port;
+    spec.bucket = "etcd";
+    spec.pathStyle = true;
+    return new S3Store(
+        new S3Connection(VERTX, trusted, timeout),
+        new S3Requests(spec, "id", "key"),
+        Optional.of("p"));
+  }
+}
