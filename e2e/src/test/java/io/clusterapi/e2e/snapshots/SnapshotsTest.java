@@ -208,7 +208,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aTenantCannotReadOrRestoreTheSnapshotOfAnother() {
+  void aTenantCannotReadOrRestoreTheSnapshotOfAnother() throws InterruptedException {
     JsonNode taken = ann.take("private", "main");
     String id = taken.path("id").asText();
     String restore =
@@ -229,7 +229,15 @@ class SnapshotsTest {
     }
     assertThat(bob.importStored("private", "main", id, "another namespace").path("phase").asText())
         .isEqualTo("Failed");
-    // RESTORE
+
+    TestCluster blog = new TestCluster(stack, "bob", "blog").apply(1, 0).awaitReady(1, 0);
+    bob.apply(
+        "EtcdRestore",
+        "foreign",
+        "clusterName: blog, snapshotName: on-disk, destroyControlPlane: true, clusterUID: "
+            + blog.cluster().orElseThrow().at("/metadata/uid"));
+    assertThat(bob.awaitStatus("EtcdRestore", "foreign", "SnapshotNotFound").path("phase").asText())
+        .isEqualTo("Refused");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.clusterapi.e2e.snapshots;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -51,8 +52,8 @@ record Tenant(ApiClient api, String namespace) {
   }
 
   void patch(String apiVersion, String kind, String name, String yaml) {
-    api.patch(apiVersion, kind, namespace, name, (ObjectNode) Manifests.value(yaml, Limits.DEFAULT))
-        .orElseThrow();
+    ObjectNode patch = (ObjectNode) Manifests.value(yaml, Limits.DEFAULT);
+    assertThat(api.patch(apiVersion, kind, namespace, name, patch)).isPresent();
   }
 
   void begin(String name, String store) {

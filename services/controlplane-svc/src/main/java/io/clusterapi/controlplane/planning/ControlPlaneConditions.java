@@ -100,7 +100,7 @@ final class ControlPlaneConditions {
     set(health.etcd());
     set(machinesReady());
     set(machinesUpToDate());
-    set(RollingOut.of(machines.stream().map(this::upToDate).toList()));
+    set(rollingOut());
     set(scalingUp());
     set(scalingDown());
     set(remediating());
@@ -258,6 +258,15 @@ final class ControlPlaneConditions {
     return machines.stream()
         .map(machine -> new Source("Machine", machine.name(), true, conditions.apply(machine)))
         .toList();
+  }
+
+  /** A held upgrade has the wanted number of Machines, so no scaling condition explains it. */
+  private Condition rollingOut() {
+    Condition rollingOut = RollingOut.of(machines.stream().map(this::upToDate).toList());
+    if (!scope.upgradeHolds().isEmpty()) {
+      rollingOut.setMessage(rollingOut.getMessage() + "\n" + bullets(scope.upgradeHolds()));
+    }
+    return rollingOut;
   }
 
   private Condition scalingUp() {

@@ -23,6 +23,7 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
   private final UpToDate upToDate;
   private final MachineAdoption adoption;
   private final List<String> blockers = new ArrayList<>();
+  private final List<String> upgradeHolds = new ArrayList<>();
   private final Map<String, Condition> remediations = new HashMap<>();
   private final Map<String, Optional<String>> addOns = new TreeMap<>();
 
@@ -134,6 +135,11 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
   /** Records why the next step has to wait, for the scaling conditions. */
   void block(String reason) {
     blockers.add(reason);
+  }
+
+  /** The snapshots for which an upgrade waits, as lines for the condition RollingOut. */
+  List<String> upgradeHolds() {
+    return upgradeHolds;
   }
 
   List<String> blockers() {

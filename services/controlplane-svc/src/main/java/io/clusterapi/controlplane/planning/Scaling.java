@@ -84,6 +84,7 @@ public final class Scaling {
     }
     if (blockers.isEmpty()) {
       blockers = SnapshotSchedules.holdUpgrade(scope);
+      scope.upgradeHolds().addAll(blockers);
     }
     if (!blockers.isEmpty()) {
       blockers.forEach(scope::block);

@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.planning;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Schedules and snapshots over hours, with a played store. Time moves only to planned wakes. */
+@Tag("ci")
 class SnapshotPlanningTest {
   private final FakeCluster cluster = new FakeCluster(1);
   private final PlanningTable table = cluster.table;
