@@ -113,6 +113,7 @@ public final class KnownConditions {
               AddOnsUpToDate: False=NotUpToDate
               EtcdSnapshotsCurrent: True=SnapshotVerified False=SnapshotLate,SnapshotFailed,NotSupported Unknown=WaitingForSnapshot
               MachinesAdopted: False=AdoptionFailed
+              EtcdDefragmented: False=NotDefragmented
               EtcdClusterHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
               ControlPlaneComponentsHealthy: True=Healthy False=NotHealthy Unknown=HealthUnknown,InspectionFailed,ConnectionDown
               Deleting: False=NotDeleting True=WaitingForWorkersDeletion,WaitingForMachineDeletion,DeletionCompleted

@@ -6,4 +6,9 @@ package io.clusterapi.workload.etcd;
  * @param size its bytes, which count against etcd's quota
  * @param inUse the bytes that a defragmentation would leave
  */
-public record EtcdDatabase(long size, long inUse) {}
+public record EtcdDatabase(long size, long inUse) {
+  /** The share that a defragmentation would free, rounded down. */
+  public long unusedPercent() {
+    return size == 0 ? 0 : (size - inUse) * 100 / size;
+  }
+}

@@ -38,8 +38,21 @@ public record EtcdView(
     return members.stream().filter(m -> m.name().equals(nodeName)).findFirst();
   }
 
-  /** Types of the alarms a member has raised. */
+  /**
+   * Types of the alarms a member has raised. An alarm outlives its member, also in a snapshot, and
+   * still stops all writes. Such a NOSPACE counts for every member.
+   */
   public List<String> alarmsOf(EtcdMember member) {
-    return alarms.stream().filter(a -> a.memberId() == member.id()).map(Alarm::type).toList();
+    return alarms.stream()
+        .filter(alarm -> alarm.memberId() == member.id() || isLeftBehind(alarm))
+        .map(Alarm::type)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private boolean isLeftBehind(Alarm alarm) {
+    return alarm.type().equals(Alarm.NOSPACE)
+        && members.stream().noneMatch(member -> member.id() == alarm.memberId());
   }
 }

@@ -45,6 +45,16 @@ class EtcdTest {
   }
 
   @Test
+  void theAlarmOfARemovedMemberIsStillSeen() {
+    cluster.raiseNoSpace("cp2");
+    etcd(authority).removeMember(List.of("cp1"), cluster.id("cp2"));
+
+    EtcdView view = etcd(authority).view(List.of("cp1"));
+
+    assertThat(view.member("cp1").map(view::alarmsOf)).contains(List.of("NOSPACE"));
+  }
+
+  @Test
   void theFirstMemberThatAnswersIsAsked() {
     assertThat(etcd(authority).view(List.of("down", "cp3")).answeredBy()).isEqualTo("cp3");
   }

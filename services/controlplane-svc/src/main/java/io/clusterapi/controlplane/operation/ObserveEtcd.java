@@ -2,24 +2,28 @@ package io.clusterapi.controlplane.operation;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.controlplane.operation.WorkloadVisits.Visit;
 import io.clusterapi.controlplane.planning.EtcdWatch;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.workload.etcd.Etcd;
+import io.clusterapi.workload.etcd.EtcdDatabase;
 import io.clusterapi.workload.etcd.EtcdMember;
 import io.clusterapi.workload.etcd.EtcdView;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Lists etcd's members, their alarms and the leader. */
 @ApplicationScoped
 class ObserveEtcd implements OperationHandler {
+  /** A smaller database is not worth blocking its member. */
+  private static final long MIN_FRAGMENTED_SIZE = 100 << 20;
+
   private final WorkloadVisits workload;
 
   ObserveEtcd(WorkloadVisits workload) {
@@ -33,16 +37,31 @@ class ObserveEtcd implements OperationHandler {
 
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
-    return workload.visit(attempt, this::observe);
+    return ask(attempt.intent().request()).map(OperationResult::of);
   }
 
-  private OperationResult observe(Visit visit) {
-    Etcd etcd = workload.etcd(visit);
-    List<String> nodes = visit.request().texts("nodes");
+  Uni<String> ask(String request) {
+    return workload.visit(
+        Request.of(request), visit -> observe(workload.etcd(visit), visit.request()));
+  }
+
+  static String observe(Etcd etcd, Request request) {
+    List<String> nodes = request.texts("nodes");
     EtcdView view = etcd.view(nodes);
-    boolean each = visit.request().json().path("each").asBoolean();
-    Set<String> answering = each ? answering(etcd, view, nodes) : Set.of();
     ObjectNode result = Mapper.json().createObjectNode();
+    boolean each = request.json().path("each").asBoolean();
+    int unusedPercent = request.json().path("unusedPercent").asInt();
+    Set<String> answering = Set.of();
+    if (unusedPercent > 0) {
+      Map<String, EtcdDatabase> databases = etcd.databases(nodes);
+      answering = databases.keySet();
+      answering.stream()
+          .filter(node -> databases.get(node).size() >= MIN_FRAGMENTED_SIZE)
+          .filter(node -> databases.get(node).unusedPercent() >= unusedPercent)
+          .forEach(result.putArray("fragmented")::add);
+    } else if (each) {
+      answering = answering(etcd, view, nodes);
+    }
     result.put("quorate", view.quorate());
     result.put("leader", view.leader().map(EtcdMember::name).orElse(""));
     ArrayNode members = result.putArray("members");
@@ -57,7 +76,7 @@ class ObserveEtcd implements OperationHandler {
       ArrayNode alarms = entry.putArray("alarms");
       view.alarmsOf(member).forEach(alarms::add);
     }
-    return OperationResult.of(result.toString());
+    return result.toString();
   }
 
   /** The members that answer a direct call. The member that gave the view is not asked again. */

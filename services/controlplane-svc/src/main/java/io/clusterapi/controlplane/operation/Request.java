@@ -14,8 +14,12 @@ import java.util.List;
 record Request(JsonNode json) {
 
   static Request of(OperationTry attempt) {
+    return of(attempt.intent().request());
+  }
+
+  static Request of(String request) {
     try {
-      return new Request(Mapper.json().readTree(attempt.intent().request()));
+      return new Request(Mapper.json().readTree(request));
     } catch (JsonProcessingException e) {
       throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
     }

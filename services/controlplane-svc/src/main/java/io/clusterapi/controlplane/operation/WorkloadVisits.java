@@ -85,7 +85,10 @@ public class WorkloadVisits {
   }
 
   Uni<OperationResult> visit(OperationTry attempt, Function<Visit, OperationResult> action) {
-    Request request = Request.of(attempt);
+    return visit(Request.of(attempt), action);
+  }
+
+  <T> Uni<T> visit(Request request, Function<Visit, T> action) {
     String name = ClusterSecrets.kubeconfigName(request.cluster());
     return secrets
         .access(request.namespace(), request.cluster())
@@ -113,11 +116,11 @@ public class WorkloadVisits {
                     action));
   }
 
-  private OperationResult run(
+  private <T> T run(
       Request request,
       String kubeconfig,
       ClusterCertificates certificates,
-      Function<Visit, OperationResult> action) {
+      Function<Visit, T> action) {
     try {
       return visits.visit(
           request.namespace() + "/" + request.cluster(),

@@ -36,6 +36,7 @@ final class ControlPlaneConditions {
 
   private static final String ADD_ONS = "AddOnsUpToDate";
   private static final String ADOPTED = "MachinesAdopted";
+  private static final String DEFRAGMENTED = "EtcdDefragmented";
 
   private final ControlPlaneScope scope;
   private final KubeadmControlPlane controlPlane;
@@ -106,6 +107,7 @@ final class ControlPlaneConditions {
     set(remediating());
     setAddOnsUpToDate();
     setMachinesAdopted();
+    setDefragmented();
     set(
         deleting != null
             ? deleting
@@ -209,6 +211,17 @@ final class ControlPlaneConditions {
       scope.because(new Note(ControlPlaneReason.AdoptionFailed, String.join("; ", refusals)));
     }
     set(Conditions.of(ADOPTED, false, ControlPlaneReason.AdoptionFailed.name(), bullets(refusals)));
+  }
+
+  /** Sets a condition while etcd cannot be defragmented. */
+  private void setDefragmented() {
+    Defragmentation.problem(scope)
+        .ifPresentOrElse(
+            problem ->
+                set(
+                    Conditions.of(
+                        DEFRAGMENTED, false, ControlPlaneReason.NotDefragmented.name(), problem)),
+            () -> status.conditions = Conditions.remove(status.conditions, DEFRAGMENTED));
   }
 
   /** Which Machines are being replaced for their health, and why others wait. */

@@ -51,6 +51,12 @@ final class ControlPlaneHealth {
       if (!etcd.quorate()) {
         problems.add("etcd has no quorum");
       }
+      if (etcd.isFull()) {
+        problems.add(
+            "etcd is full and refuses writes: "
+                + Defragmentation.problem(scope)
+                    .orElse("its members are being compacted and defragmented"));
+      }
       // kubeadm adds the member of a joining Machine before its Node exists.
       boolean joining =
           machines.stream()

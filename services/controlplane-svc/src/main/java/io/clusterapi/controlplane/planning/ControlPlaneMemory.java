@@ -35,6 +35,7 @@ import java.util.TreeSet;
  *     it
  * @param ownedSecrets a hash of the UID and contents of each Secret that the control plane owned in
  *     its last plan
+ * @param defragmentation the running or last pass; null before the first
  */
 @RecordBuilder
 public record ControlPlaneMemory(
@@ -52,7 +53,8 @@ public record ControlPlaneMemory(
     Map<String, String> certificatesConfirmed,
     Long unservedSince,
     Unanswered asked,
-    List<String> ownedSecrets)
+    List<String> ownedSecrets,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Defragmentation.Pass defragmentation)
     implements ControlPlaneMemoryBuilder.With {
 
   /** Memories of older releases lack the maps and the Secrets. */
@@ -74,7 +76,7 @@ public record ControlPlaneMemory(
   static final ControlPlaneMemory NOTHING =
       new ControlPlaneMemory(
           0, null, List.of(), 0, List.of(), List.of(), null, Map.of(), null, null, null, Map.of(),
-          null, null, List.of());
+          null, null, List.of(), null);
 
   ControlPlaneMemory withMachine(boolean init, String name) {
     return with(

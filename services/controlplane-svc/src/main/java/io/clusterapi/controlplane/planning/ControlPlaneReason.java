@@ -33,6 +33,8 @@ public enum ControlPlaneReason implements Reason {
   MovingEtcdLeadership,
   RemovingEtcdMember,
   ObservingEtcd,
+  DefragmentingEtcd,
+  NotDefragmented,
   UpdatingKubeadmConfig,
   UpdatingKubeProxy,
   UpdatingCoreDns,

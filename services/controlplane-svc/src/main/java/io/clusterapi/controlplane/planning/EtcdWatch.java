@@ -1,10 +1,9 @@
 package io.clusterapi.controlplane.planning;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.planning.EtcdObservation.Member;
 import io.clusterapi.events.ConditionStatus;
+import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
@@ -21,16 +20,14 @@ import java.util.Set;
 
 /**
  * Keeps a current observation of etcd's members. etcd is observed when a Node or its etcd Pod
- * changes, and when an action needs fresh data. Otherwise it is observed every ten minutes, as
- * upstream does, because no event announces an alarm. Each control plane has its own place within
- * that interval, so that hundreds are not observed at once. While members and Nodes do not match,
- * the observation is repeated with a growing delay: a new member is promoted within a second or
- * two.
+ * changes, and when an action needs fresh data. Otherwise an {@link EtcdCheck} asks every ten
+ * minutes, as upstream does, because no event announces an alarm. While members and Nodes do not
+ * match, the observation is repeated with a growing delay: a new member is promoted within a second
+ * or two.
  */
 public final class EtcdWatch {
   public static final String OBSERVE = "observe-etcd";
 
-  private static final Duration SETTLED_INTERVAL = Duration.ofMinutes(10);
   private static final Duration MIN_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
@@ -64,7 +61,8 @@ public final class EtcdWatch {
   static String purpose(ControlPlaneScope scope) {
     return MemberRemoval.purpose(scope)
         .or(() -> Remediation.purpose(scope))
-        .orElseGet(() -> Scaling.purpose(scope));
+        .or(() -> Optional.of(Scaling.purpose(scope)).filter(purpose -> !purpose.isEmpty()))
+        .orElseGet(() -> Defragmentation.purpose(scope));
   }
 
   static void plan(ControlPlaneScope scope) {
@@ -101,53 +99,80 @@ public final class EtcdWatch {
             && (last.key().equals(key)
                 || (purpose.isEmpty()
                     && last.key().equals(key(machines, Scaling.purpose(scope.object())))));
-    if (current) {
-      Instant seen = Instant.ofEpochMilli(last.observedAt());
-      Instant due =
-          Remediation.purpose(scope).isPresent()
-              ? Instant.ofEpochMilli(last.observedAt()).plus(retryDelay(last))
-              : nextObservation(scope.uid(), last, machines);
-      // An observation from the future means that the clock was set back, so its age is unknown.
-      if (scope.now().isBefore(due) && !scope.now().isBefore(seen)) {
-        scope.wakeAt(due);
-        return;
-      }
+    if (current && awaitsNext(last, purpose, scope)) {
+      return;
     }
     boolean running =
         scope.operations(OBSERVE).stream()
             .filter(Operation::isUnderWay)
             .anyMatch(observe -> observe.state().orElseThrow().intent().token().equals(key));
     if (!running) {
-      ObjectNode request = scope.request();
-      request.set("nodes", Mapper.json().valueToTree(nodes));
-      // Asking each member costs a connection to each, so it is done only when the answers matter.
-      request.put("each", !purpose.isEmpty() || hasDoubtfulMember(machines, last));
       Operation observe =
           current
               ? scope.operation(OBSERVE, key, Long.toString(last.observedAt()))
               : scope.operation(OBSERVE, key);
       observe.begin(
           key,
-          request.toString(),
+          request(purpose, scope),
           Note.of(ControlPlaneReason.ObservingEtcd, "listing the members of etcd"));
     }
+  }
+
+  /** Arranges for the next observation. Returns false if that is due now. */
+  private static boolean awaitsNext(EtcdObservation last, String purpose, ControlPlaneScope scope) {
+    Instant seen = Instant.ofEpochMilli(last.observedAt());
+    if (scope.now().isBefore(seen)) {
+      // The clock was set back, so the observation's age is unknown.
+      return false;
+    }
+    if (purpose.equals(Defragmentation.purpose(scope)) && isSettled(last, scope.machines())) {
+      EtcdCheck check = new EtcdCheck(request(purpose, scope), last);
+      if (scope
+          .snapshot()
+          .observation(EtcdCheck.Outdated.class, scope.uid())
+          .equals(Optional.of(check.outdated()))) {
+        return false;
+      }
+      scope.effect(new Effect.Observe(scope.uid(), OBSERVE, check));
+      return true;
+    }
+    Instant due =
+        Remediation.purpose(scope).isPresent()
+            ? seen.plus(retryDelay(last))
+            : nextObservation(scope.uid(), last, scope.machines());
+    if (!scope.now().isBefore(due)) {
+      return false;
+    }
+    scope.wakeAt(due);
+    return true;
+  }
+
+  private static String request(String purpose, ControlPlaneScope scope) {
+    ObjectNode request = scope.request();
+    request.set("nodes", Mapper.json().valueToTree(nodes(scope.machines())));
+    // Asking each member costs a connection to each, so it is done only when the answers matter.
+    request.put(
+        "each", !purpose.isEmpty() || hasDoubtfulMember(scope.machines(), scope.memory().etcd()));
+    Defragmentation.unusedPercent(scope)
+        .ifPresent(percent -> request.put("unusedPercent", percent));
+    return request.toString();
   }
 
   /** Whether an etcd Pod is not ready, or the member of a Machine gave no answer last time. */
   private static boolean hasDoubtfulMember(
       List<ControlPlaneMachine> machines, EtcdObservation last) {
     return machines.stream()
-        .filter(machine -> !machine.nodeName().isEmpty() && !machine.deleting())
+        .filter(machine -> !machine.nodeName().isEmpty())
         .anyMatch(
             machine ->
-                !machine.healthy(ControlPlaneMachine.ETCD)
+                (!machine.deleting() && !machine.healthy(ControlPlaneMachine.ETCD))
                     || (last != null
                         && last.member(machine.nodeName()).filter(Member::isSilent).isPresent()));
   }
 
   /**
-   * The last observation, if its key matches. An observation older than ten minutes dates from
-   * before an outage and does not count; the next is already under way.
+   * The last observation, if its key matches. An observation older than ten minutes does not count;
+   * an action that needs one has begun the next.
    */
   static Optional<EtcdObservation> current(ControlPlaneScope scope, String purpose) {
     return Optional.ofNullable(scope.memory().etcd())
@@ -157,7 +182,7 @@ public final class EtcdWatch {
                 !scope
                     .now()
                     .isAfter(
-                        Instant.ofEpochMilli(observation.observedAt()).plus(SETTLED_INTERVAL)));
+                        Instant.ofEpochMilli(observation.observedAt()).plus(EtcdCheck.INTERVAL)));
   }
 
   /** The last observation, if it was made for this purpose and a moment ago. */
@@ -206,14 +231,7 @@ public final class EtcdWatch {
   private static Instant nextObservation(
       String uid, EtcdObservation last, List<ControlPlaneMachine> machines) {
     Instant seen = Instant.ofEpochMilli(last.observedAt());
-    return isSettled(last, machines) ? nextPlace(uid, seen) : seen.plus(retryDelay(last));
-  }
-
-  /** The first instant after the observation that is this control plane's place in the interval. */
-  static Instant nextPlace(String uid, Instant seen) {
-    long every = SETTLED_INTERVAL.toMillis();
-    long into = Math.floorMod(uid.hashCode() - seen.toEpochMilli(), every);
-    return seen.plusMillis(into == 0 ? every : into);
+    return isSettled(last, machines) ? EtcdCheck.nextPlace(uid, seen) : seen.plus(retryDelay(last));
   }
 
   private static boolean isSettled(EtcdObservation last, List<ControlPlaneMachine> machines) {
@@ -235,33 +253,9 @@ public final class EtcdWatch {
 
   private static EtcdObservation parseObservation(
       OperationState operation, EtcdObservation before, Instant now) {
-    JsonNode result;
-    try {
-      result = Mapper.json().readTree(operation.result().orElse("{}"));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the result of " + operation.type() + " is no JSON", e);
-    }
-    List<Member> members = new ArrayList<>();
-    for (JsonNode member : result.path("members")) {
-      List<String> alarms = new ArrayList<>();
-      member.path("alarms").forEach(alarm -> alarms.add(alarm.asText()));
-      members.add(
-          new Member(
-              member.path("id").asText(),
-              member.path("name").asText(),
-              member.path("learner").asBoolean(),
-              alarms,
-              member.has("answers") ? member.path("answers").asBoolean() : null));
-    }
     String key = operation.intent().token();
-    return new EtcdObservation(
-        key,
-        before != null && before.key().equals(key)
-            ? Math.min(before.since(), now.toEpochMilli())
-            : now.toEpochMilli(),
-        now.toEpochMilli(),
-        result.path("quorate").asBoolean(),
-        result.path("leader").asText(),
-        List.copyOf(members));
+    long at = now.toEpochMilli();
+    long since = before != null && before.key().equals(key) ? Math.min(before.since(), at) : at;
+    return EtcdObservation.parse(operation.result().orElse("{}"), key, since, at);
   }
 }

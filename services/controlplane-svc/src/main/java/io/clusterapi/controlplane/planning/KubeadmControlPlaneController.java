@@ -123,6 +123,11 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       MemberRemoval.cancel(scope);
       return;
     }
+    if (Defragmentation.plan(scope)) {
+      scope.block("an etcd member is being defragmented");
+      MemberRemoval.cancel(scope);
+      return;
+    }
     StrayMembers.Step strays = StrayMembers.plan(scope);
     if (!strays.removing()) {
       MemberRemoval.plan(scope);
@@ -134,7 +139,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     }
   }
 
-  /** Only reports the pause and the snapshots, and stops the removal of etcd members. */
+  /** Only reports the pause and the snapshots, and stops the work on etcd members. */
   private static ResourcePlan<KubeadmControlPlane> planPaused(
       KubeadmControlPlane controlPlane, KnownCluster cluster, ClusterSnapshot snapshot) {
     controlPlane.getStatus().conditions =
@@ -146,6 +151,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     PlanningScope<KubeadmControlPlane, ControlPlaneMemory> scope =
         new PlanningScope<>(
             controlPlane, snapshot, ControlPlaneMemory.class, ControlPlaneMemory.NOTHING);
+    Defragmentation.cancel(scope);
     MemberRemoval.cancel(scope);
     SnapshotHealth.report(scope, cluster);
     return scope.build();

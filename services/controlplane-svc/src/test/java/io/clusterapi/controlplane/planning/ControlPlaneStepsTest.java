@@ -265,20 +265,20 @@ class ControlPlaneStepsTest {
   }
 
   @Test
-  void etcdInWhichNothingHappensIsLookedAtEveryTenMinutes() {
-    FakeCluster cluster = grown(1);
-    Instant seen = cluster.table.now;
-    int looks = 0;
-    while (cluster.table.now.isBefore(seen.plus(Duration.ofMinutes(60)))) {
-      cluster.table.now = cluster.table.now.plus(Duration.ofMinutes(1));
-      cluster.table.settle();
-      if (types(cluster).contains(EtcdWatch.OBSERVE)) {
-        looks++;
-        cluster.act("operation");
-        cluster.table.settle();
-      }
-    }
-    assertThat(looks).isEqualTo(6);
+  void etcdAtRestCostsNoPlanAndIsObservedAgainBeforeAMemberGoes() {
+    FakeCluster cluster = grown(3);
+    Instant later = cluster.table.now.plus(Duration.ofHours(1));
+    assertThat(cluster.table.wakes.values()).allMatch(later::isBefore);
+    cluster.table.now = later;
+    cluster.act("check");
+    assertThat(cluster.table.etcdChecks).hasSize(1);
+    assertThat(cluster.table.observations).isEmpty();
+    assertThat(cluster.table.settle()).isFalse();
+
+    cluster.machines.get(cluster.leader).deletedAt = later;
+    cluster.publishMachines();
+    cluster.table.settle();
+    assertThat(types(cluster)).containsExactly(EtcdWatch.OBSERVE);
   }
 
   @Test
@@ -287,7 +287,7 @@ class ControlPlaneStepsTest {
     List<Instant> due =
         IntStream.range(0, 600)
             .mapToObj(i -> UUID.nameUUIDFromBytes(Integer.toString(i).getBytes(UTF_8)).toString())
-            .map(uid -> EtcdWatch.nextPlace(uid, seen))
+            .map(uid -> EtcdCheck.nextPlace(uid, seen))
             .toList();
     assertThat(due)
         .allSatisfy(at -> assertThat(at).isAfter(seen).isBeforeOrEqualTo(seen.plusSeconds(600)));

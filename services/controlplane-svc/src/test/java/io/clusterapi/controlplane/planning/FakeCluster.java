@@ -108,6 +108,14 @@ final class FakeCluster {
   /** Names of Machines whose etcd and components are dead. */
   final Set<String> dead = new TreeSet<>();
 
+  /** Members with much unused space, and the member of each defragmentation. */
+  final Set<String> fragmented = new TreeSet<>();
+
+  final List<String> defragmented = new ArrayList<>();
+
+  /** Whether the members report NOSPACE. */
+  boolean full;
+
   /** When the certificates on a Machine's host end. */
   final Map<String, Instant> certificates = new TreeMap<>();
 
@@ -197,8 +205,19 @@ final class FakeCluster {
     actors.put("command", this::takeCommand);
     actors.put("machine", this::advanceMachine);
     actors.put("operation", this::runOperation);
+    actors.put("check", this::checkEtcd);
     actors.put("time", this::passTime);
     return actors;
+  }
+
+  private boolean checkEtcd() {
+    String uid = controlPlane() == null ? "" : Metadata.uid(controlPlane());
+    EtcdCheck check = table.etcdChecks.get(uid);
+    return check != null
+        && !table.now.isBefore(
+            EtcdCheck.nextPlace(uid, Instant.ofEpochMilli(check.known().observedAt())))
+        && !check.isConfirmedBy(etcd(parse(check.request())))
+        && !check.outdated().equals(table.observations.put(uid, check.outdated()));
   }
 
   /** Lets a second pass while something waits for the clock within the next ten. */
@@ -376,8 +395,12 @@ final class FakeCluster {
   }
 
   private static JsonNode request(OperationIntent intent) {
+    return parse(intent.request());
+  }
+
+  private static JsonNode parse(String request) {
     try {
-      return Mapper.json().readTree(intent.request());
+      return Mapper.json().readTree(request);
     } catch (java.io.IOException e) {
       throw new AssertionError(e);
     }
@@ -389,8 +412,7 @@ final class FakeCluster {
     switch (intent.type()) {
       case Certificates.GENERATE -> table.succeed(intent, "{}", certificates(request));
       case KubeconfigUpkeep.ISSUE -> table.succeed(intent, "{}", List.of(kubeconfig(request)));
-      case EtcdWatch.OBSERVE ->
-          table.succeed(intent, etcd(request.path("each").asBoolean()), List.of());
+      case EtcdWatch.OBSERVE -> table.succeed(intent, etcd(request), List.of());
       case EtcdLeadership.MOVE -> {
         leader = request.path("target").asText();
         table.succeed(intent, "{}", List.of());
@@ -413,6 +435,12 @@ final class FakeCluster {
               List.of(
                   ClusterSecrets.ofValue(
                       scope(request), Restores.copyName(intent.ownerUid()), "url\nkey\nhash")));
+      case Defragmentation.DEFRAGMENT -> {
+        fragmented.remove(request.path("member").asText());
+        defragmented.add(request.path("member").asText());
+        full &= !request.has("quota");
+        table.succeed(intent, "{}", List.of());
+      }
       case TokenUpkeep.DELETE -> {
         revoked.add(request.at("/owner/name").asText());
         table.succeed(intent, "{}", List.of());
@@ -431,7 +459,7 @@ final class FakeCluster {
     }
   }
 
-  private String etcd(boolean each) {
+  private String etcd(JsonNode request) {
     elect();
     ObjectNode result = Mapper.json().createObjectNode();
     result.put(
@@ -439,11 +467,17 @@ final class FakeCluster {
         members.stream().filter(member -> !dead.contains(member)).count()
             >= EtcdQuorum.votes(members.size()));
     result.put("leader", leader);
+    if (request.has("unusedPercent")) {
+      fragmented.forEach(result.putArray("fragmented")::add);
+    }
     ArrayNode list = result.putArray("members");
     for (String member : members) {
       ObjectNode entry = list.addObject().put("id", member).put("name", member);
       entry.put("learner", false);
-      if (each) {
+      if (full) {
+        entry.putArray("alarms").add("NOSPACE");
+      }
+      if (request.path("each").asBoolean()) {
         entry.put("answers", !dead.contains(member));
       }
     }

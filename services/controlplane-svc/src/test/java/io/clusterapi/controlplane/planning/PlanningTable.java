@@ -38,6 +38,8 @@ final class PlanningTable implements ClusterSnapshot {
   final Map<String, OperationState> operations = new LinkedHashMap<>();
   final Map<String, JsonNode> memories = new TreeMap<>();
   final Map<String, Instant> wakes = new TreeMap<>();
+  final Map<String, EtcdCheck> etcdChecks = new TreeMap<>();
+  final Map<String, Object> observations = new TreeMap<>();
   final List<SpecificRecord> commands = new ArrayList<>();
 
   final Map<String, Object> watchRequests = new TreeMap<>();
@@ -46,7 +48,8 @@ final class PlanningTable implements ClusterSnapshot {
       List.of(
           new KubeadmControlPlaneController(),
           new KubeadmConfigController(),
-          new EtcdRestoreController(), new EtcdSnapshotController());
+          new EtcdRestoreController(),
+          new EtcdSnapshotController());
   private int uids;
 
   /** By planner, or by stored object: that is never changed, only replaced. */
@@ -111,6 +114,7 @@ final class PlanningTable implements ClusterSnapshot {
       Controller<T> controller, HasMetadata object, ClusterSnapshot seen) {
     ObjectNode before = Mapper.toTree(object);
     ResourcePlan<T> plan = controller.plan(Mapper.fromTree(before, controller.type()), seen);
+    etcdChecks.remove(Metadata.uid(object));
     boolean changed = applyAll(plan.effects());
     plan.wakeAt()
         .ifPresentOrElse(
@@ -159,7 +163,11 @@ final class PlanningTable implements ClusterSnapshot {
       return views.remove(id) != null;
     }
     if (effect instanceof Effect.Observe observe) {
-      watchRequests.put(observe.what(), observe.watchRequest());
+      if (observe.watchRequest() instanceof EtcdCheck check) {
+        etcdChecks.put(observe.ownerUid(), check);
+      } else {
+        watchRequests.put(observe.what(), observe.watchRequest());
+      }
       return false;
     }
     throw new AssertionError("not expected: " + effect);
@@ -376,7 +384,7 @@ final class PlanningTable implements ClusterSnapshot {
 
   @Override
   public <F> Optional<F> observation(Class<F> type, String key) {
-    return Optional.empty();
+    return Optional.ofNullable(observations.get(key)).filter(type::isInstance).map(type::cast);
   }
 
   @Override

@@ -138,6 +138,7 @@ public final class EtcdCluster {
     }
     EtcdMember added = new EtcdMember(newId(), "", peerUrl, "", learner, false, Set.of());
     members.add(added);
+    storage.copy(leader, added.id());
     committed();
     return added;
   }

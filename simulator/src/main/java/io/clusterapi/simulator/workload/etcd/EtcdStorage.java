@@ -82,6 +82,13 @@ public final class EtcdStorage {
         new Contents(contents.live(), 0, contents.free() + contents.history(), snapshotFault());
   }
 
+  /** A new member gets the leader's file. */
+  synchronized void copy(long leader, long member) {
+    if (shrunkTo.containsKey(leader)) {
+      shrunkTo.put(member, shrunkTo.get(leader));
+    }
+  }
+
   synchronized void defragment(long member) {
     shrunkTo.put(member, inUse());
     defragmented.add(member);
