@@ -129,6 +129,9 @@ spec:
                   description: Version of the etcd member that gave the snapshot.
                   maxLength: 63
                   type: string
+                holdsAlarm:
+                  description: "Whether etcd had an alarm. The file is then stored, but no restore takes it."
+                  type: boolean
                 id:
                   description: "ID in the store, by which spec.storedID imports the snapshot."
                   maxLength: 253

@@ -42,7 +42,7 @@ spec:
             spec:
               properties:
                 beforeUpgrade:
-                  description: Holds each upgrade of a control plane until a snapshot is verified.
+                  description: Holds each upgrade of a control plane until a snapshot is verified. Default true.
                   type: boolean
                 clusterSelector:
                   description: Selects Clusters of this namespace. An empty selector selects all.

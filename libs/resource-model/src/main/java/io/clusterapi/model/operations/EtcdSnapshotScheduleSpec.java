@@ -26,7 +26,8 @@ public class EtcdSnapshotScheduleSpec {
   @JsonPropertyDescription("Which snapshots stay. Default: 24 hourly, 7 daily and 4 weekly.")
   public Keep keep;
 
-  @JsonPropertyDescription("Holds each upgrade of a control plane until a snapshot is verified.")
+  @JsonPropertyDescription(
+      "Holds each upgrade of a control plane until a snapshot is verified. Default true.")
   public Boolean beforeUpgrade;
 
   @JsonPropertyDescription(

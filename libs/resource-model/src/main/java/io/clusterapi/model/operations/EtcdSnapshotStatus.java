@@ -24,6 +24,10 @@ public class EtcdSnapshotStatus extends ProgressStatus {
   @Size(max = 63)
   public String etcdVersion;
 
+  @JsonPropertyDescription(
+      "Whether etcd had an alarm. The file is then stored, but no restore takes it.")
+  public Boolean holdsAlarm;
+
   @JsonPropertyDescription("The metadata.uid of the Cluster when the snapshot was taken.")
   @Size(min = 1, max = 63)
   public String clusterUID;

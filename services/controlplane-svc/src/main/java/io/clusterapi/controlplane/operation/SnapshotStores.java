@@ -6,6 +6,7 @@ import io.clusterapi.certificates.sealed.SealKeys;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.planning.SnapshotReason;
 import io.clusterapi.controlplane.planning.SnapshotStoreController;
+import io.clusterapi.controlplane.storage.AllowedEndpoints;
 import io.clusterapi.controlplane.storage.FolderStore;
 import io.clusterapi.controlplane.storage.ObjectStore;
 import io.clusterapi.controlplane.storage.S3Connection;
@@ -42,7 +43,7 @@ public class SnapshotStores {
   private final ResourceStore resources;
   private final Vertx vertx;
   private final Optional<String> root;
-  private final List<String> endpoints;
+  private final AllowedEndpoints endpoints;
   private final Duration callTimeout;
 
   /** Blocking work with an open store. */
@@ -60,7 +61,7 @@ public class SnapshotStores {
     this.resources = resources;
     this.vertx = vertx;
     this.root = root;
-    this.endpoints = endpoints;
+    this.endpoints = new AllowedEndpoints(endpoints);
     this.callTimeout = callTimeout;
   }
 
@@ -155,7 +156,7 @@ public class SnapshotStores {
 
     private ObjectStore bucket() {
       SnapshotStoreSpec.S3 s3 = spec.s3;
-      if (!endpoints.contains("*") && !endpoints.contains(s3.endpoint)) {
+      if (!endpoints.allows(s3.endpoint)) {
         throw unusable(
             "spec.s3.endpoint is not in the setting capi.snapshots.endpoints; ask the operator");
       }
@@ -168,7 +169,11 @@ public class SnapshotStores {
           new S3Requests(s3, id, entry("spec.s3", s3.secretName, "secretAccessKey"));
       try {
         return new S3Store(
-            new S3Connection(vertx, Optional.ofNullable(s3.caBundle), callTimeout),
+            new S3Connection(
+                vertx,
+                Optional.ofNullable(s3.caBundle),
+                address -> endpoints.allows(s3.endpoint, address),
+                callTimeout),
             requests,
             Optional.ofNullable(s3.prefix));
       } catch (PemException e) {

@@ -138,7 +138,8 @@ class UseSnapshotStore implements OperationHandler {
       throw new NoSuchFileException(
           "snapshot of Cluster " + cluster + " in this namespace; check spec.clusterName");
     }
-    String chosen = id.equals(EtcdSnapshotSpec.LATEST) ? ids.get(ids.size() - 1) : id;
+    String chosen =
+        id.equals(EtcdSnapshotSpec.LATEST) ? archive.newestRestorable(cluster, ids) : id;
     if (!ids.contains(chosen)) {
       throw new NoSuchFileException(
           "snapshot with this spec.storedID; the newest are "
@@ -168,6 +169,7 @@ class UseSnapshotStore implements OperationHandler {
     status.revision = source.revision();
     status.kubernetesVersion = source.kubernetesVersion();
     status.etcdVersion = source.etcdVersion();
+    status.holdsAlarm = !source.alarms().isEmpty();
     return OperationResult.of(Mapper.json().writeValueAsString(status));
   }
 

@@ -175,6 +175,14 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
     verified.phase = EtcdSnapshotStatus.READY;
     verified.conditions = scope.status().conditions;
     scope.object().setStatus(verified);
+    if (Boolean.TRUE.equals(verified.holdsAlarm)) {
+      fail(
+          SnapshotReason.HoldsAlarm.name(),
+          "etcd had an alarm, so no EtcdRestore takes this snapshot; its file is stored for etcdutl."
+              + " Take another when the control plane's EtcdClusterHealthy is true",
+          scope);
+      return;
+    }
     scope.report(Progress.ready(SnapshotReason.SnapshotVerified.name(), ""));
     scope.because(
         Note.of(

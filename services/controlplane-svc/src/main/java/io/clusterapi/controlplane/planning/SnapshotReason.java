@@ -22,6 +22,7 @@ public enum SnapshotReason implements Reason {
   SnapshotVerified,
   DeletingFiles,
   FilesKept,
+  HoldsAlarm,
   WrongKey,
   SnapshotDamaged,
   SnapshotNotFound,

@@ -46,8 +46,7 @@ final class SnapshotRemoval {
   }
 
   private static Optional<String> findReasonToKeep(SnapshotScope scope) {
-    if (EtcdSnapshots.isReady(scope.object())
-        && !EtcdSnapshotSpec.DELETE.equals(scope.spec().deletionPolicy)) {
+    if (scope.hasVerifiedFiles() && !EtcdSnapshotSpec.DELETE.equals(scope.spec().deletionPolicy)) {
       return Optional.of("spec.deletionPolicy is Retain");
     }
     if (!scope.hasStore()) {
@@ -70,7 +69,7 @@ final class SnapshotRemoval {
   }
 
   private static void deleteFiles(SnapshotScope scope) {
-    boolean verified = EtcdSnapshots.isReady(scope.object());
+    boolean verified = scope.hasVerifiedFiles();
     Operation deletion = scope.operation(StoreAction.DELETE);
     switch (deletion.take(AFTER_FAILURE)) {
       case NOT_BEGUN -> {

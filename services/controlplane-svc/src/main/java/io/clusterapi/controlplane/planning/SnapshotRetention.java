@@ -36,6 +36,8 @@ final class SnapshotRetention {
         Stream.of(
                 // A failure stays in sight until the next snapshot ends.
                 ended.stream().limit(1),
+                // A held upgrade times its next try by its last failure.
+                ended.stream().filter(taken -> !SnapshotSeries.upgradeOf(taken).isEmpty()).limit(1),
                 verified.stream().limit(keep.last == null ? 1 : keep.last),
                 verified.stream()
                     .filter(taken -> !SnapshotSeries.upgradeOf(taken).isEmpty())

@@ -76,7 +76,7 @@ final class SnapshotSchedules {
     // An upgrade that was called off and comes again has another generation.
     String upgrade = version + "/" + scope.object().getMetadata().getGeneration();
     return SnapshotSeries.all(scope.cluster(), scope.snapshot()).stream()
-        .filter(series -> Boolean.TRUE.equals(series.schedule().getSpec().beforeUpgrade))
+        .filter(series -> !Boolean.FALSE.equals(series.schedule().getSpec().beforeUpgrade))
         .flatMap(series -> holdUpgrade(series, upgrade, scope).stream())
         .toList();
   }

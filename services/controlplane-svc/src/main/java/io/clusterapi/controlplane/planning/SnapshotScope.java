@@ -43,6 +43,10 @@ final class SnapshotScope extends PlanningScope<EtcdSnapshot, SnapshotScope.Memo
     return spec().storedID != null;
   }
 
+  boolean hasVerifiedFiles() {
+    return EtcdSnapshots.isReady(object()) || Boolean.TRUE.equals(status().holdsAlarm);
+  }
+
   boolean hasStore() {
     return snapshot().sharedNamed(SnapshotStore.class, spec().storeName).isPresent();
   }

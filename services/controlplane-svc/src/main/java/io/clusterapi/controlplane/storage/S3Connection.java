@@ -10,9 +10,11 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.BufferOverflowException;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.http.SdkHttpRequest;
 
@@ -38,11 +41,17 @@ public final class S3Connection implements AutoCloseable {
   private final HttpClient client;
   private final Duration callTimeout;
   private final long openedAt = System.nanoTime();
+  private final Predicate<InetAddress> allowed;
+  private int failures;
 
   /**
    * @param authorities PEM text; empty for those that the JDK trusts
    */
-  public S3Connection(Vertx vertx, Optional<String> authorities, Duration callTimeout) {
+  public S3Connection(
+      Vertx vertx,
+      Optional<String> authorities,
+      Predicate<InetAddress> allowed,
+      Duration callTimeout) {
     HttpClientOptions options =
         new HttpClientOptions()
             .setConnectTimeout(CONNECT_MILLIS)
@@ -51,6 +60,7 @@ public final class S3Connection implements AutoCloseable {
     authorities.ifPresent(
         pem -> options.setTrustOptions(TrustOptions.wrap(Tls.trustManager(Pem.certificates(pem)))));
     this.client = vertx.createHttpClient(options);
+    this.allowed = allowed;
     this.callTimeout = callTimeout;
   }
 
@@ -65,6 +75,7 @@ public final class S3Connection implements AutoCloseable {
         new RequestOptions()
             .setMethod(HttpMethod.valueOf(signed.method().name()))
             .setAbsoluteURI(signed.getUri().toString())
+            .setServer(resolve(signed))
             .setFollowRedirects(false);
     signed.forEachHeader((name, values) -> options.putHeader(name, values.get(0)));
     CompletableFuture<S3Answer> answer = new CompletableFuture<>();
@@ -75,6 +86,7 @@ public final class S3Connection implements AutoCloseable {
     try {
       return answer.get(callTimeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
+      failures++;
       throw new IOException(explain(e.getCause()), e);
     } catch (TimeoutException e) {
       throw new InterruptedIOException(
@@ -85,6 +97,26 @@ public final class S3Connection implements AutoCloseable {
     } finally {
       answer.cancel(false);
     }
+  }
+
+  /**
+   * The client connects to the address that was checked; a second look-up could give another. After
+   * a failure it takes the name's next address.
+   */
+  private SocketAddress resolve(SdkHttpRequest request) throws IOException {
+    InetAddress[] addresses;
+    try {
+      addresses = InetAddress.getAllByName(request.host());
+    } catch (UnknownHostException e) {
+      throw new IOException(
+          "the bucket's host name is unknown; check spec.s3.endpoint and spec.s3.pathStyle", e);
+    }
+    InetAddress address = addresses[failures % addresses.length];
+    if (!allowed.test(address)) {
+      throw new IOException(
+          "spec.s3.endpoint leads to a link-local address; name another server, or ask the operator to list it in capi.snapshots.endpoints");
+    }
+    return SocketAddress.inetSocketAddress(request.port(), address.getHostAddress());
   }
 
   private static void exchange(
@@ -122,9 +154,6 @@ public final class S3Connection implements AutoCloseable {
   private static String explain(Throwable failure) {
     if (failure instanceof SSLException) {
       return "TLS with spec.s3.endpoint failed; check its host name and spec.s3.caBundle";
-    }
-    if (failure instanceof UnknownHostException) {
-      return "the bucket's host name is unknown; check spec.s3.endpoint and spec.s3.pathStyle";
     }
     if (failure instanceof BufferOverflowException) {
       return "spec.s3.endpoint sent more than was asked for; check that it is an S3 server";

@@ -118,6 +118,16 @@ public final class SnapshotArchive {
         .toList();
   }
 
+  /** The last of these IDs whose snapshot holds no alarm; the very last if all do. */
+  public String newestRestorable(String cluster, List<String> ids) throws IOException {
+    for (int i = ids.size() - 1; i >= 0; i--) {
+      if (manifest(cluster, ids.get(i)).source().alarms().isEmpty()) {
+        return ids.get(i);
+      }
+    }
+    return ids.get(ids.size() - 1);
+  }
+
   public void delete(String cluster, String id) throws IOException {
     store.delete(manifestPath(cluster, id));
     store.delete(path(cluster, id));

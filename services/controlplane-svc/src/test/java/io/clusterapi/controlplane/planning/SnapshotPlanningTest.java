@@ -1,6 +1,5 @@
 package io.clusterapi.controlplane.planning;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,6 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Schedules and snapshots over hours, with a played store. Time moves only to planned wakes. */
@@ -40,6 +40,7 @@ class SnapshotPlanningTest {
   private final Set<String> files = new TreeSet<>();
   private final List<Instant> tries = new ArrayList<>();
   private boolean storeFails;
+  private boolean alarm;
 
   @BeforeEach
   void startCluster() {
@@ -100,6 +101,22 @@ class SnapshotPlanningTest {
     pass(10);
     assertThat(snapshots()).hasSize(2).allMatch(EtcdSnapshots::isReady);
     assertThat(health().failed()).isFalse();
+  }
+
+  @Test
+  void snapshotsWithAnAlarmNeitherCountNorDisplaceARestorableOne() {
+    schedule();
+    String restorable = files.iterator().next();
+    alarm = true;
+    pass(1);
+    cluster.change(spec -> spec.version = "v1.35.4");
+    pass(35);
+    assertThat(tries).hasSizeGreaterThan(3);
+    assertThat(files).hasSizeBetween(2, 3).contains(restorable);
+    assertThat(reason()).isEqualTo("SnapshotFailed");
+    assertThat(cluster.machines.values())
+        .extracting(machine -> machine.asked.getVersion())
+        .containsExactly("v1.35.3");
   }
 
   @Test
@@ -219,7 +236,7 @@ class SnapshotPlanningTest {
     create(
         EtcdSnapshotSchedule.class,
         "s",
-        "clusterSelector: {}, storeName: main, every: 1h, keep: {last: 2}, beforeUpgrade: true");
+        "clusterSelector: {}, storeName: main, every: 1h, keep: {last: 2}");
     pass(0);
   }
 
@@ -309,6 +326,7 @@ class SnapshotPlanningTest {
         intent,
         request
             .retain("id", "clusterUID")
+            .put("holdsAlarm", alarm)
             .put("kubernetesVersion", version)
             .put("takenAt", table.now.toString())
             .toString(),

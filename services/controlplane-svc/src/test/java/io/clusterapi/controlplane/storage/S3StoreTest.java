@@ -31,7 +31,8 @@ class S3StoreTest {
 
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private Optional<String> trusted = Optional.of(AUTHORITY.certificatePem());
-  private String certifiedName = "127.0.0.1";
+  private String certifiedName = "localhost";
+  private boolean allowed = true;
   private Duration timeout = Duration.ofSeconds(30);
 
   @AfterAll
@@ -136,7 +137,7 @@ class S3StoreTest {
 
   @Test
   void aServerWithAnotherNameGetsNoRequest() {
-    certifiedName = "other.test";
+    certifiedName = "127.0.0.1";
     assertTlsFails();
   }
 
@@ -153,6 +154,14 @@ class S3StoreTest {
         .hasHost("examplebucket.s3.amazonaws.com")
         .hasParameter(
             "X-Amz-Signature", "aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404");
+  }
+
+  @Test
+  void anAddressThatIsNotAllowedGetsNoRequest() {
+    allowed = false;
+    S3Store store = serve(request -> request.response().end());
+    assertThatThrownBy(() -> store.open("a")).hasMessageContaining("capi.snapshots.endpoints");
+    assertThat(calls).isEmpty();
   }
 
   private void assertTlsFails() {
@@ -186,11 +195,11 @@ class S3StoreTest {
             .join()
             .actualPort();
     SnapshotStoreSpec.S3 spec = new SnapshotStoreSpec.S3();
-    spec.endpoint = "https://127.0.0.1:" + port;
+    spec.endpoint = "https://localhost:" + port;
     spec.bucket = "etcd";
     spec.pathStyle = true;
     return new S3Store(
-        new S3Connection(VERTX, trusted, timeout),
+        new S3Connection(VERTX, trusted, address -> allowed, timeout),
         new S3Requests(spec, "id", "key"),
         Optional.of("p"));
   }

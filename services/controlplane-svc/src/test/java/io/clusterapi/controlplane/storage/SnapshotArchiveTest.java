@@ -67,6 +67,16 @@ class SnapshotArchiveTest {
   }
 
   @Test
+  void theLatestIsTheNewestWithoutAnAlarm() throws IOException {
+    write(archive);
+    SnapshotManifest.Source full =
+        new SnapshotManifest.Source(
+            "c", "k", "v", "e", 8, SOURCE.takenAt(), Map.of(), Set.of("NOSPACE"));
+    archive.write("shop", "2", full, InputStream.nullInputStream());
+    assertThat(archive.newestRestorable("shop", archive.ids("shop"))).isEqualTo("1");
+  }
+
+  @Test
   void aCutStreamLeavesNothing() throws IOException {
     InputStream closed = InputStream.nullInputStream();
     closed.close();
