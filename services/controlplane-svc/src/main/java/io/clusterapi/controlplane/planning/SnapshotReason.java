@@ -19,6 +19,7 @@ public enum SnapshotReason implements Reason {
   NotSupported,
   TakingSnapshot,
   ImportingSnapshot,
+  TryFailed,
   SnapshotVerified,
   DeletingFiles,
   FilesKept,

@@ -10,6 +10,7 @@ import io.clusterapi.model.operations.EtcdSnapshotSpec;
 import io.clusterapi.model.operations.EtcdSnapshotStatus;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.SnapshotStore;
+import io.clusterapi.planning.Note;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -68,6 +69,8 @@ final class SnapshotScope extends PlanningScope<EtcdSnapshot, SnapshotScope.Memo
     remember(new Memory(memory().failures() + 1, now().plus(pause)));
     wakeAfter(pause);
     report(Progress.reconciling(reason, message));
+    // Without a note the message would wait for the next plan, which no longer has the outcome.
+    because(new Note(SnapshotReason.TryFailed, message));
   }
 
   /** Whether the pause after a failure still lasts. The object is then planned again at its end. */

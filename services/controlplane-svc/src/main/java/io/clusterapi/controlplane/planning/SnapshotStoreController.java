@@ -95,6 +95,7 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
     scope.remember(new Memory(scope.memory().checked(), scope.now().plus(AFTER_FAILURE)));
     scope.wakeAfter(AFTER_FAILURE);
     OperationState.Problem problem = StoreAction.problem(check);
+    scope.because(new Note(SnapshotReason.TryFailed, problem.message()));
     // A Secret often follows its store in the same file.
     return problem.reason().equals(SnapshotReason.WaitingForSecret.name())
         ? Progress.reconciling(problem.reason(), problem.message())
