@@ -1,5 +1,5 @@
 // Cases for the page's pure modules. PageTest runs this text as the body of an async function in the browser.
-const names = ["changes", "faults", "filters", "objects", "parts", "route", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
+const names = ["changes", "faults", "filters", "objects", "parts", "route", "safeguards", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
 const model = Object.assign({}, ...(await Promise.all(names.map((name) => import(`/page/model/${name}.js`)))));
 
 const results = [];
@@ -269,6 +269,42 @@ test("entries that come late or twice find their place", () => {
   const merged = model.mergeEntries([entry("10", 1), entry("8", 3)], [entry("11", 2), entry("9", 1), entry("8", 3)]);
   same(merged.map(({ id }) => id), ["10", "9", "11", "8"]);
   same([-1, 1].map((direction) => model.neighbour(merged, Date.parse(ago(2)), direction)), [ago(3), ago(1)]);
+});
+
+const operation = (...parts) => ({ ...object(...parts), apiVersion: "operations.clusterapi.io/v1alpha1" });
+
+test("a running restore is the sentence, and an ended one or that of an earlier Cluster is not", () => {
+  const root = cluster(RUNNING);
+  const says = (clusterUID, status) => {
+    const restore = operation("EtcdRestore", "r", { clusterUID, snapshotName: "noon" }, [is("Ready", "False")], {}, status);
+    return model.findWait(root, model.indexObjects([root, restore]), NOW).text === "Restoring the snapshot noon";
+  };
+  const { uid } = root.metadata;
+  same([says(uid, {}), says(uid, { phase: "Refused", finishedAt: ago(1) }), says("other", {})], [true, false, false]);
+});
+
+test("a late or failed snapshot is a problem of its own, and leaves the control plane ready", () => {
+  const root = cluster(RUNNING, { controlPlaneRef: { kind: "KubeadmControlPlane", name: "z" } });
+  for (const [reason, tone] of [["SnapshotLate", "warn"], ["SnapshotFailed", "bad"]]) {
+    const plane = object("KubeadmControlPlane", "z", {}, [is("Available", "True"), is("EtcdSnapshotsCurrent", "False", 1, reason)]);
+    const objects = model.indexObjects([root, plane]);
+    same([model.snapshotProblem(root, objects).tone, model.findWait(root, objects, NOW).tone], [tone, "good"]);
+  }
+});
+
+test("a failed snapshot counts until a later one, and is no part of the tree", () => {
+  const root = cluster(RUNNING);
+  const failed = operation("EtcdSnapshot", "a", {}, [is("Stalled", "True")]);
+  const beside = (minutes) => model.indexObjects([root, failed, operation("EtcdSnapshot", "b", {}, [is("Ready", "True")], {}, { takenAt: ago(minutes), clusterUID: root.metadata.uid })]);
+  same([9, 1].map((minutes) => model.snapshotProblem(root, beside(minutes))?.subject), ["EtcdSnapshot/a", undefined]);
+  same([model.newestSnapshot(root, beside(9)).metadata.name, model.buildTree(root, beside(9)).children], ["b", []]);
+});
+
+test("a selector needs all its labels and expressions", () => {
+  const labelled = object("Cluster", "c", {}, [], { labels: { tier: "prod" } });
+  const by = (key) => ["In", "NotIn", "Exists", "DoesNotExist"].map((operator) => model.selects({ matchExpressions: [{ key, operator, values: ["prod"] }] }, labelled));
+  same([by("tier"), by("constructor")], [[true, false, true, false], [false, true, false, true]]);
+  same([{}, { matchLabels: { tier: "prod" } }, { matchLabels: { tier: "prod", a: "b" } }].map((selector) => model.selects(selector, labelled)), [true, true, false]);
 });
 
 return results;

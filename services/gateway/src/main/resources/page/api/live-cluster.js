@@ -1,5 +1,5 @@
 // Follows the objects of one cluster. References tell which kinds those are.
-import { CORE, indexObjects } from "../model/objects.js";
+import { CORE, indexObjects, OPERATIONS } from "../model/objects.js";
 import { attachedKindsOf, referencesOf } from "../model/tree.js";
 import { redraw } from "../views/redraw.js";
 import { Collection } from "./collection.js";
@@ -7,6 +7,9 @@ import { CLUSTER, discoverKinds, kindOf, sourceOf } from "./kinds.js";
 import { keepTrying } from "./retry.js";
 
 const LABELLED_KINDS = ["MachineDeployment", "MachineSet", "MachinePool", "Machine", "MachineHealthCheck"];
+const LABELLED_OPERATIONS = ["EtcdSnapshot", "EtcdRestore", "DeletionRequest"];
+/** Objects of these kinds serve many clusters of the namespace. */
+const SHARED_OPERATIONS = ["SnapshotStore", "EtcdSnapshotSchedule"];
 
 export class LiveCluster {
   /** @type {Map<string, Collection>} */
@@ -23,6 +26,7 @@ export class LiveCluster {
       await discoverKinds(signal);
       this.#discovered = true;
       LABELLED_KINDS.forEach((kind) => this.#watch(kindOf({ apiGroup: CORE, kind })));
+      [...LABELLED_OPERATIONS, ...SHARED_OPERATIONS].forEach((kind) => this.#watch(kindOf({ apiGroup: OPERATIONS, kind })));
       this.#changed();
       return true;
     });
@@ -59,7 +63,8 @@ export class LiveCluster {
     if (!kind) return undefined;
     const key = `${kind.group}/${kind.kind}/${name}`;
     if (!this.#collections.has(key)) {
-      const selectors = name ? { fieldSelector: `metadata.name=${name}` } : { labelSelector: `${CORE}/cluster-name=${this.name}` };
+      const labelSelector = SHARED_OPERATIONS.includes(kind.kind) ? "" : `${CORE}/cluster-name=${this.name}`;
+      const selectors = name ? { fieldSelector: `metadata.name=${name}` } : { labelSelector };
       this.#collections.set(key, new Collection(sourceOf(kind, this.namespace, selectors), this.signal, () => this.#changed()));
     }
     return this.#collections.get(key);

@@ -1,5 +1,5 @@
 // Turns a user's wishes into writes, and puts the API's refusals at the fields of the form.
-import { CORE, follow, isManaged, label, machineGroups, versionOf } from "./objects.js";
+import { CORE, follow, isManaged, label, machineGroups, OPERATIONS, versionOf } from "./objects.js";
 import { withoutField } from "./words.js";
 
 /** @typedef {import("./objects.js").Resource} Resource */
@@ -79,6 +79,13 @@ export function setVariables(cluster, variables, names) {
 }
 
 export const remove = ({ apiVersion, kind, metadata: { name, uid } }) => [{ action: "delete", apiVersion, kind, name, uid }];
+
+/** Deletes a Cluster after a grace period. The request of an earlier Cluster of this name may still exist. */
+export function removeLater({ metadata: { namespace, name, uid } }, gracePeriod) {
+  const metadata = { namespace, name: `${name}-${uid.slice(0, 8)}` };
+  const spec = { clusterName: name, clusterUID: uid, gracePeriod };
+  return [{ action: "create", object: { apiVersion: `${OPERATIONS}/v1alpha1`, kind: "DeletionRequest", metadata, spec } }];
+}
 
 /**
  * The manifest of a new Cluster of a class.

@@ -4,9 +4,13 @@
 /** @typedef {{type: string, status: string, reason?: string, message?: string, lastTransitionTime?: string}} Condition */
 
 export const CORE = "cluster.x-k8s.io";
+export const OPERATIONS = "operations.clusterapi.io";
+
+/** A condition of the control plane that says nothing about its health. */
+export const SNAPSHOTS_CURRENT = "EtcdSnapshotsCurrent";
 
 /** For these conditions, True means that something is going on, and False is the usual state. */
-const ACTIVITIES = new Set(["Paused", "Deleting", "RollingOut", "ScalingUp", "ScalingDown", "Remediating", "Updating"]);
+const ACTIVITIES = new Set(["Paused", "Deleting", "RollingOut", "ScalingUp", "ScalingDown", "Remediating", "Updating", "Reconciling"]);
 
 /** Names an object within its cluster. @param {Resource} object */
 export const keyOf = (object) => `${object.kind}/${object.metadata.name}`;
@@ -36,6 +40,19 @@ export const isDeleting = (object) => Boolean(object.metadata.deletionTimestamp)
 export const isPaused = (object) => object.spec?.paused === true || `${CORE}/paused` in (object.metadata.annotations ?? {});
 
 export const label = (object, name) => object.metadata.labels?.[name];
+
+/** Whether a label selector selects the object. */
+export function selects({ matchLabels = {}, matchExpressions = [] }, object) {
+  const labels = new Map(Object.entries(object.metadata.labels ?? {}));
+  const meets = ({ key, operator, values = [] }) => {
+    const listed = values.includes(labels.get(key));
+    return { In: listed, NotIn: !listed, Exists: labels.has(key), DoesNotExist: !labels.has(key) }[operator];
+  };
+  return Object.entries(matchLabels).every(([key, value]) => labels.get(key) === value) && matchExpressions.every(meets);
+}
+
+/** Snapshots, restores and the like are no parts of a cluster, and all have the same three conditions. */
+export const isOperation = (object) => groupOf(object) === OPERATIONS;
 
 export const isControlPlane = (machine) => label(machine, `${CORE}/control-plane`) !== undefined;
 

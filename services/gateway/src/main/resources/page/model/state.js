@@ -1,6 +1,6 @@
 // Judges one object by its conditions. Only Machines have rules of their own, so new kinds need no code.
 import { adviceFor, isFault } from "./faults.js";
-import { condition, conditionsOf, follow, isActivity, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
+import { condition, conditionsOf, follow, isActivity, isDeleting, isOperation, isPaused, isTrue, SNAPSHOTS_CURRENT, unmet } from "./objects.js";
 import { spaced } from "./words.js";
 
 /**
@@ -20,7 +20,7 @@ const state = (tone, title, found, more) => ({ tone, title, message: found?.mess
 
 /** The unmet condition that says most: a fault before a wait, and a single step before the sum `Ready`. */
 export function tellingCondition(object) {
-  const open = conditionsOf(object).filter((found) => found.status !== "True" && !isActivity(found));
+  const open = conditionsOf(object).filter((found) => found.status !== "True" && !isActivity(found) && found.type !== SNAPSHOTS_CURRENT);
   const steps = [...open.filter((found) => found.type !== "Ready"), ...open];
   return steps.find(isFault) ?? steps.find((found) => found.message) ?? steps[0];
 }
@@ -66,10 +66,17 @@ function machineState(machine, objects) {
   return state("busy", "Not ready", problem, { awaited: "its Node to be ready", advice });
 }
 
+function operationState(object) {
+  if (isTrue(object, "Stalled")) return state("bad", "Stalled", condition(object, "Stalled"));
+  const ready = condition(object, "Ready");
+  return ready?.status === "True" ? state("good", "Ready", ready) : state("busy", "In progress", ready);
+}
+
 /** @param {Map<string, import("./objects.js").Resource>} objects @returns {State} */
 export function stateOf(object, objects) {
   if (object.kind === "Machine") return machineState(object, objects);
   if (isDeleting(object)) return deleting(object);
+  if (isOperation(object)) return operationState(object);
   if (isPaused(object)) return state("idle", "Paused", condition(object, "Paused"));
   const step = tellingCondition(object);
   if (isFault(step)) return state("bad", "Failed", step, { advice: adviceFor(step) });

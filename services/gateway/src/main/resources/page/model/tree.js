@@ -1,5 +1,5 @@
 // Arranges the objects of a cluster as a tree, and its Machines by failure domain.
-import { byName, compareText, CORE, follow, isControlPlane, isManaged, keyOf, label, machineGroups, ofKind, versionOf } from "./objects.js";
+import { byName, compareText, CORE, follow, isControlPlane, isManaged, isOperation, keyOf, label, machineGroups, ofKind, versionOf } from "./objects.js";
 import { stateOf, TONES } from "./state.js";
 
 /** @typedef {import("./objects.js").Resource} Resource */
@@ -47,7 +47,7 @@ function findParents(cluster, objects) {
 export function buildTree(cluster, objects) {
   const parents = findParents(cluster, objects);
   const children = Map.groupBy(
-    [...objects.values()].filter((object) => object.kind !== "Cluster" && !isSpentSet(object) && !object.kind.endsWith("Template")),
+    [...objects.values()].filter((object) => object.kind !== "Cluster" && !isSpentSet(object) && !isOperation(object) && !object.kind.endsWith("Template")),
     (object) => {
       const parent = objects.get(parents.get(keyOf(object)));
       if (!parent) return keyOf(cluster);

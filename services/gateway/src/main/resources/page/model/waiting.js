@@ -1,6 +1,7 @@
 // Finds the one thing that a cluster waits for: the deepest cause, and of several the worst and oldest.
 import { adviceFor, isFault, isOverdue } from "./faults.js";
 import { compareText, condition, follow, isControlPlane, isDeleting, isPaused, keyOf, machineGroups, ofKind, unmet } from "./objects.js";
+import { runningRestore } from "./safeguards.js";
 import { stateOf, tellingCondition } from "./state.js";
 import { cause, count, isList } from "./words.js";
 
@@ -70,6 +71,15 @@ function deletion(facts) {
   return leaving(facts) ?? waitFor("Waiting for its objects to be deleted", cluster, condition(cluster, "Deleting"));
 }
 
+/** The control plane is down on purpose, so the usual advice would mislead. */
+function restore({ cluster, objects }) {
+  const found = runningRestore(cluster, objects);
+  if (!found) return undefined;
+  const { tone, message } = stateOf(found, objects);
+  const text = `Restoring the snapshot ${found.spec.snapshotName}`;
+  return { tone, text, subject: keyOf(found), since: found.metadata.creationTimestamp, detail: message, advice: tone === "bad" ? adviceFor() : undefined };
+}
+
 function topology({ cluster }) {
   const found = unmet(cluster, "TopologyReconciled");
   if (!isFault(found) && found?.reason !== "ClusterClassNotReconciled") return undefined;
@@ -135,7 +145,7 @@ export function findWait(cluster, objects, now) {
     .map((machine) => ({ machine, state: stateOf(machine, objects) }))
     .sort((a, b) => compareText(a.state.since ?? "", b.state.since ?? ""));
   const facts = { cluster, objects, machines, infrastructure: follow(objects, cluster.spec?.infrastructureRef) };
-  for (const step of [paused, deletion, topology, unserved, cloud, connection, broken, starting, leaving, groups, rest]) {
+  for (const step of [paused, deletion, restore, topology, unserved, cloud, connection, broken, starting, leaving, groups, rest]) {
     const wait = step(facts);
     if (!wait) continue;
     const detail = wait.tone === "bad" && !isList(wait.detail) ? wait.detail : cause(wait.detail);

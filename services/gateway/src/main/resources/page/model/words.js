@@ -2,6 +2,8 @@
 
 export const count = (number, noun) => `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
 
+export const mebibytes = (bytes) => `${Math.max(0.1, bytes / 2 ** 20).toFixed(1)} MiB`;
+
 /** "ScalingUp" becomes "Scaling up". Abbreviations keep their capitals. */
 export function spaced(name) {
   const words = name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").replace(/([A-Z]{2,})([A-Z][a-z]{2})/g, "$1 $2");

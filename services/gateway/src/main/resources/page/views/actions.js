@@ -39,10 +39,7 @@ export class Actions {
     const resizes = topology ? edits : groups.length > 0 && groups.every((group) => may("patch", kindOf(group), namespace));
     const button = (allowed, title, form) =>
       allowed ? html`<button class=${form === deleteForm ? "danger" : ""} @click=${() => this.#begin(form, cluster)}>${title}</button>` : nothing;
-    const download = () => downloadKubeconfig(cluster.metadata).then(() => "", (error) => error.message).then((problem) => {
-      this.#problem = problem;
-      redraw();
-    });
+    const download = () => this.#report(downloadKubeconfig(cluster.metadata));
     return html`<div class="actions">
       ${button(staying && resizes, "Scale", scaleForm)}
       ${button(staying && resizes, "Upgrade", upgradeForm)}
@@ -51,6 +48,19 @@ export class Actions {
       ${may("get", SECRET, namespace, `${name}-kubeconfig`) && isTrue(cluster, "ControlPlaneInitialized") ? html`<button @click=${download}>Kubeconfig</button>` : nothing}
       ${button(staying && may("delete", CLUSTER, namespace, name), "Delete", deleteForm)}
     </div>${this.#problem ? refusals([this.#problem]) : nothing}`;
+  }
+
+  /** The button that deletes a DeletionRequest. It destroys nothing, so it needs no plan. */
+  callOff(deletion) {
+    const { namespace, name, uid } = deletion.metadata;
+    if (!may("delete", kindOf(deletion), namespace, name)) return nothing;
+    const send = () => this.#report(request(pathOf(kindOf(deletion), namespace, name), { method: "DELETE", body: { preconditions: { uid } } }));
+    return html`<button @click=${send}>Call off</button>`;
+  }
+
+  async #report(work) {
+    this.#problem = await work.then(() => "", (error) => error.message);
+    redraw();
   }
 
   #begin(makeForm, cluster) {

@@ -1,7 +1,10 @@
 // The forms that change a cluster. Each turns the cluster and a draft into inputs and writes.
+import { kindOf } from "../api/kinds.js";
+import { may } from "../api/rights.js";
 import { html, nothing } from "../lit/lit-html.js";
-import { remove, scalableGroups, scale, setPaused, setVariables, upgrade } from "../model/changes.js";
-import { compareText, follow, versionOf } from "../model/objects.js";
+import { remove, removeLater, scalableGroups, scale, setPaused, setVariables, upgrade } from "../model/changes.js";
+import { compareText, follow, OPERATIONS, versionOf } from "../model/objects.js";
+import { pendingDeletions } from "../model/safeguards.js";
 import { draftOf, readVariables, variableFields } from "../model/schema-form.js";
 import { field, readCount, variableInput, variableInputs } from "./fields.js";
 
@@ -84,12 +87,20 @@ export const resumeForm = ({ cluster }) => ({
   view: () => html`<p>The services act again, also on every change that was made during the pause.</p>`,
 });
 
+const GRACE_PERIODS = [["", "At once"], ["1h", "In an hour"], ["24h", "In a day"], ["168h", "In a week"]];
+
 /** @returns {ChangeForm} */
-export const deleteForm = ({ cluster, draft }) => ({
-  verb: "Delete",
-  destructive: true,
-  unconfirmed: draft.get("name") !== cluster.metadata.name,
-  changes: remove(cluster),
-  view: (form) => html`<p>This destroys the cluster, its workloads and its parts in the cloud. You cannot undo it.</p>
-    ${field(form, { id: "name", label: html`Type <code>${cluster.metadata.name}</code> to confirm` })}`,
-});
+export function deleteForm({ cluster, objects, draft }) {
+  const { namespace, name } = cluster.metadata;
+  const grace = draft.get("grace");
+  const mayWait = pendingDeletions(cluster, objects).length === 0 && may("create", kindOf({ apiGroup: OPERATIONS, kind: "DeletionRequest" }), namespace);
+  return {
+    verb: "Delete",
+    destructive: true,
+    unconfirmed: draft.get("name") !== name,
+    changes: grace ? removeLater(cluster, grace) : remove(cluster),
+    view: (form) => html`<p>This destroys the cluster, its workloads and its parts in the cloud. ${grace ? "You can call it off until then." : "You cannot undo it."}</p>
+      <div class="grid">${field(form, { id: "name", label: html`Type <code>${name}</code> to confirm` })}
+        ${mayWait || grace ? field(form, { id: "grace", label: "When", options: GRACE_PERIODS }) : nothing}</div>`,
+  };
+}

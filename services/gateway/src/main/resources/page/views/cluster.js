@@ -2,7 +2,8 @@
 import { Moment } from "../api/history.js";
 import { LiveCluster } from "../api/live-cluster.js";
 import { html, nothing } from "../lit/lit-html.js";
-import { follow } from "../model/objects.js";
+import { condition, follow, isTrue } from "../model/objects.js";
+import { isProtected, newestSnapshot, pendingDeletions, snapshotProblem, timeOf } from "../model/safeguards.js";
 import { HEALTH, summarize } from "../model/summary.js";
 import { buildTree, rolloutProgress } from "../model/tree.js";
 import { findWait } from "../model/waiting.js";
@@ -13,19 +14,27 @@ import { domains } from "./domains.js";
 import { badge, blank, icon, meter } from "./marks.js";
 import { linkWith } from "./navigation.js";
 import { remember } from "./redraw.js";
+import { snapshotCard } from "./snapshots.js";
 import { timeBar } from "./time-bar.js";
 import { TreeView } from "./tree.js";
 import { Why } from "./why.js";
 
 /** @param {import("../model/waiting.js").Wait} wait */
-function sentence({ tone, text, since, detail, advice, subject }, then, now) {
-  return html`<section class="sentence ${tone}" aria-label="State">${icon(tone)}
+function sentence({ tone, text, since, detail, advice, subject }, then, now, name = "State", action = nothing) {
+  return html`<section class="sentence ${tone}" aria-label=${name}>${icon(tone)}
     <div>
       <p class="says"><span aria-live="polite">${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)}).</span>` : "."}</p>
       ${detail ? html`<p class="detail">${capitalized(detail)}</p>` : nothing}
-      ${advice ? html`<p class="advice">${advice} ${subject ? html`<a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a>` : nothing}</p>` : nothing}
-    </div>
+      ${advice || subject ? html`<p class="advice">${advice} ${subject ? html`<a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a>` : nothing}</p>` : nothing}
+    </div>${action}
   </section>`;
+}
+
+/** @returns {import("../model/waiting.js").Wait} */
+function deletionNotice(request, now) {
+  const deleteAt = request.status?.deleteAt;
+  if (isTrue(request, "Stalled")) return { tone: "warn", text: "A deletion of this cluster is held", detail: condition(request, "Stalled").message };
+  return { tone: "warn", text: `This cluster will be deleted ${deleteAt ? `at ${moment(deleteAt, now)}` : `in ${request.spec.gracePeriod}`}` };
 }
 
 function progress(rows, cluster) {
@@ -39,13 +48,15 @@ function progress(rows, cluster) {
     </div>`)}</section>`;
 }
 
-function facts(cluster, summary) {
+function facts(cluster, summary, snapshot, then) {
   const { host, port } = cluster.spec?.controlPlaneEndpoint ?? {};
   const all = [
     ["Provider", summary.provider],
     ["Version", summary.version],
     ["Class", summary.className],
     ["Machines", `${summary.machines.ready} of ${summary.machines.desired} ready`],
+    ["Deletion", isProtected(cluster) && "protected"],
+    ["Snapshot", snapshot && `${age(timeOf(snapshot), then)} old`],
     ["Endpoint", host && `${host}:${port}`],
   ];
   return html`<dl class="facts">${all.filter(([, value]) => value).map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
@@ -68,7 +79,8 @@ export class ClusterScreen {
     const tree = buildTree(cluster, objects);
     const time = minute * 60_000;
     const summary = summarize(cluster, time, follow(objects, cluster.spec?.controlPlaneRef)?.spec?.version);
-    return { tree, summary, wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
+    const safeguards = { snapshot: newestSnapshot(cluster, objects), problem: snapshotProblem(cluster, objects), deletions: pendingDeletions(cluster, objects) };
+    return { ...safeguards, tree, summary, wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
   });
 
   #domains = remember(domains);
@@ -83,6 +95,7 @@ export class ClusterScreen {
     const chosen = query.at ? Date.parse(query.at) || then : undefined;
     this.why.follow(query, chosen);
     this.object = query.object;
+    const snapshots = snapshotCard(cluster, objects, query.object, then);
     return html`<main tabindex="-1" class="cluster ${past ? "past" : ""}" data-view="cluster" data-at=${past ? this.moment.at : nothing}>
       <div class="title">
         <nav aria-label="Breadcrumb"><a href="#/">Fleet</a> / <a href="#/?namespace=${this.namespace}">${this.namespace}</a> /</nav>
@@ -91,15 +104,17 @@ export class ClusterScreen {
         ${cluster && !query.at ? this.actions.buttons(cluster, objects) : nothing}
         ${past && this.moment.at ? html`<span class="as-it-was">As it was at ${moment(then, now)}</span>` : nothing}
       </div>
-      ${analysis ? facts(cluster, analysis.summary) : nothing}
+      ${analysis ? facts(cluster, analysis.summary, analysis.snapshot, then) : nothing}
       ${analysis && (past || this.live.complete) ? sentence(analysis.wait, then, now) : nothing}
+      ${analysis?.deletions.map((request) => sentence(deletionNotice(request, now), then, now, "Pending deletion", query.at ? nothing : this.actions.callOff(request)))}
+      ${analysis?.problem ? sentence(analysis.problem, then, now, "Snapshot problem") : nothing}
       ${timeBar(this.why.recent, this.why.entries, chosen, now)}
       <div class="columns">
         <div class="column">
           ${analysis
             ? html`${progress(analysis.rollouts, cluster)}${this.#tree.view(analysis.tree, objects, query.object, then)}
-                ${this.#domains(cluster, objects, linkWith({}))}`
-            : this.#absence(past)}
+                ${snapshots}${this.#domains(cluster, objects, linkWith({}))}`
+            : html`${this.#absence(past)}${snapshots}`}
         </div>
         <aside class="column">${query.object ? details(query.object, objects, then) : nothing}${this.why.view(query, chosen, now)}</aside>
       </div>

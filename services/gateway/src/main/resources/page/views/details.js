@@ -9,6 +9,7 @@ import { badge, icon, since } from "./marks.js";
 import { linkWith } from "./navigation.js";
 
 function toneOf(found) {
+  if (found.type === "Stalled") return found.status === "True" ? "bad" : "good";
   if (isActivity(found)) return found.status === "True" ? "busy" : "good";
   if (found.status === "True") return "good";
   return isFault(found) ? "bad" : "warn";
@@ -29,6 +30,8 @@ function body(object, objects, now) {
     ["Node", status?.nodeRef?.name],
     ["Addresses", [...new Set(status?.addresses?.map((found) => found.address ?? found))].join("\n")],
     ["Provider ID", spec?.providerID],
+    ["Location", status?.location ?? status?.path],
+    ["SHA-256", status?.sha256],
   ].filter(([, value]) => value);
   const conditions = conditionsOf(object).toSorted((a, b) => TONES.indexOf(toneOf(a)) - TONES.indexOf(toneOf(b)));
   const fine = conditions.filter((found) => toneOf(found) === "good");

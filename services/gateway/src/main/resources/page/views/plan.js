@@ -1,6 +1,6 @@
 // Shows a plan: first the Machines that a change costs, then the objects and their fields.
 import { html, nothing } from "../lit/lit-html.js";
-import { count } from "../model/words.js";
+import { age, count } from "../model/words.js";
 import { refusals } from "./fields.js";
 import { redraw } from "./redraw.js";
 import { fieldChanges } from "./why.js";
@@ -15,7 +15,15 @@ function machineLines(machines, tone) {
     <span class="verb ${tone}">${action}</span><span><b>${name || `${count(number, "machine")} of ${ownerName}`}</b> <small>${reason}</small></span></li>`);
 }
 
-function content({ machines = [], objects = [], notes = [], complete }) {
+/** What the deletion of a Cluster destroys beside its Machines, and the snapshot that stays. */
+function losses({ cloud = [], keys = [], newestSnapshot }) {
+  const list = (noun, where, items) => items.length === 0 ? nothing : html`<details><summary>${count(items.length, noun)} ${where}</summary>
+    <ul class="steps">${items.slice(0, MOST_LINES).map(({ type, id }) => html`<li><span class="verb bad">Delete</span><span><span class="kind">${type}</span> ${id}</span></li>`)}</ul></details>`;
+  return html`${newestSnapshot ? html`<p>The snapshots stay. The newest, <b>${newestSnapshot.name}</b>, is ${age(newestSnapshot.takenAt, Date.now())} old.</p>` : nothing}
+    ${list("part", "in the cloud", cloud)}${list("key", "of the cluster", keys.map((id) => ({ type: "Secret", id })))}`;
+}
+
+function content({ machines = [], objects = [], notes = [], complete, destroys }) {
   const groups = ACTIONS.map(([action, done, tone]) => ({ done, tone, list: machines.filter((machine) => machine.action === action) }));
   const outcomes = groups.filter(({ list }) => list.length > 0).map(({ list, done }) => `${count(total(list), "machine")} will be ${done}.`);
   const safe = groups[0].list.length === 0 && groups[1].list.length === 0 && complete !== false;
@@ -23,6 +31,7 @@ function content({ machines = [], objects = [], notes = [], complete }) {
     ${notes.map((note) => html`<p class="muted">${note}</p>`)}
     <ul class="steps">${groups.map(({ list, tone }) => html`${machineLines(list, tone)}
       ${list.length > MOST_LINES ? html`<li><span></span><small>and ${list.length - MOST_LINES} more</small></li>` : nothing}`)}</ul>
+    ${destroys ? losses(destroys) : nothing}
     ${objects.length === 0 ? nothing : html`<details ?open=${objects.length <= 2}><summary>${count(objects.length, "object")}</summary>
       <ul class="steps">${objects.slice(0, MOST_LINES).map(({ action, kind, name, fields = [] }) => html`<li><span class="verb">${action}</span>
         <div><span class="kind">${kind}</span> ${name}${action === "Change" ? fieldChanges(fields) : nothing}</div></li>`)}</ul></details>`}`;

@@ -1,0 +1,42 @@
+// Finds what guards a cluster against loss: its protection, snapshots, restores and pending deletions.
+import { condition, follow, isDeleting, isTrue, keyOf, ofKind, OPERATIONS, selects, SNAPSHOTS_CURRENT } from "./objects.js";
+
+export const isProtected = (cluster) => cluster.metadata.annotations?.[`${OPERATIONS}/deletion-protection`] === "true";
+
+/** When a snapshot was taken. For all other objects, when they were ordered. */
+export const timeOf = (object) => object.status?.takenAt ?? object.metadata.creationTimestamp;
+
+const newestFirst = (objects, kind) => ofKind(objects, kind).sort((a, b) => Date.parse(timeOf(b)) - Date.parse(timeOf(a)));
+
+/** Orders outlive their Cluster, and do not concern another of the same name. */
+const ordersOf = (cluster, objects, kind) => newestFirst(objects, kind).filter(({ spec }) => spec.clusterUID === cluster?.metadata.uid);
+
+export const runningRestore = (cluster, objects) => ordersOf(cluster, objects, "EtcdRestore").findLast(({ status }) => !status?.finishedAt);
+
+/** The requests that a user can still call off. */
+export const pendingDeletions = (cluster, objects) =>
+  isDeleting(cluster) ? [] : ordersOf(cluster, objects, "DeletionRequest").filter((request) => !isDeleting(request));
+
+/** The newest snapshot that can restore this Cluster. */
+export const newestSnapshot = (cluster, objects) =>
+  newestFirst(objects, "EtcdSnapshot").find((found) => isTrue(found, "Ready") && found.status.clusterUID === cluster.metadata.uid && !isDeleting(found));
+
+/** A late or failed snapshot. A schedule reports on the control plane; without one, the last snapshot tells. */
+export function snapshotProblem(cluster, objects) {
+  const [last] = newestFirst(objects, "EtcdSnapshot");
+  const failed = isTrue(last, "Stalled");
+  const current = condition(follow(objects, cluster.spec?.controlPlaneRef), SNAPSHOTS_CURRENT);
+  const found = current?.status === "False" ? current : failed && condition(last, "Stalled");
+  if (!found) return undefined;
+  const [tone, text] = found.reason === "SnapshotLate" ? ["warn", "A snapshot is late"] : ["bad", "Snapshots fail"];
+  return { tone, text, since: found.lastTransitionTime, detail: found.message, subject: failed ? keyOf(last) : undefined };
+}
+
+/** The cluster's snapshots, its last restore, and the schedules and stores that serve it. The Cluster may be gone. */
+export function snapshotObjects(cluster, objects) {
+  const snapshots = newestFirst(objects, "EtcdSnapshot");
+  const schedules = ofKind(objects, "EtcdSnapshotSchedule").filter(({ spec }) => cluster && selects(spec.clusterSelector, cluster));
+  const used = new Set([...schedules, ...snapshots].map(({ spec }) => spec.storeName));
+  const stores = ofKind(objects, "SnapshotStore").filter(({ metadata }) => used.has(metadata.name));
+  return { snapshots, schedules, stores, restores: ordersOf(cluster, objects, "EtcdRestore").slice(0, 1) };
+}
