@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Move;
@@ -50,11 +51,12 @@ final class Arrival {
     Refusal.ifAny(arrival.problems);
     arrival.compare();
     arrival.checkFeatures();
+    arrival.noteFolders();
     Refusal.ifAny(arrival.problems);
     return arrival;
   }
 
-  /** Notes for the user about objects that the target already has. */
+  /** Notes for the user about objects that the target already has, and files that it lacks. */
   List<String> notes() {
     return notes;
   }
@@ -102,7 +104,9 @@ final class Arrival {
 
   private void compare() {
     Map<String, MoveEntry> there = new HashMap<>();
-    target.entries().forEach(entry -> there.put(entry.key(), entry));
+    PlaneObjects objects = PlaneObjects.of(target);
+    objects.entries().forEach(entry -> there.put(entry.key(), entry));
+    problems.addAll(Restores.problems(objects, plan.namespaces()));
     for (String namespace : plan.namespaces()) {
       MoveEntry found = there.get(MoveEntry.key("Namespace", "", namespace));
       if (found != null && content(target, found).path("metadata").has("deletionTimestamp")) {
@@ -150,6 +154,17 @@ final class Arrival {
     }
   }
 
+  private void noteFolders() {
+    for (MoveEntry entry : plan.all()) {
+      if (entry.kind().equals("SnapshotStore")
+          && content(source, entry).path("spec").has("folder")) {
+        notes.add(
+            "Warning: the files of %s stay on the source's disk.\nCopy them to the target's folder for snapshots, or it cannot restore them."
+                .formatted(entry.key()));
+      }
+    }
+  }
+
   private static boolean mayBeInHost(MoveEntry entry) {
     return entry.type() == MoveEntry.Type.OBJECT
         && Set.of("Secret", "ConfigMap").contains(entry.kind());
@@ -182,6 +197,7 @@ final class Arrival {
     boolean shared =
         entry.namespace().isEmpty()
             || SHARED_KINDS.contains(entry.kind())
+            || OperationKinds.isShared(entry.kind())
             || entry.kind().endsWith("Template")
             || entry.kind().endsWith("Identity");
     if (!shared) {
@@ -198,13 +214,26 @@ final class Arrival {
   }
 
   private void reportOtherContent(MoveEntry entry) {
-    if (isCredential(entry) && !plan.moved().contains(entry)) {
+    if (isCredential(entry) && !plan.moved().contains(entry) && !encryptsSnapshots(entry)) {
       notes.add("  " + entry.key() + ": the target keeps its own, which differs");
     } else {
       problems.add(
           entry.key()
               + " exists in the target with other content.\nMake the two equal, or delete the one that nothing uses.");
     }
+  }
+
+  /** The target could not read the stored files with keys of its own. */
+  private boolean encryptsSnapshots(MoveEntry secret) {
+    return plan.all().stream()
+        .filter(entry -> entry.kind().equals("SnapshotStore"))
+        .map(
+            store ->
+                MoveEntry.key(
+                    "Secret",
+                    store.namespace(),
+                    content(source, store).at("/spec/encryption/secretName").asText()))
+        .anyMatch(secret.key()::equals);
   }
 
   /** A plane may reach an account by keys of its own. Another class would replace machines. */

@@ -64,6 +64,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
     }
     MovePlan plan = MovePlan.of(namespaces, entries, uses, stored);
     problems.addAll(findBlocks(plan));
+    problems.addAll(Restores.problems(new PlaneObjects(source, entries), namespaces));
     return of(source, plan, problems, GlobalPools.problems(plan, entries, uses, pausedPools));
   }
 
@@ -78,6 +79,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
     Selection selection = Selection.read(objects, clusters);
     MovePlan plan = MovePlan.ofEntries(selection, objects.entries(), clusters);
     List<String> problems = new ArrayList<>(findBlocks(plan));
+    problems.addAll(Restores.problems(objects, plan.namespaces()));
     Pages.of(plan.moved().stream().filter(MovePlan::isCluster).toList()).stream()
         .flatMap(page -> source.read(page).stream())
         .forEach(cluster -> missingProvider(source, cluster).ifPresent(problems::add));

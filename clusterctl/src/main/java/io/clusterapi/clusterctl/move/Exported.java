@@ -3,12 +3,17 @@ package io.clusterapi.clusterctl.move;
 import static io.clusterapi.model.move.MovingObjects.owners;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
+import io.clusterapi.model.operations.Protection;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Our objects as upstream's controllers would have stored them. Pure. */
@@ -31,7 +36,8 @@ final class Exported {
    * @throws Refusal when upstream would change the clusters, or could not manage them
    */
   static MovingObjects of(Selection selection, PlaneObjects source) {
-    MovingObjects objects = new MovingObjects(selection.all());
+    Refusal.ifAny(Restores.problems(source, selection.namespaces()));
+    MovingObjects objects = new MovingObjects(selection.forUpstream().all());
     Fitness.checkKinds(objects);
     Refusal.ifAny(objects.problems());
     Refusal.ifAny(selection.problems());
@@ -45,6 +51,32 @@ final class Exported {
     objects.all().forEach(Exported::clean);
     Refusal.ifAny(objects.problems());
     return objects;
+  }
+
+  /** Tells what the clusters lose, since upstream has nothing like it. */
+  static List<String> warnings(Selection selection) {
+    return selection.all().stream()
+        .flatMap(object -> findLoss(object).stream())
+        .distinct()
+        .map(loss -> "Warning: " + loss)
+        .toList();
+  }
+
+  private static Optional<String> findLoss(ObjectNode object) {
+    String key = MovingObjects.key(object);
+    return switch (MovingObjects.kind(object)) {
+      case "Cluster" ->
+          Optional.of("upstream does not protect %s from deletion.".formatted(key))
+              .filter(loss -> Protection.isOn(object));
+      case "EtcdSnapshot" ->
+          Optional.of(
+              "the EtcdSnapshot objects are removed. Their files stay in the stores, and nothing prunes them.");
+      case "DeletionRequest" -> Optional.of(key + " is called off.");
+      case "SnapshotStore", "EtcdRestore" -> Optional.empty();
+      default ->
+          Optional.of(key + " ends for the moved clusters.")
+              .filter(loss -> OperationKinds.contains(MovingObjects.kind(object)));
+    };
   }
 
   private static void check(ObjectNode object, PlaneObjects source, MovingObjects objects) {
@@ -89,6 +121,9 @@ final class Exported {
 
   private static void clean(ObjectNode object) {
     object.withObject("/metadata").remove("resourceVersion");
+    // Nobody would remove our finalizers there.
+    Fitness.retain(
+        object, "finalizers", finalizer -> !finalizer.asText().startsWith(Groups.OPERATIONS + "/"));
     if (object.at("/metadata/annotations") instanceof ObjectNode annotations) {
       annotations.properties().removeIf(annotation -> isOwn(annotation.getKey()));
     }

@@ -35,7 +35,7 @@ record PlaneObjects(Plane plane, List<MoveEntry> entries) implements ObjectSourc
     return plane.identityNamespaces();
   }
 
-  private List<ObjectNode> contents(Predicate<MoveEntry> wanted) {
+  List<ObjectNode> contents(Predicate<MoveEntry> wanted) {
     return Pages.of(
             entries.stream()
                 .filter(entry -> entry.type() == MoveEntry.Type.OBJECT)

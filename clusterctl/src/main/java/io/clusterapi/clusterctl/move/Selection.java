@@ -9,9 +9,11 @@ import static io.clusterapi.model.move.MovingObjects.uid;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.UsedSecrets;
@@ -144,7 +146,21 @@ final class Selection {
   }
 
   static boolean isShareable(String type) {
-    return SHARED_KINDS.contains(type) || type.matches(".*(Template|Identity|IPPool)");
+    return SHARED_KINDS.contains(type)
+        || OperationKinds.isShared(type)
+        || type.matches(".*(Template|Identity|IPPool)");
+  }
+
+  /** This selection without the kinds that upstream lacks, and the Secrets that only they use. */
+  Selection forUpstream() {
+    return new Selection(
+        source,
+        byKey.values().stream().filter(object -> !OperationKinds.contains(kind(object))).toList(),
+        chosen);
+  }
+
+  List<String> namespaces() {
+    return namespacesOf(chosen);
   }
 
   List<ObjectNode> going() {
@@ -234,7 +250,9 @@ final class Selection {
   /** By spec.clusterName, else by the owners, else by the label, else by a Secret's name. */
   private Set<String> deriveClusters(JsonNode object, int level) {
     String prefix = namespace(object) + "/";
-    if (namespace(object).isEmpty() || kind(object).matches("ClusterClass|.*Identity|.*IPPool")) {
+    if (namespace(object).isEmpty()
+        || OperationKinds.isShared(kind(object))
+        || kind(object).matches("ClusterClass|.*Identity|.*IPPool")) {
       return Set.of();
     }
     String declared = isCluster(object) ? name(object) : object.at("/spec/clusterName").asText();
@@ -317,6 +335,9 @@ final class Selection {
               classRef.path("namespace").asText(here),
               classRef.path("name").asText()));
       used.addAll(byKind.getOrDefault("MachineDrainRule " + here, List.of()));
+      used.addAll(findSelecting(object));
+    } else if (OperationKinds.contains(kind(object)) && spec.has("storeName")) {
+      used.add(MoveEntry.key("SnapshotStore", here, spec.path("storeName").asText()));
     } else if (kind(object).equals("ClusterResourceSetBinding")) {
       spec.findValuesAsText("clusterResourceSetName")
           .forEach(set -> used.add(MoveEntry.key("ClusterResourceSet", here, set)));
@@ -324,6 +345,16 @@ final class Selection {
       used.add(MoveEntry.key("Secret", here, spec.at("/bootstrap/dataSecretName").asText()));
     }
     return used;
+  }
+
+  /** The keys of the shared objects of our own group that select a Cluster. */
+  private List<String> findSelecting(ObjectNode cluster) {
+    return Kinds.all().stream()
+        .map(Kind::kind)
+        .filter(OperationKinds::isShared)
+        .flatMap(type -> byKind.getOrDefault(type + " " + namespace(cluster), List.of()).stream())
+        .filter(key -> OperationObjects.selects(byKey.get(key), cluster))
+        .toList();
   }
 
   private static void addReferred(JsonNode reference, String here, Set<String> used) {

@@ -15,6 +15,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.ResourceType;
+import io.clusterapi.clusterctl.move.Upstream.Mark;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -66,7 +67,9 @@ final class UpstreamApi extends Upstream {
   public List<ObjectNode> read(List<String> namespaces) {
     List<ObjectNode> objects = new ArrayList<>();
     for (Kind type : Kinds.all()) {
-      served(type).ifPresent(found -> objects.addAll(list(found, namespaces)));
+      if (!type.group().equals(Groups.OPERATIONS)) {
+        served(type).ifPresent(found -> objects.addAll(list(found, namespaces)));
+      }
     }
     for (UpstreamLayout layout : UpstreamLayout.all()) {
       layout

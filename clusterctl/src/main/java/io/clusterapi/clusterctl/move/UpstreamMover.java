@@ -100,7 +100,7 @@ public final class UpstreamMover {
     Selection selection = new Selection(source, objects, chosen);
     MovingObjects exported = Exported.of(selection, source);
     upstream.requireRoom(exported);
-    announce(MovePlan.ofObjects(selection, exported), List.of());
+    announce(MovePlan.ofObjects(selection, exported), Exported.warnings(selection));
     if (dryRun) {
       out.accept("This was a dry run. Nothing was changed.");
       return;

@@ -36,7 +36,10 @@ public record Progress(String state, String reason, String message) {
 
   /** Reads the state back. An object that nobody has planned yet is reconciling. */
   public static Progress of(ProgressStatus status) {
-    List<Condition> conditions = status == null ? null : status.conditions;
+    return among(status == null ? null : status.conditions);
+  }
+
+  public static Progress among(List<Condition> conditions) {
     for (String state : STATES) {
       if (Conditions.isTrue(conditions, state)) {
         return new Progress(

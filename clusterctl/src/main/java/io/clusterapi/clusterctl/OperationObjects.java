@@ -1,0 +1,73 @@
+package io.clusterapi.clusterctl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.operations.Progress;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the objects of {@code operations.clusterapi.io}. Pure. */
+public final class OperationObjects {
+  public static final String API_VERSION = Groups.OPERATIONS + "/" + Groups.V1ALPHA1;
+
+  /** An imported snapshot is older than its object. */
+  public static final Comparator<JsonNode> OLDEST_FIRST =
+      Comparator.comparing(OperationObjects::takenAt);
+
+  private OperationObjects() {}
+
+  public static Progress progress(JsonNode object) {
+    return Progress.among(Conditions.read(object));
+  }
+
+  /** The reason and the message of the object's state, on one line. */
+  public static String describe(JsonNode object) {
+    Progress progress = progress(object);
+    return progress.message().isEmpty()
+        ? progress.reason()
+        : progress.reason() + ": " + progress.message().replace('\n', ' ');
+  }
+
+  public static boolean isRunningRestore(JsonNode object) {
+    return object.path("kind").asText().equals("EtcdRestore")
+        && !object.path("status").has("finishedAt");
+  }
+
+  /** When a snapshot was taken; until then, when it was ordered. */
+  public static Instant takenAt(JsonNode snapshot) {
+    return Instant.parse(
+        snapshot.at("/status/takenAt").asText(snapshot.at("/metadata/creationTimestamp").asText()));
+  }
+
+  /** False for a snapshot of an earlier Cluster of the same name, which cannot restore this one. */
+  public static boolean isOf(JsonNode snapshot, JsonNode cluster) {
+    JsonNode uid = snapshot.at("/status/clusterUID");
+    return uid.isMissingNode() || uid.equals(cluster.at("/metadata/uid"));
+  }
+
+  /** The newest verified snapshot that is not being deleted. */
+  public static Optional<ObjectNode> findNewest(List<ObjectNode> snapshots) {
+    return snapshots.stream()
+        .filter(one -> progress(one).isReady() && !one.path("metadata").has("deletionTimestamp"))
+        .max(OLDEST_FIRST);
+  }
+
+  /** Whether a shared object, such as a schedule, selects a Cluster. */
+  public static boolean selects(JsonNode object, JsonNode cluster) {
+    JsonNode selector = object.at("/spec/clusterSelector");
+    Map<String, String> labels = new HashMap<>();
+    cluster.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
+    return selector.isObject()
+        && LabelSelectors.matches(
+            Mapper.json().convertValue(selector, LabelSelector.class), labels);
+  }
+}

@@ -1,0 +1,208 @@
+package io.clusterapi.clusterctl.move;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.model.operations.Protection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Moves of the cluster team/web, which has snapshots, a schedule and a pending deletion. */
+class OperationsMoveTest {
+  private static final List<String> TEAM = List.of("team");
+  private static final List<String> WEB = List.of("team/web");
+  private static final List<String> OWN =
+      List.of("EtcdSnapshot team/web-1", "EtcdRestore team/done", "DeletionRequest team/web");
+  private static final List<String> SHARED =
+      List.of(
+          "SnapshotStore team/main",
+          "SnapshotStore team/disk",
+          "EtcdSnapshotSchedule team/hourly",
+          "Secret team/s3",
+          "Secret team/keys");
+  private static final String STORE =
+      "'spec':{'s3':{'secretName':'s3'},'encryption':{'secretName':'keys'}}";
+  private static final String RUNNING =
+      "'spec':{'clusterName':'shop'},'status':{'phase':'Booting'}";
+
+  private final List<String> printed = new ArrayList<>();
+  private Runnable beforeChange = () -> {};
+  private final FakePlane source = new FakePlane("source", () -> beforeChange.run());
+  private final FakePlane target = new FakePlane("target", () -> {});
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void fillSource() throws IOException {
+    Upstream in = new UpstreamCase("aws").writeTo(folder.resolve("in"));
+    new UpstreamMover(line -> {}, false, in, source.plane()).takeOver(TEAM, List.of());
+    find(source, "Cluster team/web").withObject("/metadata/labels").put("tier", "prod");
+    put(source, "Secret", "", "s3", "'data':{}");
+    put(source, "Secret", "", "keys", "'data':{'keys':'b25l'}");
+    put(source, "SnapshotStore", "", "main", STORE);
+    put(source, "SnapshotStore", "", "disk", "'spec':{'folder':{'name':'a'}}");
+    String schedule = "'spec':{'storeName':'main','clusterSelector':{'matchLabels':{'tier':'%s'}}}";
+    put(source, "EtcdSnapshotSchedule", "", "hourly", schedule.formatted("prod"));
+    put(source, "EtcdSnapshotSchedule", "", "other", schedule.formatted("test"));
+    put(source, "EtcdSnapshot", "web", "web-1", "'spec':{'clusterName':'web','storeName':'disk'}");
+    put(source, "EtcdSnapshot", "gone", "gone-1", "'spec':{'clusterName':'gone'}");
+    put(source, "DeletionRequest", "web", "web", "'spec':{'clusterName':'web'}");
+    put(
+        source,
+        "EtcdRestore",
+        "web",
+        "done",
+        "'spec':{'clusterName':'web'},'status':{'phase':'Completed','finishedAt':'2026-01-01T00:00:00Z'}");
+  }
+
+  @Test
+  void aClusterTakesItsObjectsUnchangedAndCopiesOfItsSchedulesAndStores() {
+    List<MoveItem> own =
+        source.items().stream().filter(item -> OWN.contains(item.entry().key())).toList();
+    find(source, "EtcdSnapshotSchedule team/hourly")
+        .withObject("/metadata/labels")
+        .put(Groups.CLUSTER_NAME_LABEL, "web");
+
+    move(WEB);
+
+    assertThat(target.items()).containsAll(own);
+    assertThat(target.keys())
+        .containsAll(SHARED)
+        .doesNotContain("EtcdSnapshotSchedule team/other", "EtcdSnapshot team/gone-1");
+    assertThat(source.keys()).containsAll(SHARED).doesNotContainAnyElementsOf(OWN);
+    assertThat(warnings()).singleElement().asString().contains("files of SnapshotStore team/disk");
+  }
+
+  @Test
+  void aNamespaceTakesTheSnapshotsOfDeletedClustersToo() {
+    move(List.of());
+
+    assertThat(target.keys())
+        .containsAll(OWN)
+        .containsAll(SHARED)
+        .contains("EtcdSnapshot team/gone-1");
+  }
+
+  @Test
+  void theTargetMayHaveTheStoreAndItsOwnLoginButNoOtherKeys() {
+    put(target, "SnapshotStore", "", "main", STORE);
+    put(target, "Secret", "", "s3", "'data':{'accessKeyID':'dHdv'}");
+    put(target, "Secret", "", "keys", "'data':{'keys':'dHdv'}");
+    assertThatThrownBy(() -> move(WEB))
+        .hasMessageContaining("Secret team/keys exists in the target with other content");
+
+    put(target, "Secret", "", "keys", "'data':{'keys':'b25l'}");
+    move(WEB);
+
+    assertThat(target.keys()).containsAll(OWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"namespace", "cluster", "archive", "upstream"})
+  void aRestoreInTheNamespaceStopsEveryMoveAlsoIfItBeginsAfterThePlan(String way) {
+    beforeChange = () -> put(source, "EtcdRestore", "shop", "now", RUNNING);
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(
+              () -> {
+                switch (way) {
+                  case "namespace" -> move(List.of());
+                  case "cluster" -> move(WEB);
+                  case "upstream" -> handOver();
+                  default ->
+                      new Mover(printed::add, false)
+                          .toDirectory(
+                              source.plane(), folder, "correct horse battery", TEAM, false);
+                }
+              })
+          .hasMessageContaining("EtcdRestore team/now has not ended in https://source");
+      assertThat(source.actsOn("web") && !source.standsStill()).isTrue();
+    }
+  }
+
+  @Test
+  void aRestoreInTheTargetStopsTheMove() {
+    put(target, "EtcdRestore", "shop", "now", RUNNING);
+
+    assertThatThrownBy(() -> move(WEB)).hasMessageContaining("has not ended in https://target");
+  }
+
+  @Test
+  void upstreamGetsNeitherOurKindsNorTheirKeysNorOurFinalizersAndTheUserIsWarned()
+      throws IOException {
+    MovingObjects.annotate(find(source, "Cluster team/web"), Protection.ANNOTATION, "true");
+    find(source, "AWSClusterStaticIdentity prod")
+        .withArray("/metadata/finalizers")
+        .add(Groups.OPERATIONS + "/in-use")
+        .add("example.com/mine");
+
+    MovingObjects files = new MovingObjects(handOver().read(TEAM));
+
+    assertThat(files.all())
+        .extracting(MovingObjects::key)
+        .doesNotContainAnyElementsOf(OWN)
+        .doesNotContainAnyElementsOf(SHARED);
+    assertThat(files.ofKind("AWSClusterStaticIdentity").get(0).at("/metadata/finalizers"))
+        .hasToString("[\"example.com/mine\"]");
+    assertThat(source.keys()).containsAll(SHARED).doesNotContainAnyElementsOf(OWN);
+    assertThat(warnings())
+        .hasSize(4)
+        .asString()
+        .contains(
+            "does not protect Cluster team/web",
+            "EtcdSnapshotSchedule team/hourly ends",
+            "DeletionRequest team/web is called off",
+            "files stay in the stores");
+  }
+
+  private void move(List<String> clusters) {
+    new Mover(printed::add, false, clusters).move(source.plane(), target.plane(), TEAM);
+  }
+
+  private Upstream handOver() throws IOException {
+    Upstream out = Upstream.in(Files.createDirectories(folder.resolve("out")));
+    new UpstreamMover(printed::add, false, out, source.plane()).handOver(TEAM, List.of());
+    return out;
+  }
+
+  private List<String> warnings() {
+    return printed.stream().filter(line -> line.startsWith("Warning: ")).toList();
+  }
+
+  private static void put(
+      FakePlane plane, String kind, String cluster, String name, String fields) {
+    plane.put(kind, "team/" + cluster + "/" + name, "{" + fields + "}");
+    MoveItem item = item(plane, MoveEntry.key(kind, "team", name));
+    ((ObjectNode) item.content())
+        .put("apiVersion", Kinds.findByArgument(kind).orElseThrow().apiVersion())
+        .put("kind", kind)
+        .putObject("metadata")
+        .put("namespace", "team")
+        .put("name", name)
+        .put("uid", item.entry().uid());
+  }
+
+  private static ObjectNode find(FakePlane plane, String key) {
+    return (ObjectNode) item(plane, key).content();
+  }
+
+  private static MoveItem item(FakePlane plane, String key) {
+    return plane.items().stream()
+        .filter(item -> item.entry().key().equals(key))
+        .findFirst()
+        .orElseThrow();
+  }
+}
