@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
       Describe.class,
       Delete.class,
       Rollout.class,
+      Snapshot.class,
       Topology.class,
       Bootstrap.class,
       Setup.class,

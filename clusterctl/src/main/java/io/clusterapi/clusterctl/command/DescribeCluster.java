@@ -11,6 +11,7 @@ import io.clusterapi.clusterctl.topology.ApiObjects;
 import io.clusterapi.clusterctl.topology.Explanation;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.clusterctl.tree.ClusterTree;
+import io.clusterapi.clusterctl.tree.Safeguards;
 import io.clusterapi.clusterctl.tree.TreeDocument;
 import io.clusterapi.clusterctl.tree.TreeOptions;
 import io.clusterapi.model.Kinds;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -155,7 +157,7 @@ final class DescribeCluster implements Callable<Integer> {
     if (watch && output.isEmpty()) {
       return follow(api, namespace, objects);
     }
-    print(objects, terminal.clock().instant());
+    print(objects, Safeguards.fetch(api, objects), terminal.clock().instant());
     return code(objects);
   }
 
@@ -173,7 +175,7 @@ final class DescribeCluster implements Callable<Integer> {
     if (output.isEmpty()) {
       terminal.out().println("At " + moment.at() + ":");
     }
-    print(moment.objects(), moment.at());
+    print(moment.objects(), Safeguards.ofPast(moment.objects()), moment.at());
     return code(moment.objects());
   }
 
@@ -183,7 +185,8 @@ final class DescribeCluster implements Callable<Integer> {
       List<String> drawn = List.of();
       ClusterObjects shown = first;
       while (true) {
-        List<String> lines = ClusterTree.render(shown, options(), terminal.clock().instant());
+        List<String> lines =
+            render(shown, Safeguards.fetch(api, shown), terminal.clock().instant());
         if (terminal.interactive()) {
           List<String> fitting = terminal.fitting(lines);
           terminal.redraw(drawn, fitting);
@@ -215,11 +218,17 @@ final class DescribeCluster implements Callable<Integer> {
         .toList();
   }
 
-  private void print(ClusterObjects objects, Instant now) {
+  private List<String> render(ClusterObjects objects, Safeguards safeguards, Instant now) {
+    return Stream.concat(
+            ClusterTree.render(objects, options(), now).stream(), safeguards.lines(now).stream())
+        .toList();
+  }
+
+  private void print(ClusterObjects objects, Safeguards safeguards, Instant now) {
     if (output.isEmpty()) {
-      ClusterTree.render(objects, options(), now).forEach(terminal.out()::println);
+      render(objects, safeguards, now).forEach(terminal.out()::println);
     } else {
-      printData(TreeDocument.of(ClusterTree.of(objects, options())));
+      printData(TreeDocument.of(ClusterTree.of(objects, options())).setAll(safeguards.document()));
     }
   }
 

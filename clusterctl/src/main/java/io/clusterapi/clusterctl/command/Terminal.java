@@ -1,9 +1,11 @@
 package io.clusterapi.clusterctl.command;
 
 import io.clusterapi.clusterctl.tree.Ansi;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -73,6 +75,19 @@ public record Terminal(
     List<String> shown = new ArrayList<>(lines.subList(0, rows - 1));
     shown.add("... " + (lines.size() - shown.size()) + " more lines");
     return shown;
+  }
+
+  /** Asks the user, and returns the answer; empty text if there is none. */
+  String ask(String question) {
+    out.print(question);
+    out.flush();
+    try {
+      String answer =
+          new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+      return answer == null ? "" : answer.strip();
+    } catch (IOException noAnswer) {
+      return "";
+    }
   }
 
   /** The number of characters on a line; 0 for no limit. */

@@ -8,11 +8,7 @@ import io.clusterapi.clusterctl.clusterupgrade.UpgradeRequest;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeRun;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -122,15 +118,6 @@ final class UpgradeCluster implements Runnable {
   }
 
   private boolean confirmed() {
-    terminal.out().print("An upgrade cannot be undone. Begin? [y/N] ");
-    terminal.out().flush();
-    try {
-      String answer =
-          new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8))
-              .readLine();
-      return answer != null && answer.strip().matches("(?i)y|yes");
-    } catch (IOException noAnswer) {
-      return false;
-    }
+    return terminal.ask("An upgrade cannot be undone. Begin? [y/N] ").matches("(?i)y|yes");
   }
 }

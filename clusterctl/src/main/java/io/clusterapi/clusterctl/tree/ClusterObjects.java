@@ -114,7 +114,7 @@ public record ClusterObjects(
                     resourceSets));
   }
 
-  private static List<ObjectNode> ofKind(List<ObjectNode> objects, String kind) {
+  static List<ObjectNode> ofKind(List<ObjectNode> objects, String kind) {
     return objects.stream().filter(object -> object.path("kind").asText().equals(kind)).toList();
   }
 
@@ -158,13 +158,18 @@ public record ClusterObjects(
     } else if (cluster.at("/spec/infrastructureRef/kind").asText().equals("VSphereCluster")) {
       type = api.typeInGroup(Groups.IPAM, ADDRESS_CLAIM);
     }
+    return listIfAllowed(api, type, namespace, selector);
+  }
+
+  static List<ObjectNode> listIfAllowed(
+      ApiClient api, Optional<ResourceType> type, String namespace, String selector) {
     try {
       return type.map(
               found -> api.list(found.apiVersion(), found.kind(), namespace, selector).items())
           .orElse(List.of());
     } catch (ApiFailure refused) {
-      // A role that is older than these kinds still shows the rest of the cluster.
-      if (refused.code() == 403) {
+      // A role or a service that is older than these kinds still shows the rest of the cluster.
+      if (refused.code() == 403 || refused.code() == 404) {
         return List.of();
       }
       throw refused;

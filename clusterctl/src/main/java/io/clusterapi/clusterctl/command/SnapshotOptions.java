@@ -1,0 +1,57 @@
+package io.clusterapi.clusterctl.command;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.snapshot.SnapshotClient;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options of the commands that order a snapshot or a restore, and wait for it. */
+final class SnapshotOptions {
+  @Mixin private Management management;
+
+  @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the cluster.")
+  private String cluster;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "true|false",
+      arity = "0..1",
+      defaultValue = "true",
+      fallbackValue = "true",
+      description = "Waits for the result. Default: true.")
+  private boolean wait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "1800",
+      description = "How long to wait for one step. Default: 1800.")
+  private long timeoutSeconds;
+
+  SnapshotClient connect(Terminal terminal) {
+    ApiClient api = management.connect(terminal);
+    return new SnapshotClient(api, management.namespace(api), cluster);
+  }
+
+  ObjectNode readCluster(SnapshotClient client) {
+    return client
+        .findCluster()
+        .orElseThrow(() -> Management.noCluster(client.namespace(), cluster));
+  }
+
+  /** The object once it is ready; empty if the user does not wait. */
+  Optional<ObjectNode> await(Terminal terminal, SnapshotClient client, String kind, String name) {
+    return wait
+        ? Optional.of(
+            client.await(
+                kind,
+                name,
+                Duration.ofSeconds(timeoutSeconds),
+                step -> terminal.out().println("  " + step)))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,92 @@
+package io.clusterapi.clusterctl.snapshot;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.clusterctl.progress.ClusterFollower;
+import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.OperationKinds;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.operations.Progress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * Lists, orders and follows the snapshots and restores of a cluster.
+ *
+ * @param cluster empty to list those of all clusters
+ */
+public record SnapshotClient(ApiClient api, String namespace, String cluster) {
+  private static final DateTimeFormatter STAMP =
+      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  public Optional<ObjectNode> findCluster() {
+    return api.get(Kinds.of(Cluster.class).apiVersion(), "Cluster", namespace, cluster);
+  }
+
+  /** The cluster's objects of a kind; for a shared kind, those of the namespace. */
+  public List<ObjectNode> list(String kind) {
+    String selector =
+        cluster.isEmpty() || OperationKinds.isShared(kind) ? "" : ClusterObjects.selector(cluster);
+    return api.list(OperationObjects.API_VERSION, kind, namespace, selector).items();
+  }
+
+  /** A name for a new object. */
+  public String nameAt(Instant now) {
+    return cluster + "-" + STAMP.format(now);
+  }
+
+  /**
+   * @param spec without the cluster's name
+   */
+  public void create(String kind, String name, ObjectNode spec) {
+    ObjectNode object =
+        spec.objectNode().put("apiVersion", OperationObjects.API_VERSION).put("kind", kind);
+    object.putObject("metadata").put("namespace", namespace).put("name", name);
+    object.putObject("spec").put("clusterName", cluster).setAll(spec);
+    if (!api.create(object)) {
+      throw new Failure(
+          "%s %s/%s exists already.".formatted(kind, namespace, name), "Nothing was created.");
+    }
+  }
+
+  /**
+   * Returns an object once it is ready.
+   *
+   * @param steps receives each new state
+   * @throws Failure when it stalls, is deleted, or stays in one state beyond the patience
+   */
+  public ObjectNode await(String kind, String name, Duration patience, Consumer<String> steps) {
+    AtomicReference<Optional<ObjectNode>> seen = new AtomicReference<>();
+    new ClusterFollower(api, namespace, cluster, patience)
+        .until(
+            objects -> {
+              seen.set(api.get(OperationObjects.API_VERSION, kind, namespace, name));
+              return seen.get().filter(SnapshotClient::isUnderWay).map(OperationObjects::describe);
+            },
+            steps);
+    String title = kind + " " + namespace + "/" + name;
+    ObjectNode object = seen.get().orElseThrow(() -> new Failure(title + " was deleted.", ""));
+    if (OperationObjects.progress(object).isStalled()) {
+      throw new Failure(
+          title + " has not succeeded. " + OperationObjects.describe(object),
+          "See: kubectl describe %s %s -n %s".formatted(kind, name, namespace));
+    }
+    return object;
+  }
+
+  /** A stalled restore that has not ended goes on when its cause is gone. */
+  private static boolean isUnderWay(ObjectNode object) {
+    return OperationObjects.isRunningRestore(object)
+        || OperationObjects.progress(object).state().equals(Progress.RECONCILING);
+  }
+}

@@ -1,0 +1,99 @@
+package io.clusterapi.clusterctl.snapshot;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.clusterctl.tree.Ages;
+import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.Mapper;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Snapshots, stores and schedules as tables. Each begins with the name and ends with the state. */
+public final class SnapshotTables {
+  private record Column(String title, Function<JsonNode, String> cell) {
+    static Column at(String title, String pointer) {
+      return new Column(title, object -> object.at(pointer).asText());
+    }
+  }
+
+  private SnapshotTables() {}
+
+  public static List<String> snapshots(List<ObjectNode> snapshots, Instant now) {
+    return table(
+        snapshots.stream().sorted(OperationObjects.OLDEST_FIRST).toList(),
+        Column.at("CLUSTER", "/spec/clusterName"),
+        Column.at("STORE", "/spec/storeName"),
+        Column.at("VERSION", "/status/kubernetesVersion"),
+        new Column("SIZE", SnapshotTables::size),
+        new Column("AGE", one -> Ages.of(Duration.between(OperationObjects.takenAt(one), now))));
+  }
+
+  public static List<String> stores(List<ObjectNode> stores) {
+    return table(stores, Column.at("LOCATION", "/status/location"));
+  }
+
+  public static List<String> schedules(List<ObjectNode> schedules) {
+    return table(
+        schedules,
+        new Column("CLUSTERS", SnapshotTables::selector),
+        Column.at("STORE", "/spec/storeName"),
+        Column.at("EVERY", "/spec/every"),
+        new Column("KEEPS", SnapshotTables::keeps));
+  }
+
+  /** Empty until the size is known. */
+  public static String size(JsonNode snapshot) {
+    JsonNode bytes = snapshot.at("/status/sizeBytes");
+    return bytes.isNumber()
+        ? String.format(Locale.ROOT, "%.1f MiB", Math.max(0.1, bytes.asDouble() / (1 << 20)))
+        : "";
+  }
+
+  private static String selector(JsonNode schedule) {
+    LabelSelector selector =
+        Mapper.json().convertValue(schedule.at("/spec/clusterSelector"), LabelSelector.class);
+    return LabelSelectors.isEmpty(selector) ? "all" : LabelSelectors.format(selector);
+  }
+
+  private static String keeps(JsonNode schedule) {
+    return schedule
+        .at("/spec/keep")
+        .propertyStream()
+        .map(rule -> rule.getValue() + " " + rule.getKey())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String state(JsonNode object) {
+    if (object.path("metadata").has("deletionTimestamp")) {
+      return "Deleting";
+    }
+    return OperationObjects.progress(object).isReady()
+        ? "Ready"
+        : OperationObjects.describe(object);
+  }
+
+  private static List<String> table(List<ObjectNode> objects, Column... own) {
+    List<Column> columns = new ArrayList<>(List.of(own));
+    columns.add(0, Column.at("NAME", "/metadata/name"));
+    columns.add(new Column("STATE", SnapshotTables::state));
+    List<StringBuilder> lines =
+        Stream.generate(StringBuilder::new).limit(objects.size() + 1L).toList();
+    for (Column column : columns) {
+      List<String> cells =
+          Stream.concat(Stream.of(column.title()), objects.stream().map(column.cell())).toList();
+      int width = cells.stream().mapToInt(String::length).max().orElseThrow() + 2;
+      for (int i = 0; i < cells.size(); i++) {
+        lines.get(i).append(cells.get(i)).append(" ".repeat(width - cells.get(i).length()));
+      }
+    }
+    return lines.stream().map(line -> line.toString().stripTrailing()).toList();
+  }
+}

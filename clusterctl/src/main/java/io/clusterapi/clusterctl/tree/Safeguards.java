@@ -1,0 +1,139 @@
+package io.clusterapi.clusterctl.tree;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.operations.Protection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster's protection, pending deletions, snapshots and running restore, as {@code describe}
+ * shows them below the tree. A cluster that has none of them gets no line.
+ */
+public final class Safeguards {
+  private static final List<String> KINDS =
+      List.of("DeletionRequest", "EtcdSnapshot", "EtcdRestore");
+
+  private final ClusterObjects objects;
+  private final List<ObjectNode> related;
+
+  private Safeguards(ClusterObjects objects, List<ObjectNode> related) {
+    this.objects = objects;
+    this.related = related;
+  }
+
+  public static Safeguards fetch(ApiClient api, ClusterObjects objects) {
+    String namespace = objects.cluster().at("/metadata/namespace").asText();
+    String selector = ClusterObjects.selector(Rows.name(objects.cluster()));
+    try (Reads reads = new Reads()) {
+      var lists =
+          KINDS.stream()
+              .map(
+                  kind ->
+                      reads.start(
+                          () ->
+                              ClusterObjects.listIfAllowed(
+                                  api,
+                                  api.type(OperationObjects.API_VERSION, kind),
+                                  namespace,
+                                  selector)))
+              .toList();
+      return new Safeguards(
+          objects, lists.stream().flatMap(list -> Reads.result(list).stream()).toList());
+    }
+  }
+
+  /** The objects of a past moment include these kinds. */
+  public static Safeguards ofPast(ClusterObjects objects) {
+    return new Safeguards(objects, objects.referenced());
+  }
+
+  /** The facts as data. Absent ones have no field. */
+  public ObjectNode document() {
+    ObjectNode facts = Mapper.json().createObjectNode();
+    if (Protection.isOn(objects.cluster())) {
+      facts.put("protected", true);
+    }
+    ClusterObjects.ofKind(related, "DeletionRequest").stream()
+        .filter(
+            request -> request.at("/spec/clusterUID").equals(objects.cluster().at("/metadata/uid")))
+        .forEach(
+            request ->
+                fill(facts.withArray("/deletions").addObject(), request)
+                    .put("deleteAt", request.at("/status/deleteAt").asText()));
+    List<ObjectNode> snapshots =
+        ClusterObjects.ofKind(related, "EtcdSnapshot").stream()
+            .filter(one -> OperationObjects.isOf(one, objects.cluster()))
+            .toList();
+    OperationObjects.findNewest(snapshots)
+        .ifPresent(
+            newest ->
+                facts
+                    .putObject("newestSnapshot")
+                    .put("name", Rows.name(newest))
+                    .put("takenAt", OperationObjects.takenAt(newest).toString()));
+    findProblem(snapshots).ifPresent(problem -> facts.put("snapshotProblem", problem));
+    related.stream()
+        .filter(OperationObjects::isRunningRestore)
+        .forEach(restore -> fill(facts.withArray("/restores").addObject(), restore));
+    return facts;
+  }
+
+  public List<String> lines(Instant now) {
+    ObjectNode facts = document();
+    List<String> lines = new ArrayList<>();
+    if (facts.has("protected")) {
+      lines.add("Protection: the cluster cannot be deleted");
+    }
+    facts.path("deletions").forEach(request -> lines.add("Deletion:   " + text(request)));
+    JsonNode newest = facts.path("newestSnapshot");
+    if (newest.isObject()) {
+      Duration age = Duration.between(Instant.parse(newest.path("takenAt").asText()), now);
+      lines.add("Snapshot:   %s, %s old".formatted(newest.path("name").asText(), Ages.of(age)));
+    }
+    if (facts.has("snapshotProblem")) {
+      lines.add("Warning:    " + facts.path("snapshotProblem").asText());
+    }
+    facts.path("restores").forEach(restore -> lines.add("Restore:    " + text(restore)));
+    if (!lines.isEmpty()) {
+      lines.add(0, "");
+    }
+    return lines;
+  }
+
+  /** A schedule reports on the control plane. Without one, the last snapshot tells. */
+  private Optional<String> findProblem(List<ObjectNode> snapshots) {
+    return objects
+        .controlPlane()
+        .flatMap(plane -> Rows.condition(plane, "EtcdSnapshotsCurrent"))
+        .filter(current -> Conditions.FALSE.equals(current.getStatus()))
+        .map(current -> current.getReason() + ": " + current.getMessage().replace('\n', ' '))
+        .or(
+            () ->
+                snapshots.stream()
+                    .filter(one -> !one.path("spec").has("storedID"))
+                    .max(OperationObjects.OLDEST_FIRST)
+                    .filter(last -> OperationObjects.progress(last).isStalled())
+                    .map(
+                        last ->
+                            "snapshot "
+                                + Rows.name(last)
+                                + ", "
+                                + OperationObjects.describe(last)));
+  }
+
+  private static ObjectNode fill(ObjectNode fact, ObjectNode object) {
+    return fact.put("name", Rows.name(object)).put("state", OperationObjects.describe(object));
+  }
+
+  private static String text(JsonNode fact) {
+    return fact.path("name").asText() + ", " + fact.path("state").asText();
+  }
+}
