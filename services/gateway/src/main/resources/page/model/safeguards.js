@@ -23,7 +23,7 @@ export const newestSnapshot = (cluster, objects) =>
 
 /** A late or failed snapshot. A schedule reports on the control plane; without one, the last snapshot tells. */
 export function snapshotProblem(cluster, objects) {
-  const [last] = newestFirst(objects, "EtcdSnapshot");
+  const last = newestFirst(objects, "EtcdSnapshot").find(({ spec }) => !spec.storedID);
   const failed = isTrue(last, "Stalled");
   const current = condition(follow(objects, cluster.spec?.controlPlaneRef), SNAPSHOTS_CURRENT);
   const found = current?.status === "False" ? current : failed && condition(last, "Stalled");

@@ -14,7 +14,7 @@ const keeps = (keep = {}) => Object.entries(keep).map(([period, number]) => `${n
 
 const NOTES = {
   EtcdRestore: ({ spec }) => [`from ${spec.snapshotName}`],
-  EtcdSnapshotSchedule: ({ spec }) => [`every ${spec.every}`, spec.beforeUpgrade && "before upgrades", keeps(spec.keep) && `keeps ${keeps(spec.keep)}`],
+  EtcdSnapshotSchedule: ({ spec }) => [`every ${spec.every}`, spec.beforeUpgrade !== false && "before upgrades", keeps(spec.keep) && `keeps ${keeps(spec.keep)}`],
   SnapshotStore: ({ status }) => [status?.location],
   EtcdSnapshot: ({ spec, status }) => [status?.sizeBytes && mebibytes(status.sizeBytes), status?.kubernetesVersion, `in ${spec.storeName}`],
 };

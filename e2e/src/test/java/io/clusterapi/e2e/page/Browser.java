@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.benchmarks.browser.Chromium;
 import io.clusterapi.e2e.stack.Settings;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -107,6 +110,11 @@ final class Browser implements AutoCloseable {
   /** Runs the body of an async function in the page, and returns its result. */
   Object run(String body, Object... arguments) {
     return driver.executeScript("return (async () => {" + body + "\n})()", arguments);
+  }
+
+  /** Leaves a picture of the window in the build folder, for people to look at. */
+  void capture(String name) throws IOException {
+    Files.write(Path.of("target", name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
   }
 
   /** The console's warnings and errors since the last call. Violations of the policy are there. */
