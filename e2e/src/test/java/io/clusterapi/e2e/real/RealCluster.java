@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.bootstrap.BootstrapFolder;
 import io.clusterapi.local.cluster.Bundle;
@@ -23,7 +25,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -35,6 +39,9 @@ final class RealCluster implements AutoCloseable {
   static final String CONTROL_PLANE = "controlplane.cluster.x-k8s.io/v1beta2";
   static final String NAMESPACE = "default";
 
+  /** The name of a SnapshotStore, and the start of its Secrets' names. They outlive the cluster. */
+  static final String STORE = "main";
+
   /** On a busy machine, a control-plane node takes minutes to join. */
   static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -42,6 +49,7 @@ final class RealCluster implements AutoCloseable {
 
   private final StateFolder state;
   private final String socket;
+  private final Map<String, String> settings = new HashMap<>();
   private String name = "demo";
   private ApiClient api;
   private ApiClient workload;
@@ -86,6 +94,16 @@ final class RealCluster implements AutoCloseable {
     Commands.clusterctl(
         bootstrapFolder().kubeconfig(), 0, "move --to-kubeconfig=" + state.adminKubeconfig());
     api = ApiClient.of(state.adminKubeconfig());
+  }
+
+  /** Kills controlplane-svc, and starts it again with these further environment variables. */
+  void restartControlPlaneService(Map<String, String> more) {
+    StackRecords records = new StackRecords(state);
+    records.running().get(Component.CONTROL_PLANE).running().orElseThrow().destroyForcibly();
+    await().until(() -> !records.running().containsKey(Component.CONTROL_PLANE));
+    settings.putAll(more);
+    capi(List.of("up", "--detach", "--cloud=real", "--infrastructure=docker"));
+    until("controlplane-svc answers", () -> !api.names("v1", "Secret", NAMESPACE).isEmpty());
   }
 
   ApiClient api() {
@@ -191,15 +209,27 @@ final class RealCluster implements AutoCloseable {
     assertThat(inEngine()).as("containers, volumes and networks").isEmpty();
     until(
         "its Machines and Secrets are gone",
-        () -> machines("").isEmpty() && api.list("v1", "Secret", NAMESPACE).items().isEmpty());
+        () ->
+            machines("").isEmpty()
+                && api.names("v1", "Secret", NAMESPACE).stream()
+                    .allMatch(secret -> secret.startsWith(STORE)));
   }
 
   // ---------------------------------------------------------------- the engine
 
   /** Cuts the power of a Machine's container. */
   void kill(JsonNode machine) {
-    String container = machine.at("/spec/providerID").asText().replace("docker:////", "");
-    engine("POST", "/containers/" + container + "/kill");
+    engine("POST", container(machine) + "/kill");
+  }
+
+  /** Removes a Machine's container behind the provider's back. */
+  void destroy(JsonNode machine) {
+    kill(machine);
+    engine("DELETE", container(machine) + "?force=true");
+  }
+
+  private static String container(JsonNode machine) {
+    return "/containers/" + machine.at("/spec/providerID").asText().replace("docker:////", "");
   }
 
   /** The address of this machine in the cluster's network. */
@@ -276,6 +306,7 @@ final class RealCluster implements AutoCloseable {
       // The class-data archives of the other tests fit only this Java.
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
       builder.environment().put("CAPI_LOCAL_STATE", state.root().toString());
+      builder.environment().putAll(settings);
       int code = builder.start().waitFor();
       String output = Files.readString(file, StandardCharsets.UTF_8);
       assertThat(code).as("%s printed:%n%s", command, output).isZero();

@@ -3,15 +3,19 @@ package io.clusterapi.e2e.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.e2e.snapshots.S3Server;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One cluster of real nodes, from nothing to deleted, by the README's command. */
 @Tag("ci")
 @Tag("real")
 class RealClusterTest {
   @Test
-  void theQuickStartMakesAClusterWhosePodAnswersAndItsDeletionLeavesNothing() throws Exception {
+  void theQuickStartsClusterOutlivesItsControlPlaneAndItsDeletionLeavesNothing(
+      @TempDir Path buckets) throws Exception {
     try (RealCluster cluster = new RealCluster("real-cluster-")) {
       assertThat(cluster.quickstart())
           .contains("Cluster default/demo is Ready: 1/1 control plane, 1/1 workers")
@@ -23,8 +27,26 @@ class RealClusterTest {
           .allMatch(id -> id.startsWith("docker:////demo-"))
           .containsExactlyInAnyOrderElementsOf(
               cluster.machines("").stream().map(RealClusterTest::providerId).toList());
+      try (S3Server s3 = S3Server.start(buckets, cluster.findHostAddress())) {
+        RealCluster.apply(
+            cluster.api(), s3.storeManifest(RealCluster.NAMESPACE, RealCluster.STORE));
+        destroyAndRestore(cluster);
+      }
+
       cluster.deleteAndCheck();
     }
+  }
+
+  private static void destroyAndRestore(RealCluster cluster) {
+    RestoreDrill drill = new RestoreDrill(cluster);
+    drill.takeSnapshot();
+    cluster.controlPlane().forEach(cluster::destroy);
+
+    drill.createRestore("back");
+    drill.awaitReason("EtcdRestore", "back", "Restored");
+
+    drill.checkNothingIsLost();
+    cluster.awaitReady(1, 1);
   }
 
   private static String providerId(JsonNode object) {

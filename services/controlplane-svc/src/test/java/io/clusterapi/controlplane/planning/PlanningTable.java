@@ -12,6 +12,7 @@ import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.testing.KnownConditions;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.operations.EtcdRestore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Instant;
