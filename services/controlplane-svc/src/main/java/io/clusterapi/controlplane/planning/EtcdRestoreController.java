@@ -55,11 +55,12 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
       restore.setStatus(new EtcdRestoreStatus());
     }
     RestoreScope scope = new RestoreScope(restore, snapshot);
-    if (scope.memory().phase().isFinal()) {
-      discardCopy(scope);
-    } else {
+    // No object is planned again because of its own change, so a new phase begins in this plan.
+    Phase planned;
+    do {
+      planned = scope.memory().phase();
       advance(scope);
-    }
+    } while (scope.memory().phase() != planned);
     RestoreMemory memory = scope.memory();
     EtcdRestoreStatus status = restore.getStatus();
     status.phase = memory.phase().name();
@@ -74,7 +75,9 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
   private static void advance(RestoreScope scope) {
     Phase phase = scope.memory().phase();
     Optional<Progress> lost = RestoreChecks.findLostTarget(scope);
-    if (phase == Phase.Checking) {
+    if (phase.isFinal()) {
+      discardCopy(scope);
+    } else if (phase == Phase.Checking) {
       lost.or(() -> RestoreChecks.findObstacle(scope))
           .ifPresentOrElse(scope::fail, () -> check(scope));
     } else if (lost.isPresent()) {

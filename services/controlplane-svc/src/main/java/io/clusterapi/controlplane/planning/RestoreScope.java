@@ -127,6 +127,7 @@ final class RestoreScope extends PlanningScope<EtcdRestore, RestoreMemory> {
               problem.reason(),
               problem.message() + ". Nothing was deleted, and this EtcdRestore will not run"));
     } else {
+      because(new Note(memory().phase(), problem.message()));
       report(
           Progress.stalled(
               problem.reason(), problem.message() + ". A new EtcdRestore can take over"));

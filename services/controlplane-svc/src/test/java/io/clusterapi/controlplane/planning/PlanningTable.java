@@ -79,6 +79,10 @@ final class PlanningTable implements ClusterSnapshot {
         for (Controller<?> controller : controllers) {
           if (controller.type().isInstance(object)) {
             again |= step(object, skipIdle, seen -> plan(controller, object, seen));
+            // The runtime would not make this second plan.
+            if (objects.get(id) instanceof EtcdRestore next && plan(controller, next, this)) {
+              throw new AssertionError(id + " needs a second plan");
+            }
           }
         }
       }

@@ -35,6 +35,8 @@ class RestoreTest {
     snapshot.setSpec(new EtcdSnapshotSpec());
     snapshot.getSpec().storeName = "main";
     snapshot.setStatus(new EtcdSnapshotStatus());
+    snapshot.getStatus().phase = "Ready";
+    snapshot.getStatus().takenAt = cluster.table.now.toString();
     Progress.ready("Verified", "").writeTo(snapshot.getStatus(), snapshot, cluster.table.now);
     cluster.table.create(snapshot);
   }
