@@ -99,7 +99,7 @@ final class RealCluster implements AutoCloseable {
   /** Kills controlplane-svc, and starts it again with these further environment variables. */
   void restartControlPlaneService(Map<String, String> more) {
     StackRecords records = new StackRecords(state);
-    records.running().get(Component.CONTROL_PLANE).running().orElseThrow().destroyForcibly();
+    controlPlaneService().destroyForcibly();
     await().until(() -> !records.running().containsKey(Component.CONTROL_PLANE));
     settings.putAll(more);
     capi(List.of("up", "--detach", "--cloud=real", "--infrastructure=docker"));
@@ -108,6 +108,10 @@ final class RealCluster implements AutoCloseable {
 
   ApiClient api() {
     return api;
+  }
+
+  ProcessHandle controlPlaneService() {
+    return new StackRecords(state).running().get(Component.CONTROL_PLANE).running().orElseThrow();
   }
 
   ApiClient workload() {
