@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.Admission;
-import io.clusterapi.model.conditions.Referenced;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.schema.FieldValidation;
 import java.util.Optional;
@@ -29,9 +28,9 @@ class UnservedKindsTest {
 
   @Test
   void theConditionOfAReferenceGivesTheAdvice() {
-    assertThat(Referenced.unserved(Groups.BOOTSTRAP, "EKSConfig"))
+    assertThat(UnservedKinds.explain(Groups.BOOTSTRAP, "EKSConfig"))
         .contains("use a NodeadmConfig", "or run its provider");
-    assertThat(Referenced.unserved(Groups.BOOTSTRAP, "OddConfig"))
+    assertThat(UnservedKinds.explain(Groups.BOOTSTRAP, "OddConfig"))
         .isEqualTo(
             "no provider serves OddConfig; run its provider and bridge-svc in a host cluster");
   }

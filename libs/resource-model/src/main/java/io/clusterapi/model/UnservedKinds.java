@@ -59,4 +59,12 @@ public final class UnservedKinds {
                 "%s belongs to %s, which is not supported: %s"
                     .formatted(name, family.feature(), family.remedy()));
   }
+
+  /** The message about a foreign kind for which bridge-svc has published nothing. */
+  public static String explain(String group, String kind) {
+    return refusal(group, kind)
+            .map(advice -> advice + ", or ")
+            .orElse("no provider serves " + kind + "; ")
+        + "run its provider and bridge-svc in a host cluster";
+  }
 }

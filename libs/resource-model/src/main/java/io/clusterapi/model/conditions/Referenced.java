@@ -1,6 +1,5 @@
 package io.clusterapi.model.conditions;
 
-import io.clusterapi.model.UnservedKinds;
 import io.fabric8.kubernetes.api.model.Condition;
 
 /** Conditions about a referenced object that does not exist. */
@@ -28,14 +27,6 @@ public final class Referenced {
         kind
             + " has been deleted"
             + (owner == null ? "" : " while the " + owner + " still exists"));
-  }
-
-  /** The message about a foreign kind for which bridge-svc has published nothing. */
-  public static String unserved(String group, String kind) {
-    return UnservedKinds.refusal(group, kind)
-            .map(advice -> advice + ", or ")
-            .orElse("no provider serves " + kind + "; ")
-        + "run its provider and bridge-svc in a host cluster";
   }
 
   /** Whether the condition says that the referenced object does not exist. */

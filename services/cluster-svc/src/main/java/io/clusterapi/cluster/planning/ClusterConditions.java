@@ -6,6 +6,7 @@ import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
@@ -90,13 +91,13 @@ final class ClusterConditions {
       return Optional.of(
           Fault.of(
               Fault.KIND_NOT_SERVED,
-              Referenced.unserved(spec.infrastructureRef.apiGroup, spec.infrastructureRef.kind)));
+              UnservedKinds.explain(spec.infrastructureRef.apiGroup, spec.infrastructureRef.kind)));
     }
     if (isControlPlaneUnserved(cluster, summary)) {
       return Optional.of(
           Fault.of(
               Fault.KIND_NOT_SERVED,
-              Referenced.unserved(spec.controlPlaneRef.apiGroup, spec.controlPlaneRef.kind)));
+              UnservedKinds.explain(spec.controlPlaneRef.apiGroup, spec.controlPlaneRef.kind)));
     }
     return summary
         .workers()
@@ -131,7 +132,7 @@ final class ClusterConditions {
           type,
           false,
           Referenced.DOES_NOT_EXIST,
-          Referenced.unserved(cluster.getSpec().infrastructureRef.apiGroup, kind));
+          UnservedKinds.explain(cluster.getSpec().infrastructureRef.apiGroup, kind));
     }
     if (!summary.infrastructureExists()) {
       return Referenced.missing(type, kind, provisioned, kindUnlessDeleting(cluster));
@@ -197,7 +198,7 @@ final class ClusterConditions {
           type,
           false,
           Referenced.DOES_NOT_EXIST,
-          Referenced.unserved(cluster.getSpec().controlPlaneRef.apiGroup, kind));
+          UnservedKinds.explain(cluster.getSpec().controlPlaneRef.apiGroup, kind));
     }
     if (!summary.controlPlaneExists()) {
       return Referenced.missing(type, kind, initialized, kindUnlessDeleting(cluster));

@@ -4,6 +4,7 @@ import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.KubeletVersions;
+import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Priority;
@@ -90,7 +91,7 @@ final class MachineConditions {
           type,
           false,
           Referenced.DOES_NOT_EXIST,
-          Referenced.unserved(config.apiGroup, config.kind));
+          UnservedKinds.explain(config.apiGroup, config.kind));
     }
     if (!summary.bootstrapExists()) {
       // A Machine that has its bootstrap data no longer needs the configuration.
@@ -125,7 +126,7 @@ final class MachineConditions {
           type,
           false,
           Referenced.DOES_NOT_EXIST,
-          Referenced.unserved(machine.getSpec().infrastructureRef.apiGroup, kind)
+          UnservedKinds.explain(machine.getSpec().infrastructureRef.apiGroup, kind)
               + ", or use one of "
               + Providers.servedKinds());
     }
