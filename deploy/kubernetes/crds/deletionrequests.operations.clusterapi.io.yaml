@@ -51,9 +51,6 @@ spec:
                   maxLength: 63
                   minLength: 1
                   type: string
-                finalSnapshot:
-                  description: Holds the deletion until a last etcd snapshot is verified.
-                  type: boolean
                 gracePeriod:
                   description: "Time from the creation of this request to the deletion, such as 24h."
                   maxLength: 63

@@ -54,14 +54,44 @@ final class DeleteCluster implements Runnable {
       description = "How long to wait. Default: 1800.")
   private long timeoutSeconds;
 
+  @Option(
+      names = "--dry-run",
+      description = "Shows what the deletion would destroy, and changes nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--after",
+      paramLabel = "DURATION",
+      description = "Requests the deletion after a grace period, such as 24h, and does not wait.")
+  private String after;
+
+  @Option(names = "--cancel", description = "Calls off the requested deletions of the cluster.")
+  private boolean cancel;
+
   DeleteCluster(Terminal terminal) {
     this.terminal = terminal;
   }
 
   @Override
   public void run() {
+    if (cancel && (dryRun || after != null)) {
+      throw new Failure("--cancel cannot go with --after or --dry-run.", "Give --cancel alone.");
+    }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
+    PlannedDeletion planned = new PlannedDeletion(api, terminal.out(), namespace, name);
+    if (dryRun) {
+      planned.preview(Optional.ofNullable(after));
+    } else if (after != null) {
+      planned.request(after);
+    } else if (cancel) {
+      planned.cancel();
+    } else {
+      deleteNow(api, namespace);
+    }
+  }
+
+  private void deleteNow(ApiClient api, String namespace) {
     if (!api.delete(CORE, "Cluster", namespace, name)) {
       throw Management.noCluster(namespace, name);
     }

@@ -43,7 +43,10 @@ final class ServiceEnvironment {
       boolean asked =
           service == Component.GATEWAY
               ? options.components().contains(other)
-              : service == Component.CLUSTER || other == Component.CONTROL_PLANE;
+              : service == Component.CLUSTER
+                  || other == Component.CONTROL_PLANE
+                  // It asks the providers who uses a Secret that is deleted.
+                  || (service == Component.CONTROL_PLANE && other.descriptor().isPresent());
       // The address of the bridge makes cluster-svc admit foreign kinds.
       if (!asked || (other == Component.BRIDGE && !options.components().contains(other))) {
         continue;

@@ -3,12 +3,15 @@ package io.clusterapi.e2e.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.operations.Protection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -245,6 +248,45 @@ class RealHostTest {
         () ->
             assertThat(host.run("get", "awsmachinetemplate/t", "-n", "owned").output())
                 .contains("NotFound"));
+  }
+
+  @Test
+  void aProtectedClusterOutlivesTheDeletionOfItsNamespace() throws Exception {
+    String policies =
+        "--filename="
+            + Settings.root()
+                .resolve("deploy/kubernetes/components/deletion-protection/policies.yaml");
+    host.ok("apply", policies);
+    host.ok("create", "namespace", "kept");
+    host.ok("create", "namespace", "marked");
+    host.ok("create", "secret", "generic", "shop-sa", "-n", "kept");
+    host.ok("create", "secret", "generic", "other", "-n", "kept");
+    host.ok(
+        "create",
+        "-n",
+        "kept",
+        host.file(CLUSTER.formatted("shop")),
+        host.file(TEMPLATE.formatted("t")));
+    host.ok("annotate", "-n", "kept", "cl/shop", "ns/marked", Protection.ANNOTATION + "=true");
+
+    for (String object : List.of("ns/kept", "secret/shop-sa", "ns/marked")) {
+      eventually(
+          () ->
+              assertThat(host.run("delete", "--dry-run=server", "-n", "kept", object).output())
+                  .contains("denied request", Protection.ANNOTATION));
+    }
+    host.ok("delete", "secret/other", "-n", "kept");
+    host.ok("annotate", "ns/marked", Protection.ANNOTATION + "-");
+    host.ok("delete", "ns/marked", "--wait=false");
+
+    host.ok("delete", policies);
+    eventually(() -> host.ok("delete", "ns/kept", "--wait=false"));
+    eventually(
+        () ->
+            assertThat(host.ok("get", "ns/kept", "-o", "json"))
+                .contains("shop", "it is protected"));
+    assertThat(host.ok("get", "cl/shop", "awsmachinetemplate/t", "-n", "kept", "-o", "json"))
+        .doesNotContain("deletionTimestamp");
   }
 
   @Test

@@ -92,6 +92,18 @@ public interface ProviderDescriptor {
     return Map.of();
   }
 
+  /** The identities that objects use, by kind. Other objects among them do no harm. */
+  default Map<String, UsedObject.Reader> usedIdentities() {
+    return usedObjects();
+  }
+
+  /**
+   * The keys that each Secret with credentials of this cloud has; empty if it reads no such Secret.
+   */
+  default List<String> credentialKeys() {
+    return List.of();
+  }
+
   /** Whether this kind is a cluster-scoped identity with a Secret in the identity namespace. */
   default boolean usesIdentityNamespace(Kind kind) {
     return !kind.namespaced() && usedSecrets().containsKey(kind.kind());

@@ -4,6 +4,7 @@ import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.access.OidcSettings;
 import io.clusterapi.gateway.access.Roles;
+import io.clusterapi.gateway.api.UserReview;
 import io.clusterapi.gateway.events.EventLists;
 import io.clusterapi.gateway.host.HostCluster;
 import io.clusterapi.gateway.host.HostLink;
@@ -22,11 +23,13 @@ import io.clusterapi.gateway.reference.TopologyWriters;
 import io.clusterapi.gateway.routing.FeatureLevels;
 import io.clusterapi.gateway.routing.MoveSteps;
 import io.clusterapi.gateway.routing.OwnerConnections;
+import io.clusterapi.gateway.write.IdentityUsers;
 import io.clusterapi.gateway.write.Writes;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.CredentialUser;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpVersion;
@@ -35,6 +38,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
@@ -81,6 +85,19 @@ public class GatewayRoutes {
     Authorization authorization =
         new Authorization(Roles.read(rolesFile), host.cluster().map(HostCluster::authorizer));
     NamedSources naming = NamedSources.read(config);
+    List<UserReview> reviews = new ArrayList<>();
+    reviews.add(new OperationRights(authorization));
+    reviews.add(
+        new IdentityUsers(
+            authorization,
+            (owner, request) -> connections.client().call(owner, CredentialUser.CALL, request)));
+    if (checkReferences) {
+      reviews.addAll(
+          List.of(
+              new ReferenceRights(authorization, naming),
+              new PoolRights(authorization),
+              new TopologyWriters(authorization)));
+    }
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(
@@ -89,13 +106,7 @@ public class GatewayRoutes {
                 vertx,
                 authentication,
                 authorization,
-                checkReferences
-                    ? List.of(
-                        new ReferenceRights(authorization, naming),
-                        new PoolRights(authorization),
-                        new TopologyWriters(authorization),
-                        new OperationRights(authorization))
-                    : List.of(new OperationRights(authorization)),
+                reviews,
                 connections.owners(),
                 connections.forwarding(),
                 namespaces,
@@ -116,9 +127,7 @@ public class GatewayRoutes {
                 maxBody));
     Plans.Services asUser =
         new Plans.Services(
-            gateway::tryAsUser,
-            connections.forwarding(),
-            (owner, request) -> connections.client().call(owner, "forecasts", request));
+            gateway::tryAsUser, connections.forwarding(), connections.client()::call);
     gateway.serve(new Plans(vertx, asUser));
     gateway.serve(new Checks(vertx, asUser, connections.client()::check));
     gateway.serve(

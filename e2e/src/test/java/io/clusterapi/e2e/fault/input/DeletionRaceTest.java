@@ -133,22 +133,20 @@ class DeletionRaceTest {
               .findFirst()
               .orElseThrow();
       String name = secret.at("/metadata/name").asText();
-      stack.api().delete("v1", "Secret", namespace, name);
+      // Without force, the Secret would wait for its cluster.
+      String forced =
+          "/api/v1/namespaces/%s/secrets/%s?gracePeriodSeconds=0".formatted(namespace, name);
+      stack.http().send("DELETE", forced, "application/json", "");
       cluster.delete();
 
-      boolean held = stack.api().get("v1", "Secret", namespace, name).isPresent();
-      System.out.printf(
-          "F24: a Secret in use that is deleted %s%n", held ? "stays until it is not" : "is gone");
-      if (!held) {
-        Awaitility.await("the deletion says what it misses")
-            .atMost(PATIENCE_WITHOUT_A_WORD)
-            .until(() -> words(cluster).contains(name));
-        ObjectNode again = secret.deepCopy();
-        again
-            .withObjectProperty("metadata")
-            .remove(List.of("uid", "resourceVersion", "creationTimestamp", "managedFields"));
-        stack.api().apply(again);
-      }
+      Awaitility.await("the deletion says what it misses")
+          .atMost(PATIENCE_WITHOUT_A_WORD)
+          .until(() -> words(cluster).contains(name));
+      ObjectNode again = secret.deepCopy();
+      again
+          .withObjectProperty("metadata")
+          .remove(List.of("uid", "resourceVersion", "creationTimestamp", "managedFields"));
+      stack.api().apply(again);
       awaitGone(cluster, "after its credentials");
       assertThat(clouds.live("vsphere")).isEqualTo(before);
     }

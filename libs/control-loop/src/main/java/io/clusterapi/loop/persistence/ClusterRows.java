@@ -2,6 +2,8 @@ package io.clusterapi.loop.persistence;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.Meta;
 import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.plan.OperationIntent;
@@ -144,6 +146,26 @@ public class ClusterRows {
                 + " from view where namespace = $1 and cluster = $2")
         .execute(Tuple.of(key.namespace(), key.cluster()))
         .call(new SchemaTable(pool)::learnPayloads);
+  }
+
+  /**
+   * The metadata that cluster-svc has published of a Cluster; of the whole namespace for a shared
+   * key.
+   */
+  public Uni<List<Meta>> readPublishedClusters(ClusterKey key) {
+    Tuple values = Tuple.of(Topics.CLUSTER_DESIRED.name(), key.namespace());
+    return pool.preparedQuery(
+            "select topic, namespace, kind, name, source_revision, payload"
+                + " from view where topic = $1 and namespace = $2"
+                + (key.isShared() ? "" : " and cluster = $3"))
+        .execute(key.isShared() ? values : values.addString(key.cluster()))
+        .call(new SchemaTable(pool)::learnPayloads)
+        .map(
+            rows -> {
+              List<ViewRow> views = new ArrayList<>();
+              rows.forEach(row -> view(row, views));
+              return views.stream().map(view -> ((ClusterDesired) view.state()).getMeta()).toList();
+            });
   }
 
   private Uni<List<OperationIntent>> readOperations(ClusterKey key) {

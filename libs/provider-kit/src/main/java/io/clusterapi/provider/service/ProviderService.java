@@ -5,6 +5,7 @@ import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.Meta;
+import io.clusterapi.http.deletion.HoldPlanner;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Controller;
@@ -137,6 +138,7 @@ public abstract class ProviderService<
         new Adoption<>(
             clusterController().type(), cloning().templateType(), cloning().machineType()));
     poolControllers().forEach(pools -> all.add(new PoolAdoption<>(pools.type())));
+    all.add(new HoldPlanner(owner()));
     return List.copyOf(all);
   }
 

@@ -3,6 +3,8 @@ package io.clusterapi.http.serving;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.deletion.DeletionGuard;
+import io.clusterapi.http.deletion.Holds;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.loop.persistence.Propagation;
@@ -20,37 +22,57 @@ final class Deleting {
 
   private final ResourceStore store;
   private final ObjectRules rules;
+  private final DeletionGuard guard;
   private final Reading reading;
   private final Representing representing;
 
-  Deleting(ResourceStore store, ObjectRules rules, Reading reading, Representing representing) {
+  Deleting(
+      ResourceStore store,
+      ObjectRules rules,
+      DeletionGuard guard,
+      Reading reading,
+      Representing representing) {
     this.store = store;
     this.rules = rules;
+    this.guard = guard;
     this.reading = reading;
     this.representing = representing;
   }
 
   /**
    * @param policyNamed false if the request leaves the policy to the object's finalizers
+   * @param forced a grace period of 0, as {@code kubectl delete --force} sends: users do not hold
+   *     the object. A protection still counts
    */
   private record Options(
       String uid,
       String resourceVersion,
       Propagation propagation,
       boolean policyNamed,
+      boolean forced,
       boolean dryRun) {}
 
   Uni<Answer> delete(Call call, byte[] body) {
     Options options = options(call, body);
     return attempt(call, options, options.resourceVersion.isEmpty() ? ATTEMPTS : 1)
-        .map(last -> Answer.ok(outcome(call, last)));
+        .map(last -> new Answer(200, outcome(call, last), Holds.warn(last)));
   }
 
-  /** Deletes everything selected; objects that go away by themselves meanwhile are skipped. */
+  /**
+   * Deletes everything selected, or nothing if one is protected. Objects that go away by themselves
+   * meanwhile are skipped.
+   */
   Uni<Answer> deleteAll(Call call, byte[] body) {
     Options options = options(call, body);
     return reading
         .find(call)
+        .call(
+            found ->
+                Multi.createFrom()
+                    .iterable(found.items())
+                    .call(resource -> guard.checkUnprotected(resource, call.user()))
+                    .collect()
+                    .last())
         .chain(
             found ->
                 Multi.createFrom()
@@ -92,6 +114,17 @@ final class Deleting {
                       found.orElseThrow(() -> ApiFailure.notFound(kind, call.name()));
                   Metadata.checkPreconditions(
                       kind, live.object(), options.resourceVersion, options.uid);
+                  if (isDeleting(live)
+                      && options.forced
+                      && !options.dryRun
+                      && Holds.isHeld(live.object())) {
+                    return store
+                        .replace(
+                            live,
+                            Holds.release(live.object()),
+                            List.of(Writing.note(ApiReason.DeletionRequested, call)))
+                        .map(StoredResource::object);
+                  }
                   if (isDeleting(live) && options.propagation == Propagation.BACKGROUND) {
                     return Uni.createFrom().item(live.object());
                   }
@@ -113,12 +146,14 @@ final class Deleting {
     }
     return rules
         .deletable(call.kind(), live.object())
+        .chain(() -> guard.checkUnprotected(live, call.user()))
+        .chain(() -> options.forced ? Uni.createFrom().item(live) : guard.hold(live))
         .chain(
-            () ->
+            last ->
                 options.dryRun
-                    ? store.checkWritable(call.namespace()).replaceWith(live)
+                    ? store.checkWritable(call.namespace()).replaceWith(last)
                     : store.delete(
-                        live,
+                        last,
                         options.propagation,
                         List.of(Writing.note(ApiReason.DeletionRequested, call))))
         .map(StoredResource::object);
@@ -189,6 +224,9 @@ final class Deleting {
             .asText(query.getOrDefault("preconditions.resourceVersion", "")),
         propagation,
         !policy.isEmpty(),
+        sent.path("gracePeriodSeconds")
+            .asText(query.getOrDefault("gracePeriodSeconds", ""))
+            .equals("0"),
         dryRun);
   }
 

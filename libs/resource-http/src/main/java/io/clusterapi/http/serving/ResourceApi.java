@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.OpenWatches;
+import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Events;
@@ -79,10 +80,22 @@ public final class ResourceApi {
       String service,
       Collection<Kind> kinds,
       ObjectRules rules,
+      DeletionGuard guard,
       InternalToken token,
       long maxBody,
       Clock clock) {
-    this(vertx, store, events, service, kinds, rules, token, maxBody, clock, () -> Duration.ZERO);
+    this(
+        vertx,
+        store,
+        events,
+        service,
+        kinds,
+        rules,
+        guard,
+        token,
+        maxBody,
+        clock,
+        () -> Duration.ZERO);
   }
 
   /**
@@ -97,6 +110,7 @@ public final class ResourceApi {
       String service,
       Collection<Kind> kinds,
       ObjectRules rules,
+      DeletionGuard guard,
       InternalToken token,
       long maxBody,
       Clock clock,
@@ -111,7 +125,7 @@ public final class ResourceApi {
     this.representing = new Representing(rules, clock);
     this.reading = new Reading(vertx, store, representing);
     this.writing = new Writing(store, rules, clock);
-    this.deleting = new Deleting(store, rules, reading, representing);
+    this.deleting = new Deleting(store, rules, guard, reading, representing);
     this.scaling = new Scaling(store, writing);
     this.eventing = new Eventing(events, service);
   }

@@ -4,6 +4,7 @@ import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.OpenWatches;
 import io.clusterapi.http.ServiceInfo;
+import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.ResponseWriter;
@@ -101,6 +102,7 @@ public class ResourceRoutes {
       MoveParticipant participant,
       LeaderAddress leader,
       Ownership ownership,
+      DeletionGuard guard,
       Instance<InternalCall> offered,
       Instance<ExtraResource> extras) {
     ServiceInfo.mount(router, service.name(), version);
@@ -112,6 +114,7 @@ public class ResourceRoutes {
             service.name(),
             Kinds.ownedBy(service.owner()),
             rules.isResolvable() ? rules.get() : new ModelRules(),
+            guard,
             InternalToken.read(tokenFile),
             maxBody,
             Clock.systemUTC(),

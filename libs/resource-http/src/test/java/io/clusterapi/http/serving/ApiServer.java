@@ -1,13 +1,17 @@
 package io.clusterapi.http.serving;
 
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.deletion.DeletionGuard;
+import io.clusterapi.model.CredentialUser;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.feature.Features;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServer;
 import java.time.Clock;
 import java.util.Collection;
+import java.util.List;
 
 /** The API of a service over an in-memory store, on a free loopback port. */
 public final class ApiServer implements AutoCloseable {
@@ -17,6 +21,7 @@ public final class ApiServer implements AutoCloseable {
   private final HttpServer server;
   private final ResourceApi api;
   private final InMemoryStore store = new InMemoryStore();
+  private volatile List<CredentialUser> credentialUsers = List.of();
 
   static {
     // Mutiny's context propagation must be set up by one thread; two event loops would race for it.
@@ -43,6 +48,10 @@ public final class ApiServer implements AutoCloseable {
             "test-svc",
             kinds,
             rules,
+            new DeletionGuard(
+                store,
+                key -> Uni.createFrom().item(List.of()),
+                (provider, used) -> Uni.createFrom().item(credentialUsers)),
             InternalToken.of(TOKEN),
             2 * 1024 * 1024,
             Clock.systemUTC());
@@ -63,6 +72,12 @@ public final class ApiServer implements AutoCloseable {
 
   public void add(ExtraResource extra) {
     api.add(extra);
+  }
+
+  /** From here on, each identity and each Secret with credentials has this user. */
+  public void useCredentials(CredentialUser user) {
+    store.setFeatureLevel(Features.HELD_CREDENTIALS.level());
+    credentialUsers = List.of(user);
   }
 
   public InMemoryStore store() {

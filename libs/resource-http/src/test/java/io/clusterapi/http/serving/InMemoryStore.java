@@ -12,6 +12,7 @@ import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.TextPage;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.planning.Note;
 import io.smallrye.mutiny.Multi;
@@ -55,6 +56,16 @@ public final class InMemoryStore implements ResourceStore, EventLog {
   private RuntimeException away;
   private int reads;
   private final Fence fence = new Fence();
+  private volatile int featureLevel = Features.FIRST_LEVEL;
+
+  public void setFeatureLevel(int level) {
+    featureLevel = level;
+  }
+
+  @Override
+  public Uni<Integer> readFeatureLevel() {
+    return Uni.createFrom().item(featureLevel);
+  }
 
   /** Begins or ends a move of the namespace {@code default}. */
   public void setMoving(boolean moving) {
@@ -373,7 +384,7 @@ public final class InMemoryStore implements ResourceStore, EventLog {
         object.path("metadata").path("uid").asText(),
         object.path("metadata").path("namespace").asText(""),
         object.path("metadata").path("name").asText(),
-        "",
+        ObjectShape.cluster(kind, object),
         revision,
         object);
   }

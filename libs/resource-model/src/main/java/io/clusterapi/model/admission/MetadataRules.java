@@ -2,7 +2,9 @@ package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.operations.Protection;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Locale;
@@ -32,6 +34,7 @@ public final class MetadataRules {
     namespace(kind, metadata, problems);
     labels(metadata.path("labels"), "metadata.labels", problems);
     annotations(metadata.path("annotations"), "metadata.annotations", problems);
+    protection(kind, object, existing, problems);
     finalizers(metadata.path("finalizers"), problems);
     owners(metadata.path("ownerReferences"), problems);
     existing.ifPresent(old -> unchanged(metadata, old.path("metadata"), problems));
@@ -116,6 +119,28 @@ public final class MetadataRules {
   public static void template(JsonNode metadata, String path, Problems problems) {
     labels(metadata.path("labels"), path + ".labels", problems);
     annotations(metadata.path("annotations"), path + ".annotations", problems);
+  }
+
+  /** A protection that would have no effect must not look like one. A stored value stays valid. */
+  private static void protection(
+      Kind kind, ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    JsonNode value = object.path("metadata").path("annotations").path(Protection.ANNOTATION);
+    if (value.isMissingNode()
+        || existing
+            .filter(
+                old -> old.at("/metadata/annotations").path(Protection.ANNOTATION).equals(value))
+            .isPresent()) {
+      return;
+    }
+    // Secrets and ConfigMaps may be copies, with any annotation that a host has admitted.
+    String path = "metadata.annotations[" + Protection.ANNOTATION + "]";
+    if (Protection.appliesTo(kind.kind())) {
+      if (!Set.of("true", "false").contains(value.asText())) {
+        problems.invalid(path, value.asText(), "must be true or false");
+      }
+    } else if (!kind.group().equals(Groups.CORE)) {
+      problems.forbidden(path, "has no effect on this kind: annotate the Cluster");
+    }
   }
 
   private static void finalizers(JsonNode finalizers, Problems problems) {

@@ -25,11 +25,16 @@ public record Features(List<Feature> all) {
   public static final Feature WORKER_METADATA =
       Feature.metadata(2, "upstream's metadata of MachineDeployments and MachineSets");
 
+  /** Release 0.3 never removes the finalizer that keeps a deleted identity or Secret. */
+  public static final Feature HELD_CREDENTIALS =
+      Feature.metadata(2, "the finalizer of credentials in use");
+
   /** The features of this build. Those of a released level never change. */
   public static final Features BUILT_IN =
       new Features(
           List.of(
               WORKER_METADATA,
+              HELD_CREDENTIALS,
               Feature.kind(2, "DeletionRequest"),
               Feature.kind(2, "EtcdRestore"),
               Feature.kind(2, "EtcdSnapshot"),

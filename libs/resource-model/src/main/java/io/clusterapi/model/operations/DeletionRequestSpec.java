@@ -21,7 +21,4 @@ public class DeletionRequestSpec {
   @Required
   @Size(min = 1, max = 63)
   public String gracePeriod;
-
-  @JsonPropertyDescription("Holds the deletion until a last etcd snapshot is verified.")
-  public Boolean finalSnapshot;
 }

@@ -3,6 +3,7 @@ package io.clusterapi.cluster.config;
 import io.clusterapi.cluster.messaging.ClusterEvents;
 import io.clusterapi.cluster.planning.ClusterClassController;
 import io.clusterapi.cluster.planning.ClusterController;
+import io.clusterapi.cluster.planning.DeletionRequestController;
 import io.clusterapi.cluster.planning.ExtensionConfigController;
 import io.clusterapi.cluster.planning.ResourceSetPlanner;
 import io.clusterapi.cluster.planning.WorkloadPublisher;
@@ -34,7 +35,10 @@ public class ClusterService implements ServiceDefinition {
   @Override
   public List<Controller<?>> controllers() {
     return List.of(
-        new ClusterController(), new ClusterClassController(), new ExtensionConfigController());
+        new ClusterController(),
+        new ClusterClassController(),
+        new ExtensionConfigController(),
+        new DeletionRequestController());
   }
 
   @Override

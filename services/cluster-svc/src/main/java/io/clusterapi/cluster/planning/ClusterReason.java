@@ -47,5 +47,11 @@ public enum ClusterReason implements Reason {
   Discovered,
   NotDiscovered,
   ExtensionCalled,
-  HookPassed
+  HookPassed,
+  GracePeriod,
+  ClusterNotFound,
+  ClusterProtected,
+  ClusterDeleting,
+  ClusterDeleted,
+  GracePeriodOver
 }

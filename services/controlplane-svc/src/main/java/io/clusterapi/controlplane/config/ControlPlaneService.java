@@ -19,6 +19,7 @@ import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.WorkersObserved;
+import io.clusterapi.http.deletion.HoldPlanner;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.Controller;
@@ -68,7 +69,7 @@ public class ControlPlaneService implements ServiceDefinition {
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
-    return List.of(new Adoption(), new MachineReports());
+    return List.of(new Adoption(), new MachineReports(), new HoldPlanner(owner()));
   }
 
   @Override

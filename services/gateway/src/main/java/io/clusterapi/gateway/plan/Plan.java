@@ -18,6 +18,7 @@ final class Plan {
   private final ArrayNode machines = Mapper.json().createArrayNode();
   private final Set<String> notes = new LinkedHashSet<>();
   private final Set<String> namedMachines = new HashSet<>();
+  private final ObjectNode destroys = Mapper.json().createObjectNode();
   private boolean complete = true;
 
   /** Adds one refusal for each field that an owner's answer names. */
@@ -75,6 +76,11 @@ final class Plan {
     }
   }
 
+  /** What the deletion of the Cluster would destroy, for {@link Destruction} to fill. */
+  ObjectNode destroys() {
+    return destroys;
+  }
+
   void note(String sentence) {
     notes.add(sentence);
   }
@@ -91,6 +97,9 @@ final class Plan {
     json.put("allowed", !isRefused()).put("complete", complete).set("refusals", refusals);
     json.set("objects", isRefused() ? objects.arrayNode() : objects);
     json.set("machines", isRefused() ? machines.arrayNode() : machines);
+    if (!isRefused() && !destroys.isEmpty()) {
+      json.set("destroys", destroys);
+    }
     notes.forEach(json.putArray("notes")::add);
     return json;
   }

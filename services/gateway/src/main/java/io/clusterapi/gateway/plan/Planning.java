@@ -12,6 +12,7 @@ import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.MachineDeployment;
+import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.explain.TopologyChange.Action;
 import io.clusterapi.topology.plan.TopologyFailure;
@@ -176,7 +177,19 @@ final class Planning {
     if (paused) {
       plan.note("While the Cluster is paused, no Machine is created, replaced or deleted.");
     }
-    if (deletesCluster) {
+    boolean requested = stored.isPresent() && isDeletionRequested(cluster);
+    if (requested && !deletesCluster) {
+      addDeletion(cluster, "the grace period of the DeletionRequest ends");
+    }
+    if (deletesCluster || requested) {
+      new Destruction(view, cluster, plan).steps().forEach(this::runIfReadable);
+      runIfReadable(
+          () ->
+              view.list(
+                      Kinds.of(MachinePool.class),
+                      namespace,
+                      Groups.CLUSTER_NAME_LABEL + "=" + clusterName)
+                  .forEach(pool -> addDeletion(pool, "its Cluster is deleted")));
       findParts(cluster).forEach(part -> addDeletion(part, "its Cluster is deleted"));
       findReferenced(cluster.at("/spec/infrastructureRef"))
           .ifPresent(part -> addDeletion(part, "its Cluster is deleted"));
@@ -209,6 +222,14 @@ final class Planning {
     if (written.stream().anyMatch(object -> kindOf(object).equals("ClusterClass"))) {
       plan.markIncomplete("Other Clusters of the class change too. See: clusterctl topology plan");
     }
+  }
+
+  private boolean isDeletionRequested(ObjectNode cluster) {
+    return written.stream()
+        .anyMatch(
+            object ->
+                kindOf(object).equals("DeletionRequest")
+                    && object.at("/spec/clusterUID").equals(cluster.at("/metadata/uid")));
   }
 
   private void followTopology(ObjectNode cluster) {

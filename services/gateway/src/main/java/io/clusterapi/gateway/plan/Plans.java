@@ -10,10 +10,10 @@ import io.clusterapi.gateway.routing.Forwarding;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.check.CheckRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Serves plans. A user has one thread at a time, so costly classes do not hold up other users. */
@@ -28,12 +28,15 @@ public final class Plans implements Endpoint {
    * The ways to the owners.
    *
    * @param tryAsUser sends a read, or a write as a dry run, after all checks of a real request
-   * @param forecasts calls an owner's forecasts
    */
   public record Services(
-      Function<ApiCall, Future<Answer>> tryAsUser,
-      Forwarding forwarding,
-      BiFunction<Owner, ObjectNode, Future<ObjectNode>> forecasts) {}
+      Function<ApiCall, Future<Answer>> tryAsUser, Forwarding forwarding, OwnerCalls calls) {}
+
+  /** Makes an internal call of an owner. */
+  @FunctionalInterface
+  public interface OwnerCalls {
+    Future<ObjectNode> call(Owner owner, String name, ObjectNode request);
+  }
 
   public Plans(Vertx vertx, Services services) {
     this.services = services;
@@ -42,7 +45,8 @@ public final class Plans implements Endpoint {
 
   @Override
   public boolean serves(ApiPath path) {
-    return path.apiVersion().equals(API_VERSION)
+    // A host cluster passes on only clusterctl's group.
+    return List.of(API_VERSION, CheckRequest.API_VERSION).contains(path.apiVersion())
         && path.namespace().isPresent()
         && path.resource().equals("plans")
         && path.collection();

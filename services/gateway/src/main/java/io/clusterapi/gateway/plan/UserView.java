@@ -9,12 +9,14 @@ import io.clusterapi.gateway.api.ApiPaths;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.topology.plan.CurrentTopology;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.proposal.StoredObjects;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,7 +103,24 @@ final class UserView implements StoredObjects {
 
   /** Asks an owner for its forecasts. The caller has checked the right to list Machines. */
   ObjectNode forecast(Owner owner, ObjectNode request) {
-    return await(services.forecasts().apply(owner, request));
+    return await(services.calls().call(owner, "forecasts", request));
+  }
+
+  /** Asks a provider what it has made for a cluster. The caller checks the right to see that. */
+  JsonNode listParts(Owner provider, String namespace, String cluster) {
+    ObjectNode request =
+        Mapper.json().createObjectNode().put("namespace", namespace).put("cluster", cluster);
+    return await(services.calls().call(provider, "parts", request)).path("parts");
+  }
+
+  /** Whether a Secret goes with an owner. This needs no right, and shows nothing else of it. */
+  boolean isOwnedSecret(String namespace, String name) {
+    Kind kind = Kinds.of(Secret.class);
+    ApiCall read = ApiCall.of("GET", kind, ApiPaths.of(kind, namespace, name), user);
+    return !awaitAnswer(services.forwarding().send(read))
+        .body()
+        .at("/metadata/ownerReferences")
+        .isEmpty();
   }
 
   private Optional<ObjectNode> get(ApiCall call) {

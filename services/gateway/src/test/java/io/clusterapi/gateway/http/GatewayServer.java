@@ -249,7 +249,13 @@ final class GatewayServer implements AutoCloseable {
    * @param forecasts stands for the planners of the owners
    */
   void serve(BiFunction<Owner, ObjectNode, Future<ObjectNode>> forecasts) {
-    gateway.serve(new Plans(vertx, new Plans.Services(gateway::tryAsUser, forwarding, forecasts)));
+    gateway.serve(
+        new Plans(
+            vertx,
+            new Plans.Services(
+                gateway::tryAsUser,
+                forwarding,
+                (owner, name, request) -> forecasts.apply(owner, request))));
   }
 
   private void audit(User user, Right right, int code) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.api.Answer;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.CredentialUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -361,5 +362,22 @@ class HostSourcesTest {
     await().until(() -> client.get(SETS + "/addons").code() == 404);
     await().until(() -> client.get("/api/v1/namespaces/team").code() == 404);
     assertThat(stored("csi").path("code").asInt()).isEqualTo(404);
+  }
+
+  @Test
+  void theCopyOfCredentialsInUseOutlivesItsOriginalAndYieldsToANewOne() {
+    gateway
+        .service(Owner.CONTROLPLANE)
+        .useCredentials(new CredentialUser("", "AzureCluster", "team", "shop", "shop", true));
+    host.send("POST", SECRETS, secret("azure", "one").replace("key", "clientSecret"));
+    client.post(SETS, set("azure"));
+    await().until(() -> stored("azure").has("data"));
+
+    host.send("DELETE", SECRETS + "/azure", null);
+    await().until(() -> stored("azure").path("metadata").has("deletionTimestamp"));
+
+    host.send("POST", SECRETS, secret("azure", "two").replace("key", "clientSecret"));
+    await().until(() -> stored("azure").at("/data/clientSecret").asText().equals("dHdv"));
+    assertThat(stored("azure").path("metadata").has("deletionTimestamp")).isFalse();
   }
 }

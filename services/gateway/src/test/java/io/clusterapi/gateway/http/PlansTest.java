@@ -14,8 +14,10 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedSecrets;
+import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.planning.MachineChange;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -242,6 +244,61 @@ class PlansTest {
                 .message())
         .startsWith("changes[0]: wanted apiVersion and kind");
     assertThat(client.get(PLANS).code()).isEqualTo(405);
+  }
+
+  @Test
+  void aProtectedClusterRefusesItsDeletionAndARequestShowsWhatItDestroys() throws IOException {
+    String cluster =
+        """
+ {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"kept",
+  "annotations":{"operations.clusterapi.io/deletion-protection":"%s"}},
+  "spec":{"infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"kept"}}}
+ """;
+    assertThat(client.post(CORE + "clusters", cluster.formatted("yes")).message())
+        .contains("must be true or false");
+    String uid =
+        client
+            .post(CORE + "clusters?fieldManager=kustomize-controller", cluster.formatted("true"))
+            .body()
+            .at("/metadata/uid")
+            .asText();
+    gateway.service(Owner.CLUSTER).store().setFeatureLevel(Features.BUILT_IN.newestLevel());
+    storeSnapshot("old", uid, 1, "Ready");
+    storeSnapshot("newest", uid, 2, "Ready");
+    storeSnapshot("failed", uid, 3, "Stalled");
+    storeSnapshot("of-a-namesake", "other", 4, "Ready");
+    String request =
+        """
+ {"action":"create","object":{"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"DeletionRequest",
+  "metadata":{"name":"r"},"spec":{"clusterName":"kept","clusterUID":"%s","gracePeriod":"1h"}}}
+ """;
+
+    JsonNode refused = plan(ADMIN, "kept", delete("Cluster", "kept")).body();
+    JsonNode requested = plan(ADMIN, "kept", request.formatted(uid)).body();
+
+    assertThat(refused.at("/refusals/0/message").asText()).contains("it is protected");
+    assertThat(refused.has("destroys")).isFalse();
+    assertThat(summarize(requested, "objects", "name")).containsExactly("Create r", "Delete kept");
+    assertThat(requested.at("/destroys/newestSnapshot/name").asText()).isEqualTo("newest");
+    assertThat(requested.path("notes").toString())
+        .contains("Remove it from Git", "The deletion waits");
+    assertThat(plan(ADMIN, "kept", request.formatted("other")).body().has("destroys")).isFalse();
+  }
+
+  private static void storeSnapshot(String name, String uid, int day, String state)
+      throws IOException {
+    String json =
+        """
+ {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"EtcdSnapshot","metadata":{"namespace":"default","name":"%s"},
+  "status":{"clusterUID":"%s","takenAt":"2027-01-0%dT00:00:00Z","conditions":[{"type":"%s","status":"True"}]}}
+ """
+            .formatted(name, uid, day, state);
+    gateway
+        .service(Owner.CONTROLPLANE)
+        .store()
+        .create(Kinds.of(EtcdSnapshot.class), (ObjectNode) Mapper.json().readTree(json), List.of())
+        .await()
+        .indefinitely();
   }
 
   private static Reply plan(String user, String cluster, String changes) {

@@ -126,7 +126,9 @@ final class Copying {
                 return Future.succeededFuture();
               }
               if (replace) {
-                return delete(source, existing, side).compose(deleted -> create.get());
+                // The users of the old object get the new one, so they must not hold the old.
+                return sendDeletion(source, optionsFor(existing).put("gracePeriodSeconds", 0), side)
+                    .compose(deleted -> create.get());
               }
               if (existing.isOriginal()) {
                 // Somebody has just created this object, and it is not the gateway's to change.
@@ -164,9 +166,17 @@ final class Copying {
 
   /** Deletes an object by its UID, so that a new object of the same name stays. */
   private static Future<Void> delete(Source source, State existing, Side side) {
+    return sendDeletion(source, optionsFor(existing), side);
+  }
+
+  private static ObjectNode optionsFor(State existing) {
     ObjectNode options = Mapper.json().createObjectNode();
     options.put("apiVersion", "v1").put("kind", "DeleteOptions");
     options.putObject("preconditions").put("uid", existing.uid());
+    return options;
+  }
+
+  private static Future<Void> sendDeletion(Source source, ObjectNode options, Side side) {
     return side.send("DELETE", source.path(), options)
         .compose(answer -> answer.code() == 404 ? Future.succeededFuture() : check(answer));
   }

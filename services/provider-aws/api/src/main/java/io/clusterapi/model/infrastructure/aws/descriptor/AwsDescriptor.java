@@ -241,4 +241,9 @@ public final class AwsDescriptor
       return environment;
     }
   }
+
+  @Override
+  public List<String> credentialKeys() {
+    return List.of("AccessKeyID", "SecretAccessKey");
+  }
 }

@@ -162,4 +162,19 @@ public final class AzureDescriptor
           }
         });
   }
+
+  @Override
+  public List<String> credentialKeys() {
+    return List.of("clientSecret");
+  }
+
+  @Override
+  public Map<String, UsedObject.Reader> usedIdentities() {
+    return Map.of(
+        "AzureCluster",
+        (spec, namespace, identities) ->
+            List.of(
+                new UsedObject(
+                    "AzureClusterIdentity", namespace, spec.at("/identityRef/name").asText())));
+  }
 }

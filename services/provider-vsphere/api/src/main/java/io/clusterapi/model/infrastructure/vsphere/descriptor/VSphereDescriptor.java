@@ -164,4 +164,9 @@ public final class VSphereDescriptor
   public Optional<ProviderSimulation> simulation() {
     return Optional.of((simulator, tokenFile) -> Map.of("capi.vsphere.endpoint", simulator));
   }
+
+  @Override
+  public List<String> credentialKeys() {
+    return List.of("username", "password");
+  }
 }

@@ -1,0 +1,107 @@
+package io.clusterapi.http.deletion;
+
+import io.clusterapi.loop.persistence.Fence;
+import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.runtime.WatchRequestListener;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+
+/**
+ * Reviews each held object until it is released, and less often as it gets older. Its users belong
+ * to many clusters, so no planner sees them all.
+ */
+public final class HoldWatch implements WatchRequestListener {
+  private static final Logger LOG = Logger.getLogger(HoldWatch.class);
+  private static final long SHORTEST_PAUSE_MILLIS = 1_000;
+  private static final long LONGEST_PAUSE_MILLIS = 30_000;
+
+  private final Vertx vertx;
+  private final ResourceStore store;
+  private final DeletionGuard guard;
+  private final Fence fence;
+  private final Clock clock;
+  private final Map<String, Watch> byUid = new ConcurrentHashMap<>();
+
+  public HoldWatch(
+      Vertx vertx, ResourceStore store, DeletionGuard guard, Fence fence, Clock clock) {
+    this.vertx = vertx;
+    this.store = store;
+    this.guard = guard;
+    this.fence = fence;
+    this.clock = clock;
+  }
+
+  @Override
+  public void observe(ClusterKey key, String uid, Map<String, Object> watchRequests) {
+    if (watchRequests.get(HoldPlanner.WATCH) instanceof HoldPlanner.Held held) {
+      Watch watch = new Watch(uid, key.namespace(), held);
+      if (byUid.putIfAbsent(uid, watch) == null) {
+        watch.schedule();
+      }
+    } else {
+      byUid.remove(uid);
+    }
+  }
+
+  private final class Watch {
+    private final String uid;
+    private final String namespace;
+    private final HoldPlanner.Held held;
+    private volatile Duration age = Duration.ZERO;
+
+    Watch(String uid, String namespace, HoldPlanner.Held held) {
+      this.uid = uid;
+      this.namespace = namespace;
+      this.held = held;
+    }
+
+    void schedule() {
+      if (equals(byUid.get(uid))) {
+        long pause =
+            Math.max(SHORTEST_PAUSE_MILLIS, Math.min(age.toMillis() / 10, LONGEST_PAUSE_MILLIS));
+        vertx.setTimer(pause, timer -> run());
+      }
+    }
+
+    private void run() {
+      store
+          .find(held.kind(), namespace, held.name())
+          .call(this::review)
+          .onTermination()
+          .invoke(this::schedule)
+          .subscribe()
+          .with(
+              found -> {},
+              failure ->
+                  LOG.debugf(
+                      "cannot review %s %s, trying again: %s",
+                      held.kind().kind(), held.name(), failure.getMessage()));
+    }
+
+    private Uni<?> review(Optional<StoredResource> found) {
+      if (found
+          .filter(object -> object.uid().equals(uid) && Holds.isHeld(object.object()))
+          .isEmpty()) {
+        byUid.remove(uid, this);
+        return Uni.createFrom().voidItem();
+      }
+      age =
+          Duration.between(
+              Instant.parse(found.get().object().at("/metadata/deletionTimestamp").asText()),
+              clock.instant());
+      // A move may bring an identity before its users, which are in other namespaces.
+      return fence.move().isPresent()
+          ? Uni.createFrom().voidItem()
+          : guard.review(found.get(), age);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.clusterapi.http.serving;
+
+import io.clusterapi.http.InternalCall;
+import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.deletion.CredentialUsers;
+import io.clusterapi.http.deletion.DeletionGuard;
+import io.clusterapi.http.deletion.HoldWatch;
+import io.clusterapi.loop.persistence.ClusterRows;
+import io.clusterapi.loop.persistence.Fence;
+import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.model.CredentialUser;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.UsedObject;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+
+/** Connects the guard of deletions to the store and to the providers. */
+@Dependent
+class DeletionBeans {
+  @Produces
+  @Singleton
+  CredentialUsers users(
+      ServiceDefinition service, Config config, ResourceStore store, ClusterRows rows) {
+    return new CredentialUsers(
+        service.owner(),
+        key -> config.getOptionalValue(key, String.class),
+        store,
+        rows::readPublishedClusters);
+  }
+
+  @Produces
+  @Singleton
+  DeletionGuard guard(
+      ServiceDefinition service,
+      ResourceStore store,
+      ClusterRows rows,
+      CredentialUsers own,
+      Instance<ServiceClient> client) {
+    return new DeletionGuard(
+        store,
+        rows::readPublishedClusters,
+        (provider, used) ->
+            provider.equals(service.owner().id())
+                ? own.find(used)
+                : ask(client.get(), provider, used));
+  }
+
+  @Produces
+  @Singleton
+  HoldWatch watch(Vertx vertx, ResourceStore store, DeletionGuard guard, Fence fence, Clock clock) {
+    return new HoldWatch(vertx, store, guard, fence, clock);
+  }
+
+  /** A provider that is not part of the installation has no users. */
+  private static Uni<List<CredentialUser>> ask(ServiceClient client, String name, UsedObject used) {
+    Optional<Owner> provider = ProviderCatalog.named(name).map(ProviderDescriptor::owner);
+    if (provider.isEmpty()) {
+      return Uni.createFrom().item(List.of());
+    }
+    return Uni.createFrom()
+        .completionStage(
+            () ->
+                client
+                    .send(
+                        provider.get(),
+                        HttpMethod.POST,
+                        InternalCall.PATH + CredentialUser.CALL,
+                        Map.of("Content-Type", "application/json"),
+                        Mapper.toBytes(Mapper.valueToTree(used)))
+                    .toCompletionStage())
+        .map(DeletionBeans::readUsers)
+        .onFailure(
+            failure ->
+                failure instanceof ServiceClient.Failure known
+                    && known.problem() == ServiceClient.Problem.OwnerUnknown)
+        .recoverWithItem(List.of());
+  }
+
+  private static List<CredentialUser> readUsers(ServiceClient.Reply reply) {
+    if (!reply.ok()) {
+      throw new ServiceClient.Failure(
+          ServiceClient.Problem.OwnerFailed, "the provider answered " + reply.code(), null);
+    }
+    return Mapper.value(reply.body(), CredentialUser.Found.class).users();
+  }
+}

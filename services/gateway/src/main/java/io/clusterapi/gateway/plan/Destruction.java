@@ -1,0 +1,126 @@
+package io.clusterapi.gateway.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.operations.EtcdSnapshot;
+import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.operations.Protection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Adds to a plan what the deletion of a Cluster destroys beyond its objects and Machines. */
+final class Destruction {
+  private static final Set<String> GITOPS_MANAGERS =
+      Set.of(
+          "kustomize-controller",
+          "helm-controller",
+          "argocd-controller",
+          "argocd-application-controller");
+
+  private final UserView view;
+  private final ObjectNode cluster;
+  private final Plan plan;
+  private final String namespace;
+  private final String name;
+
+  Destruction(UserView view, ObjectNode cluster, Plan plan) {
+    this.view = view;
+    this.cluster = cluster;
+    this.plan = plan;
+    this.namespace = cluster.at("/metadata/namespace").asText();
+    this.name = Planning.nameOf(cluster);
+  }
+
+  /** Each step may lack a right, and the others still count. */
+  List<Runnable> steps() {
+    return List.of(this::addCloud, this::addKeys, this::addSnapshot, this::addWarnings);
+  }
+
+  private void addCloud() {
+    ArrayNode cloud = plan.destroys().putArray("cloud");
+    JsonNode reference = cluster.at("/spec/infrastructureRef");
+    Optional<Kind> kind =
+        Kinds.find(reference.path("apiGroup").asText(), reference.path("kind").asText())
+            .filter(found -> ProviderCatalog.of(found.owner()).isPresent());
+    if (kind.isEmpty() && reference.isObject()) {
+      plan.markIncomplete("The plan does not show the cloud resources of a foreign provider.");
+    }
+    if (kind.flatMap(found -> view.find(found, namespace, reference.path("name").asText()))
+        .isEmpty()) {
+      return;
+    }
+    Owner provider = kind.orElseThrow().owner();
+    JsonNode parts;
+    try {
+      parts = view.listParts(provider, namespace, name);
+    } catch (ApiFailure failure) {
+      // During an upgrade, the provider may not have this call yet.
+      plan.markIncomplete("The provider did not list the cloud resources: " + failure.getMessage());
+      return;
+    }
+    for (Kind owner : Kinds.ownedBy(provider)) {
+      List<JsonNode> own =
+          parts
+              .valueStream()
+              .filter(part -> part.path("ownerKind").asText().equals(owner.kind()))
+              .toList();
+      if (!own.isEmpty()) {
+        // Checks the user's right to see the owners.
+        view.list(owner, namespace, Groups.CLUSTER_NAME_LABEL + "=" + name);
+        cloud.addAll(own);
+      }
+    }
+  }
+
+  private void addKeys() {
+    Protection.KEY_SUFFIXES.stream()
+        .map(suffix -> name + "-" + suffix)
+        .filter(secret -> view.isOwnedSecret(namespace, secret))
+        .forEach(plan.destroys().putArray("keys")::add);
+  }
+
+  private void addSnapshot() {
+    String uid = cluster.at("/metadata/uid").asText();
+    view.list(Kinds.of(EtcdSnapshot.class), namespace, "").stream()
+        .map(object -> Mapper.fromTree(object, EtcdSnapshot.class))
+        .filter(
+            snapshot ->
+                !snapshot.isMarkedForDeletion() && Progress.of(snapshot.getStatus()).isReady())
+        .filter(
+            snapshot ->
+                uid.equals(snapshot.getStatus().clusterUID) && snapshot.getStatus().takenAt != null)
+        .max(Comparator.comparing(snapshot -> snapshot.getStatus().takenAt))
+        .ifPresentOrElse(
+            newest ->
+                plan.destroys()
+                    .putObject("newestSnapshot")
+                    .put("name", newest.getMetadata().getName())
+                    .put("takenAt", newest.getStatus().takenAt),
+            () -> plan.note("The cluster has no verified etcd snapshot."));
+  }
+
+  private void addWarnings() {
+    plan.note(
+        "Volumes and load balancers that the cluster's own workloads made may stay in the cloud.");
+    cluster.at("/metadata/managedFields").findValuesAsText("manager").stream()
+        .filter(GITOPS_MANAGERS::contains)
+        .forEach(
+            manager ->
+                plan.note(
+                    manager + " manages the Cluster. Remove it from Git, or it comes back empty."));
+    if (Protection.isOn(cluster)) {
+      plan.note(
+          "The deletion waits while the Cluster has the annotation " + Protection.ANNOTATION + ".");
+    }
+  }
+}
