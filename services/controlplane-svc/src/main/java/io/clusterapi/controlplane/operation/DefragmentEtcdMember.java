@@ -55,12 +55,13 @@ class DefragmentEtcdMember implements OperationHandler {
     }
     if (!request.json().path("forAlarm").asBoolean()) {
       requireAllInSync(etcd, view);
-      defragment(etcd, member);
+      etcd.defragment(member);
     } else if (!view.alarms().isEmpty()) {
       // A dead member can be replaced only after the alarm. If it returns, it raises its own.
       if (!etcd.answering(List.of(member)).isEmpty()) {
         etcd.compact(member);
-        defragment(etcd, member);
+        // etcd counts freed pages as in use until later writes, so the sizes prove nothing here.
+        etcd.defragment(member);
       }
       if (request.json().has("quota")) {
         disarm(etcd, nodes, request.json().path("quota").asLong());
@@ -79,14 +80,6 @@ class DefragmentEtcdMember implements OperationHandler {
         throw OperationFailure.terminal(
             "EtcdQuorumAtRisk", "etcd member " + member.name() + " is not in sync with the others");
       }
-    }
-  }
-
-  /** Spares a member that has nothing to gain, as after an earlier try. */
-  private static void defragment(Etcd etcd, String member) {
-    if (etcd.databases(List.of(member)).values().stream()
-        .allMatch(database -> database.unusedPercent() > 0)) {
-      etcd.defragment(member);
     }
   }
 
