@@ -102,7 +102,7 @@ final class RealCluster implements AutoCloseable {
     controlPlaneService().destroyForcibly();
     await().until(() -> !records.running().containsKey(Component.CONTROL_PLANE));
     settings.putAll(more);
-    capi(List.of("up", "--detach", "--cloud=real", "--infrastructure=docker"));
+    capi(List.of("up", "--detach", "--infrastructure=docker"));
     until("controlplane-svc answers", () -> !api.names("v1", "Secret", NAMESPACE).isEmpty());
   }
 
