@@ -10,6 +10,7 @@ import io.clusterapi.benchmarks.report.Result;
 import io.clusterapi.benchmarks.report.Samples;
 import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.benchmarks.stack.LaunchedStack;
+import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,9 @@ final class CompareBenchmark extends Benchmark {
           "Add this many clusters with ECDSA keys and no workers, then measure rest and restarts.")
   private int fleet;
 
+  @Option(names = "--idle", description = "Measure only the start and the idle memory.")
+  private boolean idleOnly;
+
   /** A figure of one build, and the wanted ratio of this build to the other. */
   private record Cost(String name, String unit, double value, double wanted) {}
 
@@ -69,6 +73,9 @@ final class CompareBenchmark extends Benchmark {
 
   @Override
   List<Result> measure(Bench bench, StackChoice choice) throws Exception {
+    if (idleOnly && fleet > 0) {
+      throw new Failure("--idle makes no clusters, but --fleet asks for some.", "Leave one out.");
+    }
     Samples figures = new Samples();
     List<Plot> plots = new ArrayList<>();
     for (int run = 0; run < runs(3); run++) {
@@ -86,7 +93,7 @@ final class CompareBenchmark extends Benchmark {
     }
     return List.of(
         new Result(
-            name() + "-java" + Runtime.version().feature(),
+            nameResult(),
             name(),
             measures(),
             parameters(),
@@ -95,6 +102,12 @@ final class CompareBenchmark extends Benchmark {
             plots,
             List.of(
                 "Each build ran as its own ./capi up starts it, on an empty folder and the same Java.")));
+  }
+
+  /** Runs that measure different figures do not replace each other's results. */
+  private String nameResult() {
+    String scope = idleOnly ? "-idle" : fleet > 0 ? "-fleet" : "";
+    return name() + scope + "-java" + Runtime.version().feature();
   }
 
   private List<Cost> measure(Path checkout, String build, List<Plot> plots) throws Exception {
@@ -108,6 +121,10 @@ final class CompareBenchmark extends Benchmark {
         Map<String, Double> memory = probe.usedMemory();
         costs.add(new Cost("idle memory", "MB", sum(memory) / MEGABYTE, 0.6));
         plots.add(Plots.bars("idle memory of " + build, "MB", Plots.each(memory, MEGABYTE)));
+
+        if (idleOnly) {
+          return costs;
+        }
 
         Reading fresh = create(stack, probe, Shape.of("fresh", CLUSTERS));
         costs.add(
