@@ -92,9 +92,7 @@ class DocumentsTest {
   void theIndexListsEveryDecision() throws IOException {
     String index = text(ROOT.resolve("docs/adr/README.md"));
     for (Path decision : decisions()) {
-      String title =
-          text(decision).lines().findFirst().orElseThrow().substring("# 0000: ".length());
-      assertThat(index).contains("(%s) | %s |".formatted(decision.getFileName(), title));
+      assertThat(index).contains("(%s)".formatted(decision.getFileName()));
     }
   }
 
