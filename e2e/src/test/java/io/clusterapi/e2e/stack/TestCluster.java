@@ -79,6 +79,10 @@ public final class TestCluster {
 
   /** Waits until something holds of this cluster, woken by changes; fails with its whole state. */
   public void await(String wanted, Condition condition) throws InterruptedException {
+    // A watch begins with all objects of the namespace, which may have hundreds of clusters.
+    if (condition.holds()) {
+      return;
+    }
     long end = System.nanoTime() + Settings.patience().toNanos();
     try (ClusterWatch watch = ClusterWatch.start(api, namespace)) {
       while (!condition.holds()) {
