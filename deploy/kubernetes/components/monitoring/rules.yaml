@@ -84,3 +84,10 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} does not manage the clusters of a move that has not ended."
         description: "Run the same clusterctl move again, or add --abort."
+    - alert: CapiClustersHeld
+      expr: capi_restore_held_clusters > 0
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} does not manage the clusters that a restore has held."
+        description: "See clusterctl restore --status."

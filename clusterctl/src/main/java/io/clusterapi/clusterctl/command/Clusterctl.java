@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * The entry point. Exit codes: 0 done, 1 failed, 2 wrong usage, 3 the described cluster is not
- * available, or a check could not tell.
+ * available, a restore holds clusters, or a check could not tell.
  */
 @Command(
     name = "clusterctl",
@@ -34,6 +34,8 @@ import picocli.CommandLine.Spec;
       Config.class,
       Init.class,
       MoveCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
       Upgrade.class
     })
 public final class Clusterctl implements Runnable {

@@ -1,8 +1,6 @@
 package io.clusterapi.clusterctl.command;
 
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.InputText;
 import io.clusterapi.clusterctl.Kubeconfig;
 import io.clusterapi.clusterctl.move.Mover;
 import io.clusterapi.clusterctl.move.Plane;
@@ -11,7 +9,6 @@ import io.clusterapi.clusterctl.move.UpstreamMover;
 import io.clusterapi.model.move.Move;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,8 +30,6 @@ import picocli.CommandLine.Spec;
       "Removes all objects of the namespace from the source, and stores them in the target with their UIDs. Changes nothing in the clouds. If it is interrupted, run it again, or add --abort."
     })
 final class MoveCommand implements Runnable {
-  private static final String PASSPHRASE = "CLUSTERCTL_PASSPHRASE";
-  private static final int SHORTEST_PASSPHRASE = 12;
 
   private final Terminal terminal;
 
@@ -99,23 +94,13 @@ final class MoveCommand implements Runnable {
       description = "Context of upstream's kubeconfig. Default: its current one.")
   private String upstreamContext;
 
-  @Option(
-      names = "--passphrase-file",
-      paramLabel = "FILE",
-      description = "Holds the backup's passphrase. Default: the variable " + PASSPHRASE + ".")
-  private String passphraseFile;
-
   @Option(names = "--dry-run", description = "Checks and prints the plan, and changes nothing.")
   private boolean dryRun;
 
   @Option(names = "--abort", description = "Gives the clusters of an interrupted move back.")
   private boolean abort;
 
-  @Option(
-      names = "--step-timeout",
-      paramLabel = "SECONDS",
-      description = "How long a step waits for a service. Default: 300.")
-  private int stepTimeout = 300;
+  @Mixin private ArchiveOptions archive;
 
   @Option(names = "--hide-api-warnings", paramLabel = "WHICH", hidden = true)
   @SuppressWarnings("unused") // Scripts for upstream pass it. A move causes no warnings.
@@ -146,7 +131,7 @@ final class MoveCommand implements Runnable {
     if (abort) {
       mover.abort(plane(api), target());
     } else if (toDirectory != null) {
-      String passphrase = passphrase();
+      String passphrase = archive.passphrase(terminal);
       mover.toDirectory(plane(api), resolve(toDirectory), passphrase, namespaces, remove);
     } else if (toKubeconfig != null) {
       mover.move(plane(api), target().orElseThrow(), namespaces);
@@ -190,7 +175,7 @@ final class MoveCommand implements Runnable {
         "%s: %s does not exist; name a kubeconfig or an existing folder".formatted(option, given));
     return Files.isDirectory(path)
         ? Upstream.in(path)
-        : Upstream.at(connect(given, upstreamContext), Duration.ofSeconds(stepTimeout));
+        : Upstream.at(connect(given, upstreamContext), archive.stepTimeout());
   }
 
   private ApiClient connect(Path kubeconfig, String context) {
@@ -203,7 +188,7 @@ final class MoveCommand implements Runnable {
     if (abort) {
       mover.abort(target, Optional.empty());
     } else {
-      mover.fromDirectory(resolve(fromDirectory), passphrase(), target);
+      mover.fromDirectory(resolve(fromDirectory), archive.passphrase(terminal), target);
     }
   }
 
@@ -237,7 +222,6 @@ final class MoveCommand implements Runnable {
     refuse(
         allNamespaces && spec.commandLine().getParseResult().hasMatchedOption("--namespace"),
         "--all-namespaces excludes --namespace");
-    refuse(stepTimeout < 1, "--step-timeout is " + stepTimeout + "; give 1 second or more");
   }
 
   private void refuse(boolean wrong, String why) {
@@ -251,29 +235,7 @@ final class MoveCommand implements Runnable {
   }
 
   private Plane plane(ApiClient api) {
-    return Plane.at(api, Duration.ofSeconds(stepTimeout));
-  }
-
-  private String passphrase() {
-    String passphrase =
-        passphraseFile == null
-            ? terminal.environment().getOrDefault(PASSPHRASE, "")
-            : InputText.read(
-                    "--passphrase-file", terminal.workingDirectory(), passphraseFile, terminal.in())
-                .lines()
-                .findFirst()
-                .orElse("");
-    if (passphrase.length() < SHORTEST_PASSPHRASE) {
-      throw new Failure(
-          "A backup needs a passphrase of at least %d characters.".formatted(SHORTEST_PASSPHRASE),
-          "Set " + PASSPHRASE + ", or name a file with --passphrase-file.");
-    }
-    if (passphrase.indexOf('\uFFFD') >= 0) {
-      throw new Failure(
-          PASSPHRASE + " has characters that this locale cannot read.",
-          "Name a file with --passphrase-file.");
-    }
-    return passphrase;
+    return Plane.at(api, archive.stepTimeout());
   }
 
   private Path resolve(Path path) {

@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.move;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import java.io.BufferedOutputStream;
@@ -12,10 +13,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -39,8 +42,19 @@ final class Archive implements Store {
 
   /**
    * @param id of the move that wrote the archive
+   * @param backup null unless it holds a whole management plane
    */
-  record Index(String id, String version, Map<Owner, String> identityNamespaces, MovePlan plan) {}
+  record Index(
+      String id,
+      String version,
+      Map<Owner, String> identityNamespaces,
+      MovePlan plan,
+      OfPlane backup) {}
+
+  /**
+   * @param uncollected for each service, the deleted owners whose dependants it still had
+   */
+  record OfPlane(Instant takenAt, Map<Owner, List<DeletedObject>> uncollected) {}
 
   private Archive(Path file, ArchiveCipher cipher, Index index) {
     this.file = file;
@@ -61,6 +75,15 @@ final class Archive implements Store {
           "There is no archive " + file + ".",
           "Name a folder that clusterctl move --to-directory of this project wrote.");
     }
+    Archive archive = openFile(file, passphrase);
+    if (archive.backup().isPresent()) {
+      throw new Failure(file + " holds a whole management plane.", "Use clusterctl restore.");
+    }
+    return archive;
+  }
+
+  /** Opens an archive of either sort and checks every part of it. */
+  static Archive openFile(Path file, String passphrase) {
     try (ZipFile zip = new ZipFile(file.toFile())) {
       ArchiveCipher cipher = new ArchiveCipher(passphrase, bytes(zip, SALT));
       Index index = Mapper.json().readValue(cipher.decrypt(INDEX, bytes(zip, INDEX)), Index.class);
@@ -76,16 +99,19 @@ final class Archive implements Store {
 
   /** Writes an archive to the disk and reads it back. The file appears whole or not at all. */
   static void write(Path directory, String passphrase, String id, Store source, MovePlan plan) {
-    Path file = file(directory);
+    writeFile(
+        file(directory),
+        passphrase,
+        source,
+        new Index(id, source.version(), source.identityNamespaces(), plan, null));
+  }
+
+  static void writeFile(Path file, String passphrase, Store source, Index index) {
     try {
       Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), FILE, ".draft");
       try {
         byte[] salt = ArchiveCipher.random(16);
-        Archive archive =
-            new Archive(
-                draft,
-                new ArchiveCipher(passphrase, salt),
-                new Index(id, source.version(), source.identityNamespaces(), plan));
+        Archive archive = new Archive(draft, new ArchiveCipher(passphrase, salt), index);
         archive.fill(salt, source);
         archive.verified();
         sync(draft);
@@ -126,6 +152,10 @@ final class Archive implements Store {
   private Archive verified() {
     Pages.of(plan().all()).forEach(this::read);
     return this;
+  }
+
+  Optional<OfPlane> backup() {
+    return Optional.ofNullable(index.backup());
   }
 
   MovePlan plan() {

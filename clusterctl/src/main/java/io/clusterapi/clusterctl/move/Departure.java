@@ -128,7 +128,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
   /**
    * A provider that is switched off still has its tables, and would keep the cluster's machines.
    */
-  private static Optional<String> missingProvider(Plane source, MoveItem cluster) {
+  static Optional<String> missingProvider(Plane source, MoveItem cluster) {
     String kind = cluster.content().at("/spec/infrastructureRef/kind").asText();
     return Kinds.findByArgument(kind)
         .map(Kind::owner)

@@ -184,7 +184,7 @@ record MovePlan(
   }
 
   /** Keeps the labels, since identities allow namespaces by them. */
-  private static ObjectNode namespace(String name, JsonNode stored) {
+  static ObjectNode namespace(String name, JsonNode stored) {
     ObjectNode namespace =
         Mapper.json().createObjectNode().put("apiVersion", "v1").put("kind", "Namespace");
     ObjectNode metadata = namespace.putObject("metadata").put("name", name);

@@ -9,6 +9,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -154,6 +155,23 @@ public final class Plane implements Store {
 
   boolean runs(Owner service) {
     return services.containsKey(service);
+  }
+
+  /** The services in the order in which they resume: cluster-svc is the last. */
+  Set<Owner> owners() {
+    return services.descendingKeySet();
+  }
+
+  BackupParticipant backups(Owner owner) {
+    return service(owner).backups();
+  }
+
+  /** Repeats a step until the service has its answer. */
+  <T> T await(Owner owner, String what, Function<BackupParticipant, Optional<T>> step) {
+    List<T> answers = new ArrayList<>();
+    patience.until(
+        at(owner) + " to " + what, () -> step.apply(backups(owner)).map(answers::add).isPresent());
+    return answers.get(0);
   }
 
   /** The move that has not ended. */

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 final class Refusal extends Failure {
   private static final long serialVersionUID = 1L;
   private static final int MOST_SHOWN = 20;
+  private static final String HEADING = "The clusters cannot move:";
 
   private Refusal(String what) {
     super(what, "Nothing was moved.");
@@ -24,7 +25,12 @@ final class Refusal extends Failure {
           problems.stream()
               .limit(MOST_SHOWN)
               .map(problem -> "\n- " + problem.replace("\n", "\n  "))
-              .collect(Collectors.joining("", "The clusters cannot move:", more)));
+              .collect(Collectors.joining("", HEADING, more)));
     }
+  }
+
+  /** The same problems, for a command that is no move. */
+  Failure reworded(String heading, String next) {
+    return new Failure(heading + getMessage().substring(HEADING.length()), next);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -71,7 +72,12 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
     take("release", Map.of("id", id));
   }
 
-  private JsonNode take(String step, Map<String, Object> arguments) {
+  @Override
+  public BackupParticipant backups() {
+    return new RemoteBackups(this);
+  }
+
+  JsonNode take(String step, Map<String, Object> arguments) {
     String path =
         "%s/%s/%s".formatted(MoveParticipant.PATH, service.name().toLowerCase(Locale.ROOT), step);
     String subject =

@@ -10,11 +10,14 @@ import java.util.List;
 final class Restores {
   private Restores() {}
 
-  /** A refusal for each restore that runs in these namespaces. */
+  /** A refusal for each restore that runs in these namespaces. One from a backup does not run. */
   static List<String> problems(PlaneObjects objects, List<String> namespaces) {
     return objects
         .contents(
-            entry -> entry.kind().equals("EtcdRestore") && namespaces.contains(entry.namespace()))
+            entry ->
+                entry.kind().equals("EtcdRestore")
+                    && namespaces.contains(entry.namespace())
+                    && !entry.arrived())
         .stream()
         .filter(OperationObjects::isRunningRestore)
         .map(

@@ -127,6 +127,13 @@ final class FakePlane {
     private final Map<String, Move> moves = new HashMap<>();
     private final Set<String> arrived = new HashSet<>();
 
+    private final FakeBackups backups = new FakeBackups(items.values(), beforeChange);
+
+    @Override
+    public FakeBackups backups() {
+      return backups;
+    }
+
     private Optional<Move> open() {
       return moves.values().stream().filter(move -> !move.ended()).findFirst();
     }

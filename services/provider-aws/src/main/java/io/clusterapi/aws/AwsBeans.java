@@ -1,6 +1,7 @@
 package io.clusterapi.aws;
 
 import io.clusterapi.aws.cloud.AwsCalls;
+import io.clusterapi.aws.cloud.AwsCensus;
 import io.clusterapi.aws.cloud.AwsClients;
 import io.clusterapi.aws.cloud.AwsDrivers;
 import io.clusterapi.aws.cloud.AwsInheritance;
@@ -94,7 +95,7 @@ public class AwsBeans {
             blocking,
             Clock.systemUTC()));
     all.add(new OwnRoleDriver(calls, settings.rolePolicies().orElse(List.of())));
-    return new PartDrivers(all, new AwsInheritance(calls));
+    return new PartDrivers(all, new AwsInheritance(calls), new AwsCensus(calls));
   }
 
   @Produces

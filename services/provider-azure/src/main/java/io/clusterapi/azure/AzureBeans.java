@@ -1,6 +1,7 @@
 package io.clusterapi.azure;
 
 import io.clusterapi.azure.cloud.ArmCalls;
+import io.clusterapi.azure.cloud.AzureCensus;
 import io.clusterapi.azure.cloud.AzureDrivers;
 import io.clusterapi.azure.cloud.AzureHttp;
 import io.clusterapi.azure.cloud.AzureInheritance;
@@ -61,7 +62,8 @@ public class AzureBeans {
             http, settings, tokens, limiter, new ResourceLimits(clock, provider.rateLimits()));
     return new PartDrivers(
         AzureDrivers.all(calls, bootstrap, credentials, Secrets.over(services), clock),
-        new AzureInheritance(calls));
+        new AzureInheritance(calls),
+        new AzureCensus(calls));
   }
 
   @Produces

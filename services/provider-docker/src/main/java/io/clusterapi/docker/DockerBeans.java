@@ -2,6 +2,7 @@ package io.clusterapi.docker;
 
 import io.clusterapi.docker.cloud.Connections;
 import io.clusterapi.docker.cloud.ContainerEvents;
+import io.clusterapi.docker.cloud.DockerCensus;
 import io.clusterapi.docker.cloud.DockerDrivers;
 import io.clusterapi.docker.cloud.DockerReader;
 import io.clusterapi.docker.cloud.DockerSettings;
@@ -73,7 +74,8 @@ public class DockerBeans {
             connections,
             forDrivers(settings),
             bootstrap,
-            new WorkloadNodes(services::secret, workloads, blocking)));
+            new WorkloadNodes(services::secret, workloads, blocking)),
+        new DockerCensus(engine));
   }
 
   private static Subnet addresses(String range) {

@@ -1,11 +1,13 @@
 package io.clusterapi.maas;
 
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.maas.cloud.MaasCensus;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
 import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasReader;
 import io.clusterapi.maas.cloud.MaasSettings;
+import io.clusterapi.maas.lifecycle.MaasClusterController;
 import io.clusterapi.maas.planning.MaasCheck;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -70,7 +72,8 @@ public class MaasBeans {
             new WorkloadNodes(secrets::secret, workloads, Infrastructure.getDefaultWorkerPool()),
             settings.markFailedBroken(),
             new SteadyClock(Clock.systemUTC())),
-        new MaasInheritance(client));
+        new MaasInheritance(client),
+        new MaasCensus(client, MaasClusterController.ACCOUNT));
   }
 
   @Produces

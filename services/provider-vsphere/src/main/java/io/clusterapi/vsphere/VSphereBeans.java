@@ -14,6 +14,7 @@ import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.vsphere.cloud.Credentials;
 import io.clusterapi.vsphere.cloud.VSphereCalls;
+import io.clusterapi.vsphere.cloud.VSphereCensus;
 import io.clusterapi.vsphere.cloud.VSphereDrivers;
 import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.cloud.VSphereReader;
@@ -92,7 +93,8 @@ public class VSphereBeans {
   PartDrivers drivers(VSphereCalls calls, BootstrapData bootstrap) {
     return new PartDrivers(
         VSphereDrivers.all(calls, bootstrap, Clock.systemUTC(), new SteadyClock(Clock.systemUTC())),
-        new VSphereInheritance(calls));
+        new VSphereInheritance(calls),
+        new VSphereCensus(calls, Clock.systemUTC()));
   }
 
   @Produces

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -34,22 +35,34 @@ public class Backlog {
 
   /** Whether no record of these namespaces waits; false if Kafka does not say in time. Blocks. */
   public boolean isEmpty(Set<String> namespaces, Duration wait) {
+    return !find(namespaces, false, wait).orElse(true);
+  }
+
+  /**
+   * Whether the topics have any record of these namespaces; empty if Kafka does not say in time.
+   */
+  public Optional<Boolean> hasRecords(Set<String> namespaces, Duration wait) {
+    return find(namespaces, true, wait);
+  }
+
+  private Optional<Boolean> find(Set<String> namespaces, boolean fromStart, Duration wait) {
     for (Map.Entry<String, Set<Topic>> group : channels.topics().entrySet()) {
       try (KafkaConsumer<String, byte[]> reader = reader(group.getKey(), wait)) {
-        if (!isEmpty(reader, group.getValue(), namespaces, wait)) {
-          return false;
+        if (!isEmpty(reader, group.getValue(), namespaces, fromStart, wait)) {
+          return Optional.of(true);
         }
       } catch (TimeoutException e) {
-        return false;
+        return Optional.empty();
       }
     }
-    return true;
+    return Optional.of(false);
   }
 
   private static boolean isEmpty(
       KafkaConsumer<String, byte[]> reader,
       Set<Topic> topics,
       Set<String> namespaces,
+      boolean fromStart,
       Duration wait) {
     List<TopicPartition> partitions =
         topics.stream()
@@ -57,11 +70,14 @@ public class Backlog {
             .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
             .toList();
     reader.assign(partitions);
+    if (fromStart) {
+      reader.seekToBeginning(partitions);
+    }
     Map<TopicPartition, Long> ends = reader.endOffsets(partitions);
     long deadline = System.nanoTime() + wait.toNanos();
     while (partitions.stream().anyMatch(one -> reader.position(one) < ends.get(one))) {
       if (System.nanoTime() - deadline > 0) {
-        return false;
+        throw new TimeoutException();
       }
       for (ConsumerRecord<String, byte[]> record : reader.poll(POLL)) {
         if (record.key() != null && namespaces.contains(record.key().split("/", 2)[0])) {

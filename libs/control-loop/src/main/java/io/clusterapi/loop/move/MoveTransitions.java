@@ -13,6 +13,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -21,9 +22,11 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topic;
 import io.clusterapi.schemas.Topics;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
 
 /** The transitions that store and remove what moves. Pure. */
@@ -120,6 +123,36 @@ final class MoveTransitions {
   static Transition remembering(List<Transition.MemoryWrite> memories) {
     return new Transition(
         List.of(), memories, List.of(), List.of(), List.of(), List.of(), List.of());
+  }
+
+  /**
+   * Tells a Cluster's users that it is held. Its planner resets the condition after the release.
+   */
+  static Optional<Transition> showingHold(StoredResource cluster, Instant now) {
+    Note because =
+        new Note(
+            MoveReason.HeldAfterRestore,
+            "The management plane was restored, and this cluster may differ from the backup. An administrator sees why with clusterctl restore --status");
+    ObjectNode next = cluster.object().deepCopy();
+    var conditions =
+        Conditions.set(
+            Conditions.read(next),
+            Conditions.of("Paused", true, because.reason().name(), because.message()),
+            next.at("/metadata/generation").asLong(),
+            now);
+    next.withObject("/status").set("conditions", Mapper.json().valueToTree(conditions));
+    return next.equals(cluster.object())
+        ? Optional.empty()
+        : Optional.of(
+            Transition.of(
+                new Transition.ResourceWrite(
+                    ResourceChange.Type.MODIFIED,
+                    cluster.kind(),
+                    cluster.uid(),
+                    next,
+                    cluster,
+                    null,
+                    List.of(because))));
   }
 
   private Kind kind(MoveEntry entry) {

@@ -8,6 +8,8 @@ import io.clusterapi.loop.persistence.MoveRows;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.Standstill;
+import io.clusterapi.model.move.BackupParticipant;
+import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
@@ -29,7 +31,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @ApplicationScoped
 public class ServiceMoves implements MoveParticipant {
   /** After this a step answers "not yet", before the gateway gives up on it. */
-  private static final Duration WAIT = Duration.ofSeconds(4);
+  static final Duration WAIT = Duration.ofSeconds(4);
 
   private static final long DATABASE_SECONDS = 60;
 
@@ -45,6 +47,7 @@ public class ServiceMoves implements MoveParticipant {
   private final Backlog backlog;
   private final MoveTransitions transitions;
   private final Surveys surveys;
+  private final ServiceBackups backups;
   private final String version;
 
   ServiceMoves(
@@ -56,6 +59,7 @@ public class ServiceMoves implements MoveParticipant {
       Standstill standstill,
       Backlog backlog,
       Surveys surveys,
+      ServiceBackups backups,
       @ConfigProperty(name = "quarkus.application.version") String version) {
     this.moves = moves;
     this.inventory = inventory;
@@ -64,6 +68,7 @@ public class ServiceMoves implements MoveParticipant {
     this.standstill = standstill;
     this.backlog = backlog;
     this.surveys = surveys;
+    this.backups = backups;
     this.transitions = new MoveTransitions(definition.owner());
     this.version = version;
   }
@@ -86,6 +91,7 @@ public class ServiceMoves implements MoveParticipant {
       throw new MoveRefused(open.get().title() + " is open: finish or abort it first");
     }
     if (get(moves.find(move.id())).isEmpty()) {
+      refuseHeldClusters(move);
       get(moves.insert(move.in(Move.Phase.HELD), false));
     }
     undecided(move.id());
@@ -219,6 +225,24 @@ public class ServiceMoves implements MoveParticipant {
     open();
   }
 
+  @Override
+  public BackupParticipant backups() {
+    return backups;
+  }
+
+  /** The target would not know of the hold. */
+  private void refuseHeldClusters(Move move) {
+    for (ClusterName held : fence.held()) {
+      if (move.side() == Move.Side.SOURCE
+          && move.namespaces().contains(held.namespace())
+          && (move.clusters().isEmpty() || move.clusters().contains(held.toString()))) {
+        throw new MoveRefused(
+            "cluster %s is held since a restore: see clusterctl restore --status, and release it first"
+                .formatted(held));
+      }
+    }
+  }
+
   /** Both sides would manage what is left. The source may keep what other namespaces use. */
   private void refuseLeftovers(Move move) {
     for (String namespace : move.namespaces()) {
@@ -262,7 +286,7 @@ public class ServiceMoves implements MoveParticipant {
     return items.stream().map(MoveItem::entry).toList();
   }
 
-  private static <T> T get(Uni<T> answer) {
+  static <T> T get(Uni<T> answer) {
     return answer.subscribeAsCompletionStage().orTimeout(DATABASE_SECONDS, TimeUnit.SECONDS).join();
   }
 }

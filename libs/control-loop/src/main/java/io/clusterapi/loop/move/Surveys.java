@@ -9,6 +9,8 @@ import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.loop.runtime.StoredSnapshots;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.ClusterComparison;
+import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -21,11 +23,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Asks the service's forecasts and its {@link Surveyor} about objects that have just arrived. */
 @ApplicationScoped
 class Surveys {
   private static final Duration DATABASE = Duration.ofSeconds(60);
+  private static final String LET_UPSTREAM = ".\nLet upstream finish this change, or take it back.";
 
   private final ServiceDefinition definition;
   private final StoredSnapshots snapshots;
@@ -53,6 +57,30 @@ class Surveys {
     return result;
   }
 
+  Optional<Surveyor> surveyor() {
+    return surveyors.stream().findFirst();
+  }
+
+  /** How a restored cluster differs from the cloud, and which Machines its planners would end. */
+  ClusterComparison compare(ClusterKey key, boolean asksCloud) {
+    ClusterSnapshot snapshot = snapshots.read(key).await().atMost(DATABASE);
+    ClusterComparison cloud =
+        surveyor().map(one -> one.compare(snapshot, asksCloud)).orElse(ClusterComparison.NOTHING);
+    List<Difference> differences = new ArrayList<>(cloud.differences());
+    for (MachineForecast<?> forecast : definition.forecasts()) {
+      for (HasMetadata object : snapshot.all(forecast.type())) {
+        run(forecast, object, snapshot).stream()
+            .filter(change -> change.action() != MachineChange.Action.Create)
+            .map(
+                change ->
+                    String.join(
+                        " ", object.getKind(), object.getMetadata().getName(), describe(change)))
+            .forEach(text -> differences.add(new Difference(Difference.Type.PENDING, text)));
+      }
+    }
+    return new ClusterComparison(differences, cloud.accounts(), cloud.known());
+  }
+
   private void survey(MoveItem item, ClusterSnapshot snapshot, Result result) {
     MoveEntry entry = item.entry();
     HasMetadata object =
@@ -61,7 +89,10 @@ class Surveys {
     for (MachineForecast<?> forecast : definition.forecasts()) {
       run(forecast, object, snapshot)
           .forEach(
-              change -> result.findings().add(new Finding(entry.key(), true, describe(change))));
+              change ->
+                  result
+                      .findings()
+                      .add(new Finding(entry.key(), true, describe(change) + LET_UPSTREAM)));
     }
     for (Surveyor surveyor : surveyors) {
       Surveyor.Survey survey = surveyor.survey(object, snapshot);
@@ -96,7 +127,6 @@ class Surveys {
           case Replace -> "replace Machine " + change.name();
           case Delete -> "delete Machine " + change.name();
         };
-    return "would %s (%s).\nLet upstream finish this change, or take it back."
-        .formatted(act, change.reason());
+    return "would %s (%s)".formatted(act, change.reason());
   }
 }

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.persistence;
 
+import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Move;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -8,13 +10,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The namespaces in which this service stands still, because their clusters move (ADR 0032). */
+/**
+ * The namespaces in which this service stands still, because their clusters move (ADR 0032). After
+ * a restore, single clusters stay behind it; they take writes (ADR 0061).
+ */
 @ApplicationScoped
 public class Fence {
   private final Set<CompletableFuture<?>> writes = ConcurrentHashMap.newKeySet();
   private volatile Move move;
   private volatile Set<String> namespaces = Set.of();
   private volatile boolean closed;
+  private volatile Set<ClusterName> held = Set.of();
 
   /** A write to a namespace that moves. */
   public static final class Moving extends RuntimeException {
@@ -25,7 +31,7 @@ public class Fence {
      */
     Moving(String namespace, String move) {
       super(
-          "the namespace %s takes no changes during %s. Wait for its end; if it was interrupted, run the same clusterctl move again, or add --abort"
+          "the namespace %s takes no changes during %s. Wait for its end; if it was interrupted, run the same command again, or clusterctl move --abort"
               .formatted(namespace, move));
     }
   }
@@ -65,8 +71,29 @@ public class Fence {
     return namespaces.contains(namespace);
   }
 
-  public boolean stopsPlanning(String namespace) {
-    return closed && stopsActs(namespace);
+  public boolean stopsActs(ClusterKey key) {
+    return stopsActs(key.namespace()) || covers(held, key);
+  }
+
+  public boolean stopsPlanning(ClusterKey key) {
+    return (closed && stopsActs(key.namespace())) || covers(held, key);
+  }
+
+  /** The clusters that wait for their release. */
+  public Set<ClusterName> held() {
+    return held;
+  }
+
+  public void hold(Set<ClusterName> clusters) {
+    held = Set.copyOf(clusters);
+  }
+
+  /** Whether one of the names means this cluster. Shared objects are never held. */
+  public static boolean covers(Set<ClusterName> names, ClusterKey key) {
+    return !names.isEmpty()
+        && !key.isShared()
+        && (names.contains(new ClusterName(key.namespace(), key.cluster()))
+            || names.contains(new ClusterName(ClusterName.ANY, key.cluster())));
   }
 
   /** Fails with {@link Moving} if a client's write would. */

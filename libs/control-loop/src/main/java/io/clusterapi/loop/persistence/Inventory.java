@@ -4,14 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.DeletedObject;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.schemas.Topic;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
+import io.vertx.mutiny.sqlclient.RowSet;
 import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
@@ -48,14 +51,79 @@ public class Inventory {
         where coalesce(r.uid, v.name, o.id) is not null order by n
       """;
 
+  private static final String DELETED =
+      """
+      select namespace, cluster, split_part(kind, '.', 1), name, uid, revision, committed_at
+        from journal where change = 'DELETED' and strpos(notes, '"reason":"MovedAway"') = 0
+      """;
+
+  /** A state that is older than its object's deletion still waits for the tombstone. */
+  private static final String UNCOLLECTED =
+      """
+      select namespace, cluster, kind, '', uid, 0::bigint, gone_at from gone_owner
+      union
+      select d.* from jsonb_to_recordset($1::text::jsonb)
+          as d(namespace text, cluster text, kind text, name text, uid text, revision bigint, at timestamptz)
+        join view v using (namespace, cluster, kind, name)
+        where v.source_revision < d.revision and v.topic = any($2)
+      """;
+
   private final Pool pool;
   private final SecretSeal seal;
   private final ServiceDefinition definition;
 
+  /** Null for the present. */
+  private final String moment;
+
+  @Inject
   Inventory(Pool pool, SecretSeal seal, ServiceDefinition definition) {
+    this(pool, seal, definition, null);
+  }
+
+  private Inventory(Pool pool, SecretSeal seal, ServiceDefinition definition, String moment) {
+    this.moment = moment;
     this.pool = pool;
     this.seal = seal;
     this.definition = definition;
+  }
+
+  /** The inventory in a snapshot that an open transaction has exported. */
+  public Inventory at(String snapshot) {
+    return new Inventory(pool, seal, definition, snapshot);
+  }
+
+  /** The other side of the open move, if there is one. */
+  public Uni<List<String>> movingWith() {
+    return query(
+        "select peer_name from move where not ended", Tuple.tuple(), row -> row.getString(0));
+  }
+
+  /** The deletions that the journal still has. */
+  public Uni<List<DeletedObject>> deleted() {
+    return query(DELETED, Tuple.tuple(), Inventory::toDeleted);
+  }
+
+  /** The owners with uncollected dependants, also among those that other services have deleted. */
+  public Uni<List<DeletedObject>> uncollected(List<DeletedObject> deleted) {
+    return query(
+        UNCOLLECTED,
+        Tuple.of(Mapper.json().valueToTree(deleted).toString(), receivedTopics()),
+        Inventory::toDeleted);
+  }
+
+  private static DeletedObject toDeleted(Row row) {
+    return new DeletedObject(
+        row.getString(0),
+        row.getString(1),
+        row.getString(2),
+        row.getString(3),
+        row.getString(4),
+        row.getLong(5),
+        row.getOffsetDateTime(6).toInstant());
+  }
+
+  private String[] receivedTopics() {
+    return definition.subscriptions().stream().map(Topic::name).toArray(String[]::new);
   }
 
   /** The namespaces in which something is stored. */
@@ -68,10 +136,10 @@ public class Inventory {
   }
 
   public Uni<List<MoveEntry>> list(String namespace) {
-    String[] received = definition.subscriptions().stream().map(Topic::name).toArray(String[]::new);
+
     return query(
         LIST,
-        Tuple.of(namespace, received, MoveEntry.BLOCK_MOVE),
+        Tuple.of(namespace, receivedTopics(), MoveEntry.BLOCK_MOVE),
         row ->
             new MoveEntry(
                 definition.owner(),
@@ -132,8 +200,23 @@ public class Inventory {
   }
 
   private <T> Uni<List<T>> query(String statement, Tuple values, Function<Row, T> read) {
-    return pool.preparedQuery(statement)
-        .execute(values)
+    return execute(statement, values)
         .map(rows -> StreamSupport.stream(rows.spliterator(), false).map(read).toList());
+  }
+
+  private Uni<RowSet<Row>> execute(String statement, Tuple values) {
+    if (moment == null) {
+      return pool.preparedQuery(statement).execute(values);
+    }
+    // The statement takes no parameter, so only the characters of a snapshot's id may reach it.
+    String enter =
+        "set transaction isolation level repeatable read, read only; set transaction snapshot '%s'"
+            .formatted(moment.replaceAll("[^0-9A-F-]", "_"));
+    return pool.withTransaction(
+        connection ->
+            connection
+                .query(enter)
+                .execute()
+                .chain(() -> connection.preparedQuery(statement).execute(values)));
   }
 }

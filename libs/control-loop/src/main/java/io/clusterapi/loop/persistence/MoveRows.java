@@ -2,16 +2,22 @@ package io.clusterapi.loop.persistence;
 
 import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.leadership.Leadership;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
+import io.vertx.mutiny.sqlclient.Row;
 import io.vertx.mutiny.sqlclient.Tuple;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 /** The tables of moves. Panache reads them; each write is a statement that checks the term. */
 @ApplicationScoped
@@ -64,9 +70,10 @@ public class MoveRows {
 
   public Uni<Void> end(String id) {
     return asLeader(
-        "with ended as (update move set ended = true where id = $1 and not ended returning id)"
+        "with ended as (update move set ended = true where id = $1 and not ended returning peer, phase)"
+            + ", unheld as (delete from held_cluster where exists (select from ended where peer = $2 and phase = 'ABORTED'))"
             + " delete from arrival where exists (select from ended)",
-        Tuple.of(id));
+        Tuple.of(id, Move.BACKUP));
   }
 
   /** Notes what is about to be stored. */
@@ -102,6 +109,43 @@ public class MoveRows {
                 + " where namespace = any($1)) as written")
         .execute(Tuple.tuple().addArrayOfString(namespaces.toArray(String[]::new)))
         .map(rows -> rows.iterator().next().getLong(0));
+  }
+
+  public Uni<List<HeldCluster>> held() {
+    return pool.query("select namespace, cluster, reasons from held_cluster order by 1, 2")
+        .execute()
+        .map(
+            rows -> StreamSupport.stream(rows.spliterator(), false).map(MoveRows::toHeld).toList());
+  }
+
+  private static HeldCluster toHeld(Row row) {
+    return new HeldCluster(
+        new ClusterName(row.getString(0), row.getString(1)), List.of(row.getArrayOfStrings(2)));
+  }
+
+  /** Replaces the held clusters, in two steps. So the fence must stand. */
+  public Uni<Void> replaceHeld(List<HeldCluster> clusters) {
+    return asLeader("delete from held_cluster", Tuple.tuple())
+        .chain(
+            () ->
+                asLeader(
+                    "insert into held_cluster select cluster->>'namespace', cluster->>'name', reasons"
+                        + " from jsonb_to_recordset($1::text::jsonb) as given(cluster jsonb, reasons text[])",
+                    Tuple.of(Mapper.json().valueToTree(clusters).toString())));
+  }
+
+  public Uni<Void> removeHeld(ClusterName cluster) {
+    return asLeader(
+        "delete from held_cluster where namespace = $1 and cluster = $2",
+        Tuple.of(cluster.namespace(), cluster.name()));
+  }
+
+  /** The next reconciliation that reads their clusters collects the dependants of these owners. */
+  public Uni<Void> addGoneOwners(List<DeletedObject> owners) {
+    return asLeader(
+        "insert into gone_owner select * from jsonb_to_recordset($1::text::jsonb)"
+            + " as given(namespace text, cluster text, uid text, kind text, at timestamptz) on conflict do nothing",
+        Tuple.of(Mapper.json().valueToTree(owners).toString()));
   }
 
   private Uni<Void> asLeader(String statement, Tuple values) {

@@ -150,7 +150,7 @@ class OperationRunner {
   }
 
   private boolean mayAct(ClusterKey clusterKey) {
-    return !fence.stopsActs(clusterKey.namespace()) && ownership.mayAct(clusterKey);
+    return !fence.stopsActs(clusterKey) && ownership.mayAct(clusterKey);
   }
 
   synchronized void stop() {

@@ -342,7 +342,7 @@ class Reconciler {
     Map<String, GoneOwner> goneOwners = state.goneOwners();
     round.collect(goneOwners.values());
     // A move takes along the result of commands and deletions. The rest is planned after it.
-    if (!fence.stopsPlanning(namespace)) {
+    if (!fence.stopsPlanning(state.key())) {
       round.run(taken.changes(), taken.uids(), taken.everything());
     }
     round

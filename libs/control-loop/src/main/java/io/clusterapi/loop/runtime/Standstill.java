@@ -7,12 +7,15 @@ import io.clusterapi.loop.persistence.JournalEntry;
 import io.clusterapi.loop.persistence.MoveRounds;
 import io.clusterapi.loop.persistence.MoveRows;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -74,6 +79,9 @@ public class Standstill {
             () -> fence.move().map(move -> move.namespaces().size()).orElse(0))
         .description("Namespaces that stand still for a move")
         .register(metrics);
+    Gauge.builder("capi.restore.held.clusters", () -> fence.held().size())
+        .description("Clusters that wait for their release after a restore")
+        .register(metrics);
   }
 
   /**
@@ -107,6 +115,8 @@ public class Standstill {
    */
   boolean align(long round) {
     Optional<Move> open = moves.open().await().atMost(PATIENCE);
+    // Read after the move: a restore stores them before it ends.
+    alignHeld();
     if (open.isPresent() || fence.move().isPresent()) {
       commits.followAll().await().atMost(PATIENCE);
     }
@@ -118,6 +128,22 @@ public class Standstill {
     }
     alignedRound = round;
     return true;
+  }
+
+  /** Follows the stored holds, and plans the clusters that were released. */
+  private void alignHeld() {
+    Set<ClusterName> held =
+        moves.held().await().atMost(PATIENCE).stream()
+            .map(HeldCluster::cluster)
+            .collect(Collectors.toSet());
+    Set<ClusterName> released = new HashSet<>(fence.held());
+    released.removeAll(held);
+    Set<ClusterKey> stored = released.isEmpty() ? Set.of() : rows.keys().await().atMost(PATIENCE);
+    fence.hold(held);
+    Stream.concat(stored.stream(), clusters.inMemory().stream())
+        .filter(key -> Fence.covers(released, key))
+        .distinct()
+        .forEach(queue::replan);
   }
 
   private boolean awaitRound(Duration wait) {

@@ -8,6 +8,7 @@ import io.clusterapi.loop.Broker;
 import io.clusterapi.loop.ConfigMapService;
 import io.clusterapi.loop.ScriptedOperation;
 import io.clusterapi.loop.persistence.Fence;
+import io.clusterapi.loop.persistence.Propagation;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -16,6 +17,10 @@ import io.clusterapi.loop.runtime.WorkQueue;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.BackupParticipant;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.Move.Phase;
 import io.clusterapi.model.move.Move.Side;
@@ -23,10 +28,12 @@ import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.move.MoveParticipant;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -125,6 +132,85 @@ class ServiceMovesTest {
     assertThat(moves.advance(move.in(Phase.COMMITTED), Phase.HELD)).isEqualTo(Phase.ABORTED);
     assertThatThrownBy(() -> moves.hold(move)).isInstanceOf(MoveRefused.class);
     assertThat(moves.state("").move()).isNull();
+  }
+
+  @Test
+  void aMomentShowsNoLaterWriteAndEndsWhenItIsClosed() {
+    BackupParticipant backups = moves.backups();
+    StoredResource early = create(namespace, "early", Map.of());
+    String moment = backups.openMoment();
+    create(namespace, "late", Map.of());
+    store.delete(find("early"), Propagation.BACKGROUND, List.of()).await().atMost(PATIENCE);
+    String later = backups.openMoment();
+
+    assertThat(backups.readAt(moment, backups.listAt(moment, namespace)))
+        .extracting(item -> item.entry().name())
+        .containsExactly("early");
+    assertThat(backups.deletedAt(moment))
+        .extracting(DeletedObject::uid)
+        .doesNotContain(early.uid());
+    assertThat(backups.deletedAt(later)).extracting(DeletedObject::uid).contains(early.uid());
+
+    backups.closeMoment(moment);
+    backups.closeMoment(later);
+    assertThatThrownBy(() -> backups.keepMoment(moment)).isInstanceOf(MoveRefused.class);
+    assertThatThrownBy(() -> backups.listAt("it's none", namespace))
+        .hasMessageContaining("does not have the backup's snapshot");
+  }
+
+  @Test
+  void aHeldClusterTakesWritesButNeitherPlansNorActsNorMovesUntilItsRelease() {
+    String id = create(namespace, "m", Map.of("operation", "never")).uid() + "/never";
+    await().atMost(PATIENCE).until(() -> !operations.attempts(id).isEmpty());
+    ClusterName cluster = new ClusterName(namespace, "c");
+    Move restore = restoring();
+    int tries = operations.attempts(id).size();
+    moves.backups().keepHeld(restore.id(), List.of(new HeldCluster(cluster, List.of("why"))));
+    end(restore, Phase.COMMITTED);
+
+    create(namespace, "written", Map.of("copy", "x"));
+    queue
+        .command(new ClusterKey(namespace, "c"), namespace, snapshot -> List.of())
+        .await()
+        .atMost(PATIENCE);
+    assertThat(find("written").object().path("data").has("copied")).isFalse();
+    assertThat(operations.attempts(id)).hasSize(tries);
+    assertThatThrownBy(() -> moves.hold(move(Side.SOURCE)))
+        .hasMessageContaining("release it first");
+
+    moves.backups().resume(cluster);
+    await().atMost(PATIENCE).until(() -> find("written").object().path("data").has("copied"));
+    await().atMost(PATIENCE).until(() -> operations.attempts(id).size() > tries);
+  }
+
+  @Test
+  void aRestoreCollectsTheDependantsOfAnOwnerWhoseTombstoneWasLost() {
+    ConfigMap dependant = map(namespace, "dependant", Map.of());
+    dependant
+        .getMetadata()
+        .setOwnerReferences(
+            List.of(new OwnerReference("v1", false, true, "ConfigMap", "owner", "gone")));
+    store.create(MAP, Mapper.toTree(dependant), List.of()).await().atMost(PATIENCE);
+    Move restore = restoring();
+    assertThat(moves.list(namespace)).hasSize(1);
+
+    moves
+        .backups()
+        .collect(
+            restore.id(),
+            List.of(
+                new DeletedObject(namespace, "c", "ConfigMap", "owner", "gone", 1, Instant.now())));
+    end(restore, Phase.COMMITTED);
+
+    await().atMost(PATIENCE).until(() -> moves.list(namespace).isEmpty());
+  }
+
+  private Move restoring() {
+    Move move =
+        new Move(
+            namespace, Side.TARGET, Move.BACKUP, "a file", List.of(namespace), Phase.HELD, false);
+    await().atMost(PATIENCE).until(() -> moves.hold(move));
+    return move;
   }
 
   private Move move(Side side) {

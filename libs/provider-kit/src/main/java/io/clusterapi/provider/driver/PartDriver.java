@@ -7,6 +7,7 @@ import io.clusterapi.provider.part.Sighting;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One kind of part on one cloud. Failed Unis carry {@link
@@ -58,6 +59,11 @@ public interface PartDriver {
    */
   default Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return Uni.createFrom().item(List.of());
+  }
+
+  /** Attributes that change without any management plane, so a restore does not compare them. */
+  default Set<String> incidentalAttributes() {
+    return Set.of();
   }
 
   /** The most parts for one {@link #observe}. */

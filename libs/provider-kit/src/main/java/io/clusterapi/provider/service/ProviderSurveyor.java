@@ -1,15 +1,26 @@
 package io.clusterapi.provider.service;
 
 import io.clusterapi.loop.move.Surveyor;
+import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.model.move.CloudAccount;
+import io.clusterapi.model.move.CloudSearch;
+import io.clusterapi.model.move.ClusterComparison;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.PartSurvey;
 import io.clusterapi.provider.lifecycle.Heirs;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.smallrye.mutiny.TimeoutException;
+import java.util.List;
 
-/** Finds the parts of the infrastructure clusters and machines that upstream has made. */
+/**
+ * Finds the parts of the infrastructure clusters and machines that upstream has made, and compares
+ * those of a backup with the cloud.
+ */
 public final class ProviderSurveyor implements Surveyor {
   private final ServiceDefinition service;
   private final PartDrivers drivers;
@@ -37,5 +48,28 @@ public final class ProviderSurveyor implements Surveyor {
         .map(PartSurvey::describe)
         .orElseGet(
             () -> new PartSurvey(drivers.all(), drivers.inheritance(), heir, snapshot.now()).run());
+  }
+
+  @Override
+  public ClusterComparison compare(ClusterSnapshot snapshot, boolean asksCloud) {
+    return new PartComparison(service.controllers(), snapshot)
+        .run(asksCloud ? drivers.all() : List.of());
+  }
+
+  @Override
+  public List<CloudAccount> ownAccounts() {
+    return drivers.census().ownAccounts().stream()
+        .map(account -> new CloudAccount(account.scope(), account.identity()))
+        .toList();
+  }
+
+  @Override
+  public CloudSearch search(CloudAccount account) {
+    try {
+      return new CloudSearch(
+          drivers.census().list(new Account(account.scope(), account.identity())), "");
+    } catch (CloudException | OperationFailure | TimeoutException failure) {
+      return new CloudSearch(List.of(), PartComparison.explain(failure));
+    }
   }
 }

@@ -123,7 +123,7 @@ public abstract class InheritanceContract<F extends ProviderFixture> extends OnS
   }
 
   private static List<String> survey(ProviderRun run, HasMetadata object) {
-    Survey survey = run.surveyor().survey(object, run.snapshot());
+    Survey survey = run.survey(surveyor -> surveyor.survey(object, run.snapshot()));
     run.snapshot().apply(new Effect.Remember(object, survey.memory()));
     return survey.problems();
   }

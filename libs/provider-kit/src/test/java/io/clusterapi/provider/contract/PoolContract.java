@@ -1,7 +1,15 @@
 package io.clusterapi.provider.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.model.move.Difference;
+import io.clusterapi.provider.part.Parts;
 import io.clusterapi.simulator.cloud.Fault;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The daily cases of a provider with pools. */
@@ -14,6 +22,36 @@ public abstract class PoolContract<F extends PoolFixture> extends PoolCases<F> {
   void aPoolScalesRollsAndLeavesNothing() {
     ProviderRun run = cluster();
     live(run);
+    run.delete();
+  }
+
+  @Test
+  void aRestoredPlaneSeesThatAPoolHasOtherInstances() {
+    ProviderRun run = cluster();
+    PoolRun pool = new PoolRun(run, fixture.declarePool("restored"));
+    pool.start(2);
+    pool.untilRunning(2);
+    run.during(Duration.ofMinutes(1));
+    Supplier<List<Difference>> differences =
+        () -> run.survey(surveyor -> surveyor.compare(run.snapshot(), true)).differences();
+    assertThat(differences.get()).isEmpty();
+    HasMetadata object = run.object(fixture.declarePool("restored").getClass(), "restored");
+    Parts backup = run.snapshot().memory(object, Parts.class).orElseThrow();
+
+    pool.release(pool.ids().get(0));
+    pool.change(request -> request.setCapacity(3));
+    pool.untilRunning(3);
+    run.during(Duration.ofMinutes(1));
+    Parts present = run.snapshot().memory(object, Parts.class).orElseThrow();
+
+    pool.change(request -> request.setCapacity(2));
+    run.snapshot().apply(new Effect.Remember(object, backup));
+
+    assertThat(differences.get())
+        .extracting(Difference::type)
+        .containsAnyOf(Difference.Type.CHANGED, Difference.Type.GONE);
+    run.snapshot().apply(new Effect.Remember(object, present));
+    pool.delete();
     run.delete();
   }
 

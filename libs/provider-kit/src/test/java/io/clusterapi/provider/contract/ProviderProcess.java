@@ -117,7 +117,8 @@ final class ProviderProcess {
   }
 
   Surveyor surveyor() {
-    return new ProviderSurveyor(snapshot.service, new PartDrivers(intact, inheritance));
+    return new ProviderSurveyor(
+        snapshot.service, new PartDrivers(intact, inheritance, account -> List.of()));
   }
 
   /** The intact driver of a kind. */

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * One cluster of one provider from its declaration to its deletion. The controllers, operations,
@@ -428,8 +429,8 @@ public final class ProviderRun {
     return snapshot.named(type, name).orElseThrow();
   }
 
-  Surveyor surveyor() {
-    return (object, known) -> steps.take(() -> process.surveyor().survey(object, known));
+  <T> T survey(Function<Surveyor, T> question) {
+    return steps.take(() -> question.apply(process.surveyor()));
   }
 
   public FakeSnapshot snapshot() {

@@ -6,6 +6,11 @@ import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.RequestBody;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.move.BackupParticipant;
+import io.clusterapi.model.move.CloudAccount;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
@@ -16,6 +21,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Serves the steps of a move to the gateway: {@code POST PATH/step} with the arguments by name. */
 public final class MoveApi {
@@ -71,7 +77,13 @@ public final class MoveApi {
       Move move,
       Move.Phase expected,
       List<MoveEntry> entries,
-      List<MoveItem> items) {}
+      List<MoveItem> items,
+      List<String> namespaces,
+      List<DeletedObject> deleted,
+      ClusterName cluster,
+      boolean asksCloud,
+      CloudAccount account,
+      List<HeldCluster> held) {}
 
   private Object take(String step, Arguments given) {
     return switch (step) {
@@ -91,6 +103,36 @@ public final class MoveApi {
           done(
               () -> moves.remove(required(given.id(), "id"), required(given.entries(), "entries")));
       case "release" -> done(() -> moves.release(required(given.id(), "id")));
+      default -> takeOfBackup(step, given, moves.backups());
+    };
+  }
+
+  /** An answer that may be missing is a list of at most one. */
+  private static Object takeOfBackup(String step, Arguments given, BackupParticipant backups) {
+    Supplier<String> id = () -> required(given.id(), "id");
+    return switch (step) {
+      case "openmoment" -> backups.openMoment();
+      case "keepmoment" -> done(() -> backups.keepMoment(id.get()));
+      case "closemoment" -> done(() -> backups.closeMoment(id.get()));
+      case "namespacesat" -> backups.namespacesAt(id.get());
+      case "listat" -> backups.listAt(id.get(), required(given.namespace(), "namespace"));
+      case "readat" -> backups.readAt(id.get(), required(given.entries(), "entries"));
+      case "deletedat" -> backups.deletedAt(id.get());
+      case "uncollectedat" -> backups.uncollectedAt(id.get(), required(given.deleted(), "deleted"));
+      case "collect" -> done(() -> backups.collect(id.get(), required(given.deleted(), "deleted")));
+      case "hasrecords" ->
+          backups.hasRecords(required(given.namespaces(), "namespaces")).stream().toList();
+      case "compare" ->
+          backups
+              .compare(id.get(), required(given.cluster(), "cluster"), given.asksCloud())
+              .stream()
+              .toList();
+      case "ownaccounts" -> backups.ownAccounts();
+      case "search" ->
+          backups.search(id.get(), required(given.account(), "account")).stream().toList();
+      case "keepheld" -> done(() -> backups.keepHeld(id.get(), required(given.held(), "held")));
+      case "held" -> backups.held();
+      case "resume" -> done(() -> backups.resume(required(given.cluster(), "cluster")));
       default -> throw ApiFailure.noSuchResource();
     };
   }

@@ -22,6 +22,9 @@ public record Move(
     boolean ended,
     List<String> clusters) {
 
+  /** The peer of a move that restores a whole management plane. */
+  public static final String BACKUP = "backup";
+
   public Move {
     clusters = clusters == null ? List.of() : List.copyOf(clusters);
   }
@@ -71,6 +74,13 @@ public record Move(
 
   /** For example "the move to https://example.org:6443". */
   public String title() {
+    if (restores()) {
+      return "the restore of " + peerName;
+    }
     return (side == Side.SOURCE ? "the move to " : "the move from ") + peerName;
+  }
+
+  public boolean restores() {
+    return peer.equals(BACKUP);
   }
 }

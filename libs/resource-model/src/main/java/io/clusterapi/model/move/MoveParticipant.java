@@ -64,4 +64,7 @@ public interface MoveParticipant {
 
   /** Ends a decided move: the service works in its namespaces again. */
   void release(String id);
+
+  /** The further steps of backups and restores. */
+  BackupParticipant backups();
 }

@@ -69,6 +69,11 @@ public enum ArmType {
     return id.toString();
   }
 
+  /** Path of the list of all such resources in a subscription. */
+  public String listIn(String subscription) {
+    return "/subscriptions/" + subscription + "/providers/" + arm;
+  }
+
   /** Path of the list that contains the resource: that of its resource group or of its parent. */
   public static String listOf(String id) {
     return id.substring(0, id.lastIndexOf('/'));

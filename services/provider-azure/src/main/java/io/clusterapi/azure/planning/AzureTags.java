@@ -51,6 +51,15 @@ public final class AzureTags {
                     && tag.getValue().asText().equals("owned"));
   }
 
+  /** The name of the cluster for which a resource was made; empty if it names none. */
+  public static String clusterOf(JsonNode resource) {
+    return resource.path("tags").properties().stream()
+        .filter(tag -> tag.getKey().startsWith(CLUSTER) && tag.getValue().asText().equals("owned"))
+        .map(tag -> tag.getKey().substring(CLUSTER.length()))
+        .findFirst()
+        .orElse("");
+  }
+
   /** Tags of one part; the role may be empty. */
   public Map<String, String> of(String part, String role, String name) {
     Map<String, String> tags = new TreeMap<>(additional);

@@ -18,14 +18,16 @@ final class Labels {
   private static final String INSTANCE = "io.clusterapi.instance";
 
   static final String ROLE = "io.clusterapi.role";
+  static final String NAMESPACE = "io.clusterapi.namespace";
+  static final String CLUSTER = "io.clusterapi.cluster";
 
   private Labels() {}
 
   static Map<String, String> of(PartTry attempt) {
     Map<String, String> labels = new TreeMap<>();
     labels.put(OWNER, attempt.owner().mark());
-    labels.put("io.clusterapi.namespace", attempt.owner().namespace());
-    labels.put("io.clusterapi.cluster", attempt.owner().cluster());
+    labels.put(NAMESPACE, attempt.owner().namespace());
+    labels.put(CLUSTER, attempt.owner().cluster());
     labels.put("io.clusterapi.owner", attempt.owner().name());
     if (!instance(attempt).isEmpty()) {
       labels.put(INSTANCE, instance(attempt));

@@ -33,7 +33,7 @@ public final class Engine implements AutoCloseable {
   /** Where an engine of this machine publishes ports, also from a virtual machine. */
   public static final String LOOPBACK = "127.0.0.1";
 
-  private static final Account ACCOUNT = new Account("engine", "default");
+  public static final Account ACCOUNT = new Account("engine", "default");
   private static final CallClass CALLS = new CallClass("engine", 50, 100);
   private static final int LONGEST_FILE = 64 << 10;
 

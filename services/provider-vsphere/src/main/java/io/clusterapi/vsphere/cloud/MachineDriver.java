@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Clones, switches on, observes and destroys virtual machines. The identifier is the instanceUuid
@@ -279,5 +280,11 @@ final class MachineDriver implements PartDriver {
   @Override
   public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return observation.look(account, parts);
+  }
+
+  /** DRS moves machines, and the guest reports the addresses of its Services too. */
+  @Override
+  public Set<String> incidentalAttributes() {
+    return Set.of("host", Observation.HOST_NAME, "object", "networks");
   }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 final class Observation {
   /** Attribute with the name of the machine's ESXi host. */
-  private static final String HOST_NAME = "hostName";
+  static final String HOST_NAME = "hostName";
 
   private final VSphereCalls calls;
   private final HostNames hosts;

@@ -12,6 +12,7 @@ import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks that vCenter is reachable and accepts the credentials, and reads its version. */
 final class VCenterDriver extends LookedUpDriver {
@@ -53,5 +54,10 @@ final class VCenterDriver extends LookedUpDriver {
                                 Presence.READY,
                                 Map.of("version", about.at("apiVersion"))))
                     .toList());
+  }
+
+  @Override
+  public Set<String> incidentalAttributes() {
+    return Set.of("version");
   }
 }

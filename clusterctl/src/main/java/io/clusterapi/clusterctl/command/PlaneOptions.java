@@ -1,0 +1,34 @@
+package io.clusterapi.clusterctl.command;
+
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Kubeconfig;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Options of every command that calls the management API. */
+class PlaneOptions {
+  @Option(
+      names = "--kubeconfig",
+      paramLabel = "FILE",
+      description =
+          "Kubeconfig of the management API. Default: $KUBECONFIG, ~/.kube/config, .local/admin.kubeconfig.")
+  private Path kubeconfig;
+
+  @Option(
+      names = "--kubeconfig-context",
+      paramLabel = "NAME",
+      description = "Context of the kubeconfig. Default: its current one.")
+  private String context;
+
+  ApiClient connect(Terminal terminal) {
+    return ApiClient.of(read(terminal), warning -> terminal.err().println("Warning: " + warning));
+  }
+
+  private Kubeconfig read(Terminal terminal) {
+    return Kubeconfig.read(
+        Kubeconfig.find(
+            Optional.ofNullable(kubeconfig), terminal.environment(), terminal.workingDirectory()),
+        Optional.ofNullable(context));
+  }
+}

@@ -1,0 +1,104 @@
+package io.clusterapi.clusterctl.move;
+
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.Difference;
+import io.clusterapi.model.move.HeldCluster;
+import io.clusterapi.model.move.Move;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Shows and releases the clusters that a restore has left behind the fence. */
+public final class HeldClusters {
+  private final Plane plane;
+  private final Consumer<String> out;
+
+  public HeldClusters(Plane plane, Consumer<String> out) {
+    this.plane = plane;
+    this.out = out;
+  }
+
+  /** Prints them, and returns whether there are any. */
+  public boolean report() {
+    List<HeldCluster> held = read();
+    if (held.isEmpty()) {
+      out.accept("No cluster is held.");
+      return false;
+    }
+    Set<ClusterName> stored =
+        plane.entries().stream()
+            .filter(MovePlan::isCluster)
+            .map(entry -> new ClusterName(entry.namespace(), entry.name()))
+            .collect(Collectors.toSet());
+    for (HeldCluster one : held) {
+      out.accept(
+          "Held: "
+              + one.cluster()
+              + (stored.contains(one.cluster()) ? "" : " (only in the cloud)"));
+      one.reasons().forEach(reason -> out.accept("  " + reason));
+    }
+    out.accept(
+        "Nobody builds, repairs or deletes a held cluster. Make its objects and the cloud agree,");
+    out.accept("then run clusterctl restore --release NAME.");
+    return true;
+  }
+
+  /**
+   * Compares clusters with the clouds again, and lets the services work on them.
+   *
+   * @param force whether to release them although the plane may not know all their resources
+   */
+  public void release(List<ClusterName> clusters, boolean force) {
+    List<ClusterName> held = read().stream().map(HeldCluster::cluster).toList();
+    for (ClusterName cluster : clusters) {
+      if (!held.contains(cluster)) {
+        throw new Failure(
+            cluster + " is not held.", "Write the name as clusterctl restore --status shows it.");
+      }
+    }
+    if (!force) {
+      refuseUnknownResources(clusters);
+    }
+    for (ClusterName cluster : clusters) {
+      // cluster-svc is the last, so an interrupted release still shows as held.
+      plane.owners().forEach(owner -> plane.backups(owner).resume(cluster));
+      out.accept("Released " + cluster + ".");
+    }
+  }
+
+  private void refuseUnknownResources(List<ClusterName> clusters) {
+    out.accept("Comparing with the clouds");
+    List<String> problems = new ArrayList<>();
+    PlaneComparison.run(
+            plane,
+            one -> clusters.stream().anyMatch(named -> named.covers(one) || one.covers(named)),
+            out)
+        .forEach(
+            (cluster, differences) ->
+                differences.stream()
+                    .filter(Difference::needsForce)
+                    .forEach(one -> problems.add(cluster + ": " + one)));
+    if (!problems.isEmpty()) {
+      throw new Failure(
+          "A release could double or end hosts:\n- " + String.join("\n- ", problems),
+          "Nothing was released. Remove the cause, or add --force.");
+    }
+  }
+
+  private List<HeldCluster> read() {
+    plane
+        .open()
+        .filter(Move::restores)
+        .ifPresent(
+            move -> {
+              throw new Failure(
+                  "%s has not ended %s.".formatted(plane.name(), move.title()),
+                  "Run that command again.");
+            });
+    return plane.backups(Owner.CLUSTER).held();
+  }
+}

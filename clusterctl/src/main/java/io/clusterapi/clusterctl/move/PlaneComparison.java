@@ -1,0 +1,191 @@
+package io.clusterapi.clusterctl.move;
+
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.move.CloudAccount;
+import io.clusterapi.model.move.CloudSearch;
+import io.clusterapi.model.move.CloudSearch.Marked;
+import io.clusterapi.model.move.ClusterComparison;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.Difference;
+import io.clusterapi.model.move.Difference.Type;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Compares the clusters of a plane with the clouds, in both directions. It changes nothing. */
+final class PlaneComparison {
+  /** Stands for the cluster of a resource that has lost that tag. */
+  private static final String NAMELESS = "(unnamed)";
+
+  private final Plane plane;
+  private final Consumer<String> out;
+  private final String id = UUID.randomUUID().toString();
+  private final Set<ClusterName> clusters = new TreeSet<>();
+  private final Map<ClusterName, Set<Difference>> differences = new TreeMap<>();
+  private final Map<Place, Set<ClusterName>> users = new LinkedHashMap<>();
+  private final Map<String, Owned> byMark = new HashMap<>();
+
+  private record Place(Owner provider, CloudAccount account) {}
+
+  /** The resources of one mark. */
+  private record Owned(ClusterName cluster, List<String> ids) {
+    /** A providerID ends with its host's identifier. Azure changes the case of identifiers. */
+    boolean has(String id) {
+      String ending = (id.startsWith("/") ? id : "/" + id).toLowerCase(Locale.ROOT);
+      return ids.stream()
+          .anyMatch(known -> ("/" + known.toLowerCase(Locale.ROOT)).endsWith(ending));
+    }
+  }
+
+  private PlaneComparison(Plane plane, Consumer<String> out) {
+    this.plane = plane;
+    this.out = out;
+  }
+
+  /** The differences of the wanted clusters, also of those that only a cloud has. */
+  static Map<ClusterName, Set<Difference>> run(
+      Plane plane, Predicate<ClusterName> wanted, Consumer<String> out) {
+    PlaneComparison comparison = new PlaneComparison(plane, out);
+    comparison.compareStored(wanted);
+    comparison.users.forEach(comparison::search);
+    comparison.differences.keySet().removeIf(wanted.negate());
+    return comparison.differences;
+  }
+
+  private void compareStored(Predicate<ClusterName> wanted) {
+    Map<ClusterName, Set<Owner>> services = new TreeMap<>();
+    List<MoveEntry> entries = plane.entries();
+    findRepairs(entries);
+    for (MoveEntry entry : entries) {
+      if (entry.type() == MoveEntry.Type.OBJECT && !entry.cluster().isEmpty()) {
+        ClusterName cluster = clusterOf(entry);
+        services.computeIfAbsent(cluster, any -> new TreeSet<>()).add(entry.service());
+        if (MovePlan.isCluster(entry)) {
+          clusters.add(cluster);
+        } else if (isDestructiveIntent(entry)) {
+          add(
+              cluster,
+              Type.REQUESTED,
+              entry.key() + " would go on; delete it unless you still want it");
+        }
+      }
+    }
+    services.forEach((cluster, owners) -> compare(cluster, owners, wanted.test(cluster)));
+    for (Owner owner : plane.owners()) {
+      plane
+          .backups(owner)
+          .ownAccounts()
+          .forEach(account -> users.putIfAbsent(new Place(owner, account), Set.of()));
+    }
+  }
+
+  /** A health check would take the age of the backup for the length of a Machine's trouble. */
+  private void findRepairs(List<MoveEntry> entries) {
+    Set<ClusterName> checked =
+        entries.stream()
+            .filter(entry -> PlaneBackup.isObject(entry, "MachineHealthCheck"))
+            .map(PlaneComparison::clusterOf)
+            .collect(Collectors.toSet());
+    List<MoveEntry> machines =
+        entries.stream()
+            .filter(
+                entry ->
+                    PlaneBackup.isObject(entry, "Machine") && checked.contains(clusterOf(entry)))
+            .toList();
+    for (List<MoveEntry> page : Pages.of(machines)) {
+      for (MoveItem machine : plane.read(page)) {
+        if (!Conditions.isTrue(Conditions.read(machine.content()), "Ready")) {
+          add(
+              clusterOf(machine.entry()),
+              Type.PENDING,
+              machine.entry().key() + " was not ready, so a health check may replace it");
+        }
+      }
+    }
+  }
+
+  private static ClusterName clusterOf(MoveEntry entry) {
+    return new ClusterName(entry.namespace(), entry.cluster());
+  }
+
+  private boolean isDestructiveIntent(MoveEntry entry) {
+    return switch (entry.kind()) {
+      case "DeletionRequest" -> lacks(entry, "/metadata/deletionTimestamp");
+      case "EtcdRestore" -> lacks(entry, "/status/finishedAt");
+      default -> false;
+    };
+  }
+
+  private boolean lacks(MoveEntry entry, String field) {
+    return plane.read(List.of(entry)).stream()
+        .anyMatch(item -> item.content().at(field).isMissingNode());
+  }
+
+  private void compare(ClusterName cluster, Set<Owner> owners, boolean asksCloud) {
+    boolean observed = false;
+    for (Owner owner : owners) {
+      ClusterComparison found =
+          plane.await(
+              owner, "compare " + cluster, service -> service.compare(id, cluster, asksCloud));
+      found.differences().forEach(one -> add(cluster, one.type(), one.text()));
+      found.known().forEach((mark, ids) -> byMark.put(mark, new Owned(cluster, ids)));
+      for (CloudAccount account : found.accounts()) {
+        users.computeIfAbsent(new Place(owner, account), any -> new TreeSet<>()).add(cluster);
+        observed = true;
+      }
+    }
+    if (!observed && clusters.contains(cluster)) {
+      add(cluster, Type.UNCHECKED, "no built-in provider observes its infrastructure");
+    }
+  }
+
+  private void search(Place place, Set<ClusterName> there) {
+    String where = place.provider().id() + " " + place.account();
+    CloudSearch found =
+        plane.await(
+            place.provider(), "search " + where, service -> service.search(id, place.account()));
+    if (found.failure().isEmpty()) {
+      out.accept("  searched " + where);
+    } else {
+      String text = "could not search %s: %s".formatted(where, found.failure());
+      out.accept("  " + text);
+      there.forEach(cluster -> add(cluster, Type.UNCHECKED, text));
+    }
+    for (Marked resource : found.resources()) {
+      findAffected(resource)
+          .forEach(
+              cluster -> add(cluster, Type.MADE, place.provider().id() + " " + resource.title()));
+    }
+  }
+
+  /** None if the plane knows the resource. A name without a namespace may mean several clusters. */
+  private List<ClusterName> findAffected(Marked resource) {
+    Owned owned = byMark.get(resource.mark());
+    if (owned != null) {
+      return owned.has(resource.id()) ? List.of() : List.of(owned.cluster());
+    }
+    ClusterName named =
+        resource.cluster().name().isEmpty() ? ClusterName.parse(NAMELESS) : resource.cluster();
+    List<ClusterName> namesakes = clusters.stream().filter(named::covers).toList();
+    return namesakes.isEmpty() ? List.of(named) : namesakes;
+  }
+
+  private void add(ClusterName cluster, Type type, String text) {
+    differences
+        .computeIfAbsent(cluster, any -> new LinkedHashSet<>())
+        .add(new Difference(type, text));
+  }
+}

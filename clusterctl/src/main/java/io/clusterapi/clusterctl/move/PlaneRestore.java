@@ -1,0 +1,188 @@
+package io.clusterapi.clusterctl.move;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Owner;
+import io.clusterapi.model.move.Difference;
+import io.clusterapi.model.move.HeldCluster;
+import io.clusterapi.model.move.Move;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Restores a backup as a move from its archive, and compares the clusters with the clouds before
+ * the fence falls. The move has the backup's id, so each run finds how far the last one came.
+ */
+public final class PlaneRestore {
+  private static final String START_EMPTY =
+      "Restore onto a plane with an empty database and an empty Kafka.";
+
+  /** The reasons of all clusters go to a service in one request. */
+  private static final int MOST_REASONS = 20;
+
+  private final Archive archive;
+  private final Archive.OfPlane backup;
+  private final Consumer<String> out;
+
+  /** Opens a backup and checks every part of it. */
+  public PlaneRestore(Path file, String passphrase, Consumer<String> out) {
+    if (!Files.isRegularFile(file)) {
+      throw new Failure("There is no file " + file + ".", "Name one that clusterctl backup wrote.");
+    }
+    this.archive = Archive.openFile(file, passphrase);
+    this.backup =
+        archive
+            .backup()
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        file + " was written by clusterctl move.",
+                        "Use clusterctl move --from-directory."));
+    this.out = out;
+    out.accept(
+        "The backup of %s is intact: %s"
+            .formatted(backup.takenAt(), PlaneBackup.amount(archive.plan())));
+  }
+
+  /**
+   * @param declare gives the target a Namespace with its labels and annotations
+   */
+  public void restore(Plane target, Consumer<ObjectNode> declare) {
+    Move move = target.find(archive.id()).orElseGet(() -> begin(target, declare));
+    if (move.ended() && !move.givesUp()) {
+      out.accept("This backup is restored already. Nothing was changed.");
+      return;
+    }
+    try {
+      if (!move.phase().decided()) {
+        copy(target, move);
+        compare(target, move);
+        move = target.advance(move, Move.Phase.COMMITTED);
+      }
+      if (!move.givesUp()) {
+        start(target, move);
+        return;
+      }
+    } catch (Failure failure) {
+      String next = "The restore has not ended. Run the same command again to go on.";
+      throw failure instanceof Refusal refusal
+          ? refusal.reworded("The restore cannot go on:", next)
+          : new Failure(failure.getMessage(), next);
+    }
+    throw new Failure("Somebody has aborted this restore.", START_EMPTY);
+  }
+
+  private Move begin(Plane target, Consumer<ObjectNode> declare) {
+    requireEmpty(target);
+    try {
+      Arrival.checked(archive, target, archive.plan()).notes().stream()
+          .filter(note -> !note.strip().startsWith("Namespace "))
+          .forEach(out);
+    } catch (Refusal refusal) {
+      throw refusal.reworded("The backup cannot be restored:", "Nothing was changed.");
+    }
+    archive.plan().namespaceObjects().forEach(declare);
+    // The empty namespace has the cluster-scoped objects. An identity must not miss its users.
+    List<String> fenced =
+        Stream.concat(Stream.of(""), archive.plan().namespaces().stream()).toList();
+    return new Move(
+        archive.id(),
+        Move.Side.TARGET,
+        Move.BACKUP,
+        archive.name(),
+        fenced,
+        Move.Phase.HELD,
+        false);
+  }
+
+  private void requireEmpty(Plane target) {
+    target
+        .open()
+        .ifPresent(
+            open -> {
+              throw new Failure(
+                  "%s has not ended %s.".formatted(target.name(), open.title()),
+                  "Run that command again.");
+            });
+    target.entries().stream()
+        .filter(entry -> !PlaneBackup.isObject(entry, "Namespace"))
+        .min(Comparator.comparing(entry -> !MovePlan.isCluster(entry)))
+        .ifPresent(
+            entry -> {
+              throw new Failure(
+                  "%s is not empty: it has %s.".formatted(target.name(), entry.key()), START_EMPTY);
+            });
+    for (Owner owner : target.owners()) {
+      if (target.await(
+          owner, "read Kafka", service -> service.hasRecords(archive.plan().namespaces()))) {
+        throw new Failure(
+            "The Kafka of %s is not empty: it has records of the backup's namespaces."
+                .formatted(target.name()),
+            START_EMPTY);
+      }
+    }
+  }
+
+  private void copy(Plane target, Move move) {
+    out.accept("Copying the objects");
+    target.hold(move);
+    Arrival.checked(archive, target, archive.plan()).copy(move);
+  }
+
+  private void compare(Plane target, Move move) {
+    out.accept("Comparing with the clouds");
+    List<HeldCluster> held = new ArrayList<>();
+    PlaneComparison.run(target, cluster -> true, out)
+        .forEach(
+            (cluster, differences) -> held.add(new HeldCluster(cluster, describe(differences))));
+    target.owners().forEach(owner -> target.backups(owner).keepHeld(move.id(), held));
+  }
+
+  private static List<String> describe(Set<Difference> differences) {
+    List<String> reasons = new ArrayList<>();
+    differences.stream()
+        .sorted(Comparator.comparing(Difference::type))
+        .limit(MOST_REASONS)
+        .forEach(one -> reasons.add(one.toString()));
+    if (differences.size() > MOST_REASONS) {
+      reasons.add("... and %d more".formatted(differences.size() - MOST_REASONS));
+    }
+    return reasons;
+  }
+
+  private void start(Plane target, Move move) {
+    out.accept("Starting the work on the clusters");
+    for (Owner owner : target.owners()) {
+      target.backups(owner).collect(move.id(), backup.uncollected().getOrDefault(owner, List.of()));
+    }
+    target.finish(move, List::of);
+    out.accept("Restored. " + target.name() + " manages the clusters that are not held.");
+  }
+
+  /** Creates a Namespace, or adds the labels and annotations that the existing one lacks. */
+  public static void declare(ApiClient api, ObjectNode namespace) {
+    String name = namespace.at("/metadata/name").asText();
+    Optional<ObjectNode> existing = api.get("v1", "Namespace", "", name);
+    if (existing.isEmpty()) {
+      api.create(namespace);
+      return;
+    }
+    ObjectNode patch = namespace.objectNode();
+    for (String path : List.of("/metadata/labels", "/metadata/annotations")) {
+      namespace.at(path).properties().stream()
+          .filter(one -> !existing.get().at(path).has(one.getKey()))
+          .forEach(one -> patch.withObject(path).set(one.getKey(), one.getValue()));
+    }
+    if (!patch.isEmpty()) {
+      api.patch("v1", "Namespace", "", name, patch);
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.clusterapi.loop.move;
+
+import static io.clusterapi.loop.move.ServiceMoves.WAIT;
+import static io.clusterapi.loop.move.ServiceMoves.get;
+
+import io.clusterapi.loop.database.Database;
+import io.clusterapi.loop.messaging.Backlog;
+import io.clusterapi.loop.persistence.Commits;
+import io.clusterapi.loop.persistence.Inventory;
+import io.clusterapi.loop.persistence.MoveRows;
+import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.runtime.Standstill;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.move.BackupParticipant;
+import io.clusterapi.model.move.CloudAccount;
+import io.clusterapi.model.move.CloudSearch;
+import io.clusterapi.model.move.ClusterComparison;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.model.move.DeletedObject;
+import io.clusterapi.model.move.HeldCluster;
+import io.clusterapi.model.move.Move;
+import io.clusterapi.model.move.MoveEntry;
+import io.clusterapi.model.move.MoveItem;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.vertx.pgclient.PgException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Takes the steps of backups and restores in this service. */
+@ApplicationScoped
+class ServiceBackups implements BackupParticipant {
+  /** PostgreSQL's codes for a snapshot that is invalid, gone, or of another database. */
+  private static final Set<String> NO_SNAPSHOT = Set.of("22023", "42704", "55000", "0A000");
+
+  private final Moments moments;
+  private final Inventory inventory;
+  private final MoveRows moves;
+  private final ResourceStore store;
+  private final Commits commits;
+  private final Standstill standstill;
+  private final Backlog backlog;
+  private final Surveys surveys;
+  private final Clock clock;
+  private final SlowAnswers<ClusterComparison> comparisons =
+      new SlowAnswers<>(Infrastructure.getDefaultWorkerPool(), WAIT);
+  private final SlowAnswers<CloudSearch> searches =
+      new SlowAnswers<>(Infrastructure.getDefaultWorkerPool(), WAIT);
+
+  ServiceBackups(
+      Database database,
+      Inventory inventory,
+      MoveRows moves,
+      ResourceStore store,
+      Commits commits,
+      Standstill standstill,
+      Backlog backlog,
+      Surveys surveys,
+      Clock clock) {
+    this.moments = new Moments(database);
+    this.inventory = inventory;
+    this.moves = moves;
+    this.store = store;
+    this.commits = commits;
+    this.standstill = standstill;
+    this.backlog = backlog;
+    this.surveys = surveys;
+    this.clock = clock;
+  }
+
+  @Override
+  public String openMoment() {
+    return moments.open();
+  }
+
+  @Override
+  public void keepMoment(String moment) {
+    moments.keep(moment);
+  }
+
+  @Override
+  public void closeMoment(String moment) {
+    moments.close(moment);
+  }
+
+  @Override
+  public List<String> namespacesAt(String moment) {
+    List<String> peers = read(inventory.at(moment).movingWith());
+    if (!peers.isEmpty()) {
+      throw new MoveRefused(
+          "a move or restore with " + peers.get(0) + " is open: finish it before a backup");
+    }
+    return read(inventory.at(moment).namespaces());
+  }
+
+  @Override
+  public List<MoveEntry> listAt(String moment, String namespace) {
+    return read(inventory.at(moment).list(namespace));
+  }
+
+  @Override
+  public List<MoveItem> readAt(String moment, List<MoveEntry> entries) {
+    return read(inventory.at(moment).read(entries));
+  }
+
+  @Override
+  public List<DeletedObject> deletedAt(String moment) {
+    return read(inventory.at(moment).deleted());
+  }
+
+  @Override
+  public List<DeletedObject> uncollectedAt(String moment, List<DeletedObject> deleted) {
+    return read(inventory.at(moment).uncollected(deleted));
+  }
+
+  private static <T> T read(Uni<T> query) {
+    return get(
+        query
+            .onFailure(
+                failure ->
+                    failure instanceof PgException refusal
+                        && NO_SNAPSHOT.contains(refusal.getSqlState()))
+            .transform(failure -> Moments.ended()));
+  }
+
+  @Override
+  public void collect(String id, List<DeletedObject> owners) {
+    if (!restore(id).ended()) {
+      get(moves.addGoneOwners(owners));
+    }
+  }
+
+  @Override
+  public Optional<Boolean> hasRecords(List<String> namespaces) {
+    return backlog.hasRecords(Set.copyOf(namespaces), WAIT);
+  }
+
+  @Override
+  public Optional<ClusterComparison> compare(String id, ClusterName cluster, boolean asksCloud) {
+    return comparisons.ask(
+        List.of(id, cluster),
+        () -> surveys.compare(new ClusterKey(cluster.namespace(), cluster.name()), asksCloud));
+  }
+
+  @Override
+  public List<CloudAccount> ownAccounts() {
+    return surveys.surveyor().map(Surveyor::ownAccounts).orElse(List.of());
+  }
+
+  @Override
+  public Optional<CloudSearch> search(String id, CloudAccount account) {
+    Surveyor surveyor =
+        surveys.surveyor().orElseThrow(() -> new MoveRefused("this service has no cloud"));
+    return searches.ask(List.of(id, account), () -> surveyor.search(account));
+  }
+
+  @Override
+  public synchronized void keepHeld(String id, List<HeldCluster> clusters) {
+    Move move = restore(id);
+    if (move.phase().decided()) {
+      throw new MoveRefused("%s is %s already".formatted(move.title(), move.phase()));
+    }
+    get(moves.replaceHeld(clusters));
+    for (HeldCluster held : clusters) {
+      get(store.find(Kinds.of(Cluster.class), held.cluster().namespace(), held.cluster().name()))
+          .flatMap(cluster -> MoveTransitions.showingHold(cluster, clock.instant()))
+          .ifPresent(transition -> get(commits.commit(transition)));
+    }
+  }
+
+  @Override
+  public List<HeldCluster> held() {
+    return get(moves.held());
+  }
+
+  @Override
+  public void resume(ClusterName cluster) {
+    get(moves.removeHeld(cluster));
+    standstill.end();
+  }
+
+  private Move restore(String id) {
+    return get(moves.find(id))
+        .filter(Move::restores)
+        .orElseThrow(() -> new MoveRefused("there is no restore " + id + " here"));
+  }
+}

@@ -1,0 +1,48 @@
+package io.clusterapi.azure.cloud;
+
+import static io.clusterapi.provider.driver.Inheritance.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.AzureTags;
+import io.clusterapi.model.move.CloudSearch.Marked;
+import io.clusterapi.model.move.ClusterName;
+import io.clusterapi.provider.driver.Census;
+import io.clusterapi.provider.part.Account;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Lists the virtual machines, scale sets and networks of a subscription that have an owner's tag.
+ */
+public final class AzureCensus implements Census {
+  private final ArmCalls calls;
+
+  public AzureCensus(ArmCalls calls) {
+    this.calls = calls;
+  }
+
+  @Override
+  public List<Marked> list(Account account) {
+    return Stream.of(ArmType.MACHINE, ArmType.SCALE_SET, ArmType.NETWORK)
+        .flatMap(
+            type ->
+                await(calls.list(account, type, type.listIn(ArmCalls.subscription(account))))
+                    .stream())
+        .filter(
+            found ->
+                found.path("tags").has(AzureTags.OWNER_UID)
+                    && !ArmDriver.state(found).equals("Deleting"))
+        .map(AzureCensus::describe)
+        .toList();
+  }
+
+  private static Marked describe(JsonNode found) {
+    String id = found.path("id").asText();
+    return new Marked(
+        new ClusterName(ClusterName.ANY, AzureTags.clusterOf(found)),
+        found.path("tags").path(AzureTags.OWNER_UID).asText(),
+        id,
+        id);
+  }
+}
