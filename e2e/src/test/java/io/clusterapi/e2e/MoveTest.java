@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
@@ -16,7 +16,6 @@ import io.clusterapi.local.LedgerReader;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -114,7 +113,7 @@ class MoveTest {
 
   private void abortAMove() throws Exception {
     Process move = move();
-    awaitStep(move, "Copying");
+    Commands.awaitStep(move, "Copying");
     move.destroyForcibly().waitFor();
     assertThatThrownBy(() -> cluster(names.get(0)).scaleWorkers(5))
         .hasMessageContaining("takes no changes during the move to");
@@ -132,7 +131,7 @@ class MoveTest {
         Component.simulatedStack().stream().filter(one -> one != Component.SIMULATOR).toList();
     Component victim = victims.get(random.nextInt(victims.size()));
     Process move = move();
-    awaitStep(move, step);
+    Commands.awaitStep(move, step);
     boolean over = move.waitFor(millis, TimeUnit.MILLISECONDS);
     side.kill(victim);
     move.destroyForcibly().waitFor();
@@ -282,35 +281,9 @@ class MoveTest {
   }
 
   private Process clusterctl(Stack plane, List<String> arguments) throws IOException {
-    Path jar =
-        Settings.root()
-            .resolve("clusterctl/target/capi-clusterctl-" + Clusterctl.version() + ".jar");
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                jar.toString(),
-                "move",
-                "-n",
-                NAMESPACE,
-                "--kubeconfig",
-                plane.local().kubeconfig().toString()));
-    command.addAll(arguments);
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("CLUSTERCTL_PASSPHRASE", "a passphrase for the test");
-    return builder.start();
-  }
-
-  private static void awaitStep(Process move, String step) throws IOException {
-    BufferedReader output = move.inputReader(StandardCharsets.UTF_8);
-    List<String> lines = new ArrayList<>();
-    for (String line = ""; !line.startsWith(step); lines.add(line)) {
-      line = output.readLine();
-      assertThat(line).as("%s after %s", step, lines).isNotNull();
-    }
+    return Commands.start(
+        plane.local().kubeconfig(),
+        Stream.concat(Stream.of("move", "-n", NAMESPACE), arguments.stream()).toList());
   }
 
   private static void succeeds(Process command) throws Exception {

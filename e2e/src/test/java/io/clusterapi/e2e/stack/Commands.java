@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.Terminal;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** Runs clusterctl in this JVM, and other programs as processes. */
@@ -42,12 +46,40 @@ public final class Commands {
             out,
             InputStream.nullInputStream(),
             false,
-            Map.of("KUBECONFIG", kubeconfig.toString()),
+            environment(kubeconfig),
             Path.of(""),
             Clock.systemUTC());
     int code = Clusterctl.run(terminal, line.split(" "));
     System.out.printf("$ clusterctl %s%n%s", line, text);
     assertThat(code).as(text.toString()).isEqualTo(exitCode);
     return text.toString();
+  }
+
+  /** Starts a command with a small heap. */
+  public static Process start(Path kubeconfig, List<String> arguments) throws IOException {
+    Path jar =
+        Settings.root()
+            .resolve("clusterctl/target/capi-clusterctl-" + Clusterctl.version() + ".jar");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    ProcessBuilder builder =
+        new ProcessBuilder(java, "-Xmx128m", "-XX:TieredStopAtLevel=1", "-jar", jar.toString());
+    builder.command().addAll(arguments);
+    builder.environment().putAll(environment(kubeconfig));
+    return builder.redirectErrorStream(true).start();
+  }
+
+  /** Reads a command's output up to the line that begins with this word. */
+  public static void awaitStep(Process command, String step) throws IOException {
+    BufferedReader output = command.inputReader(StandardCharsets.UTF_8);
+    List<String> lines = new ArrayList<>();
+    for (String line = ""; !line.startsWith(step); lines.add(line)) {
+      line = output.readLine();
+      assertThat(line).as("%s after %s", step, lines).isNotNull();
+    }
+  }
+
+  private static Map<String, String> environment(Path kubeconfig) {
+    return Map.of(
+        "KUBECONFIG", kubeconfig.toString(), "CLUSTERCTL_PASSPHRASE", "a passphrase for the test");
   }
 }
