@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.gateway.api.Answer;
-import io.clusterapi.model.Owner;
 import io.clusterapi.model.CredentialUser;
+import io.clusterapi.model.Owner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
