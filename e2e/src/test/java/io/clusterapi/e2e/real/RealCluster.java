@@ -110,6 +110,11 @@ final class RealCluster implements AutoCloseable {
     return api;
   }
 
+  /** Sets a variable for the commands that follow. */
+  void setVariable(String variable, String value) {
+    settings.put(variable, value);
+  }
+
   ProcessHandle controlPlaneService() {
     return new StackRecords(state).running().get(Component.CONTROL_PLANE).running().orElseThrow();
   }

@@ -37,9 +37,15 @@ class RealLargeSnapshotTest {
     try (RealCluster cluster = new RealCluster("real-snapshot-");
         S3Server s3 = S3Server.start(folder.resolve("s3"), "127.0.0.1")) {
       try {
+        long limit =
+            number(
+                Settings.root().resolve("deploy/kubernetes/services/pod/deployment.yaml"),
+                "limits:.*memory: (\\d+)Mi");
+        // The image gives half of the limit to the heap.
+        cluster.setVariable("CAPI_LOCAL_HEAP", String.valueOf(limit / 2));
         cluster.quickstart("--worker-machine-count=0");
         fillEtcd(cluster);
-        JsonNode status = takeWithinPodLimit(cluster, s3);
+        JsonNode status = takeWithin(limit, cluster, s3);
         assertThat(status.path("sizeBytes").asLong()).isGreaterThan(1L << 30);
         cluster.deleteAndCheck();
         checkWithEtcdutl(status, s3);
@@ -99,13 +105,8 @@ class RealLargeSnapshotTest {
     }
   }
 
-  private static JsonNode takeWithinPodLimit(RealCluster cluster, S3Server s3) throws IOException {
-    long limit =
-        number(
-            Settings.root().resolve("deploy/kubernetes/services/pod/deployment.yaml"),
-            "limits:.*memory: (\\d+)Mi");
-    // The image gives half of the limit to the heap.
-    cluster.restartControlPlaneService(Map.of("CAPI_LOCAL_HEAP", String.valueOf(limit / 2)));
+  private static JsonNode takeWithin(long limit, RealCluster cluster, S3Server s3)
+      throws IOException {
     ProcessHandle service = cluster.controlPlaneService();
     Path process = Path.of("/proc/" + service.pid());
     assertThat(number(process.resolve("cmdline"), "-Xmx(\\d+)m")).isEqualTo(limit / 2);
