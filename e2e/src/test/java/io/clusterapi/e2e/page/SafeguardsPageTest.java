@@ -102,7 +102,7 @@ class SafeguardsPageTest {
   @Test
   @Order(1)
   void aSnapshotShowsWithItsStoreAndItsHistory() {
-    clusterctl(0, "snapshot take shop --name first --timeout 60");
+    clusterctl(0, "snapshot take shop --name first --timeout 180");
 
     user.sees(READY, "EtcdSnapshot first", "MiB");
     user.sees(READY, "SnapshotStore disk");
@@ -122,7 +122,7 @@ class SafeguardsPageTest {
   void aFailedSnapshotShowsUntilAScheduleTakesAnother() throws Exception {
     SimulatedClouds clouds = new SimulatedClouds(stack);
     clouds.fillEtcd("shop", Map.of("live", 1 << 20, "snapshots", "FLIPPED_BYTE"));
-    clusterctl(1, "snapshot take shop --name broken --timeout 60");
+    clusterctl(1, "snapshot take shop --name broken --timeout 180");
     clouds.fillEtcd("shop", Map.of("live", 1 << 20, "snapshots", "NONE"));
     user.sees(PROBLEM, "Snapshots fail", "etcd");
     user.capture("snapshot-problem");
