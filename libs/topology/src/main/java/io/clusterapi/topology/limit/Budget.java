@@ -12,6 +12,11 @@ import java.util.Optional;
  * <p>The budget counts and reads no clock, so an input gets the same answer on every machine. A
  * unit of work is about the time to copy one character. A size counts each character as one byte
  * and each value as {@link #NODE} bytes.
+ *
+ * <p>A limit on steps would not do, since one step can double a large text. Nor would a deadline,
+ * which bounds no memory, or a process for each evaluation, which costs a JVM. A function whose
+ * cost grows faster than its input must charge the rest itself, before it runs. The weights are
+ * estimates, checked against the inputs of {@code BudgetTest}.
  */
 public final class Budget {
   /** The size of a value without its characters. */
