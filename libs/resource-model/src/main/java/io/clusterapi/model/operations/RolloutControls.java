@@ -1,0 +1,51 @@
+package io.clusterapi.model.operations;
+
+import io.clusterapi.model.Groups;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The annotations of a RolloutPolicy with which people steer a rollout. A manifest in Git does not
+ * have them, so applying it neither conflicts with them nor removes them.
+ */
+public final class RolloutControls {
+  /** With {@code true}, no further Cluster gets a permit. */
+  public static final String PAUSED = Groups.OPERATIONS + "/paused";
+
+  /** Followed by a stage's name. The value is that stage's {@code changeToApprove}. */
+  public static final String APPROVE = "approve." + Groups.OPERATIONS + "/";
+
+  /**
+   * Clusters that get no permit and for which no stage waits, with commas. An entry is {@code
+   * [NAMESPACE/]NAME}; with {@code =CHANGE} it ends at the Cluster's next change.
+   */
+  public static final String SKIP = Groups.OPERATIONS + "/skip";
+
+  private RolloutControls() {}
+
+  public static boolean isPaused(RolloutPolicy policy) {
+    return Rollouts.annotation(policy.getMetadata(), PAUSED).equals("true");
+  }
+
+  /** The id that was last approved for a stage; empty for none. */
+  public static String approval(RolloutPolicy policy, String stage) {
+    return Rollouts.annotation(policy.getMetadata(), APPROVE + stage);
+  }
+
+  /** The entries of {@link #SKIP}, each with its namespace. */
+  public static Set<String> skips(RolloutPolicy policy) {
+    return Rollouts.entries(policy.getMetadata(), SKIP).stream()
+        .map(
+            entry ->
+                entry.contains("/") ? entry : policy.getMetadata().getNamespace() + "/" + entry)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /**
+   * @param cluster {@code NAMESPACE/NAME}
+   */
+  public static boolean isSkipped(Set<String> skips, String cluster, String change) {
+    return skips.contains(cluster) || skips.contains(cluster + "=" + change);
+  }
+}
