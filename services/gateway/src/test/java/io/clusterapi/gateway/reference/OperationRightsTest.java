@@ -26,7 +26,10 @@ class OperationRightsTest {
         "EtcdSnapshotSchedule | get secrets",
         "EtcdSnapshot | " + KEYS,
         "EtcdRestore | delete kubeadmcontrolplanes,delete machines," + KEYS,
-        "DeletionRequest | delete clusters web"
+        "RolloutPolicy | patch clusters",
+"MaintenanceWindow | patch clusters",
+"UpgradeCheck | patch clusters web",
+"DeletionRequest | delete clusters web"
       })
   void aWriterNeedsEachOfTheseRightsAndNoOther(String kind, String rights) {
     List<String> all = List.of(rights.split(","));
