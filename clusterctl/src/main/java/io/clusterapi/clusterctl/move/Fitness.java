@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.move;
 
+import io.clusterapi.model.runtime.InPlaceMarks;
 import static io.clusterapi.model.move.MovingObjects.name;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -138,6 +139,7 @@ final class Fitness {
   }
 
   private static void checkMachine(ObjectNode machine, MovingObjects objects) {
+if (machine.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)) { objects.refuse(machine, "is being updated in place.\nWait until that has ended."); }
     boolean hosted =
         objects
             .referredTo(machine, "/spec/infrastructureRef")

@@ -68,7 +68,7 @@ public final class KnownConditions {
               Available: True=Available False=NotReady,WaitingForMinReadySeconds
               Ready: True=Ready False=NotReady Unknown=ReadyUnknown
               UpToDate: True=UpToDate False=NotUpToDate,Updating
-              Updating: False=NotUpdating
+              Updating: True=InPlaceUpdating,InPlaceUpdateFailed False=NotUpdating
               FaultFree: False=*
               BootstrapConfigReady: True=* False=* Unknown=*
               InfrastructureReady: True=* False=* Unknown=*

@@ -7,6 +7,7 @@ import io.clusterapi.bridge.host.HostCalls.Reply;
 import io.clusterapi.bridge.planning.Contract;
 import io.clusterapi.bridge.planning.Definition;
 import io.clusterapi.bridge.planning.ObjectName;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
@@ -28,7 +29,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Passes a topology's reads, applies and deletions of foreign objects on to the host. It serves
+ * Passes the services' reads, patches and deletions of foreign objects on to the host. It serves
  * only kinds that follow a contract. Its paths have the kind in place of the plural.
  */
 @ApplicationScoped
@@ -69,9 +70,15 @@ class ForeignObjects implements ExtraResource {
         cache
             .definition(name.group(), name.kind())
             .orElseThrow(() -> unavailable(cache.find(name).message()));
+    String version =
+        path.version().equals(ForeignKinds.CONTRACT_VERSION) ? kind.version() : path.version();
+    String patchType =
+        ServiceClient.MERGE_PATCH.equals(http.getHeader("Content-Type"))
+            ? ServiceClient.MERGE_PATCH
+            : APPLY_PATCH;
     Contract contract =
         cache
-            .findContract(name, path.version())
+            .findContract(name, version)
             .orElseThrow(
                 () ->
                     unavailable(
@@ -80,7 +87,7 @@ class ForeignObjects implements ExtraResource {
     String target =
         "/apis/%s/namespaces/%s/%s%s%s"
             .formatted(
-                path.apiVersion(),
+                path.group() + "/" + version,
                 encode(name.namespace()),
                 kind.plural(),
                 path.collection() ? "" : "/" + encode(name.name()),
@@ -94,7 +101,7 @@ class ForeignObjects implements ExtraResource {
                         .send(
                             method,
                             target,
-                            method.equals("PATCH") ? APPLY_PATCH : HostCalls.JSON,
+                            method.equals("PATCH") ? patchType : HostCalls.JSON,
                             body)
                         .onFailure()
                         .transform(failure -> unavailable("the host cluster does not answer"))

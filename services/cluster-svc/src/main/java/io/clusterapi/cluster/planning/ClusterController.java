@@ -63,6 +63,7 @@ public final class ClusterController implements Controller<Cluster> {
     ClusterMemory memory =
         snapshot.memory(cluster, ClusterMemory.class).orElse(ClusterMemory.NOTHING);
     if (!isPaused(cluster)) {
+      UpdaterMark.plan(cluster, snapshot, plan);
       memory = TopologyStep.plan(cluster, snapshot, memory, plan);
     }
     ClusterSummary summary = ClusterSummary.of(cluster, snapshot);

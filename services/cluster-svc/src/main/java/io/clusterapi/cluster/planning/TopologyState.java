@@ -20,6 +20,7 @@ import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.model.runtime.ExtensionConfig;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.plan.ClassInUse;
@@ -131,6 +132,7 @@ public record TopologyState(
     Map<String, String> annotations = sorted(cluster.getMetadata().getAnnotations());
     annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
     annotations.remove(TopologyLabels.REVISION);
+    annotations.remove(InPlaceMarks.UPDATER);
     parts.put("metadata", hash(List.of(sorted(cluster.getMetadata().getLabels()), annotations)));
     parts.put("spec.clusterNetwork", hash(cluster.getSpec().clusterNetwork));
     Mapper.valueToTree(cluster.getSpec().topology)

@@ -24,6 +24,7 @@ public enum ControlPlaneReason implements Reason {
   NotScalingDown,
   RollingOut,
   NotRollingOut,
+  InPlaceUpdating,
   Remediating,
   NotRemediating,
   Restoring,

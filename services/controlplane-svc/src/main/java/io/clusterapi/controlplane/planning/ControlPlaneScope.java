@@ -137,7 +137,9 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     blockers.add(reason);
   }
 
-  /** The snapshots for which an upgrade waits, as lines for the condition RollingOut. */
+  /**
+   * The snapshots and extensions for which a rollout waits, as lines for the condition RollingOut.
+   */
   List<String> upgradeHolds() {
     return upgradeHolds;
   }

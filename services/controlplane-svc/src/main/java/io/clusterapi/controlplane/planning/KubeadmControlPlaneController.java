@@ -110,6 +110,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
   /** Runs the steps in order. Each step reads the memory that earlier steps wrote. */
   private static void reconcile(ControlPlaneScope scope, ControlPlaneConditions conditions) {
     SecretAdoption.plan(scope);
+    InPlaceUpdates.reviewAnswers(scope);
     Certificates.State certificates = Certificates.plan(scope);
     conditions.setCertificates(certificates);
     KubeconfigUpkeep.plan(certificates.complete(), scope);

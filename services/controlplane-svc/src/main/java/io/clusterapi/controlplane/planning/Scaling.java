@@ -22,8 +22,11 @@ public final class Scaling {
     int existing = scope.machines().size();
     boolean wanted =
         existing > 0
-            && (isOutdated(scope) || existing != replicas(scope.object()) || held(scope) > 0);
-    return wanted ? purpose(scope.object()) : "";
+            && (isOutdated(scope)
+                || existing != replicas(scope.object())
+                || held(scope) > 0
+                || InPlaceUpdates.isUnderWay(scope));
+    return wanted ? purpose(scope.object()) + InPlaceUpdates.describeEnded(scope) : "";
   }
 
   static String purpose(KubeadmControlPlane controlPlane) {
@@ -51,6 +54,8 @@ public final class Scaling {
       scope.block("waiting for the cluster's certificates");
     } else if (scope.machines().isEmpty()) {
       init(scope);
+    } else if (InPlaceUpdates.isUnderWay(scope)) {
+      scope.block("waiting for the update in place of a Machine");
     } else if (scope.initialized()) {
       scale(scope);
     }
@@ -90,7 +95,7 @@ public final class Scaling {
       blockers.forEach(scope::block);
     } else if (up) {
       scaleUp(etcd, outdated, scope);
-    } else {
+    } else if (!outdated || !InPlaceUpdates.plan(victim.get(), etcd, scope)) {
       scaleDown(victim.get(), etcd, scope);
     }
   }

@@ -27,9 +27,9 @@ class OperationRightsTest {
         "EtcdSnapshot | " + KEYS,
         "EtcdRestore | delete kubeadmcontrolplanes,delete machines," + KEYS,
         "RolloutPolicy | patch clusters",
-"MaintenanceWindow | patch clusters",
-"UpgradeCheck | patch clusters web",
-"DeletionRequest | delete clusters web"
+        "MaintenanceWindow | patch clusters",
+        "UpgradeCheck | patch clusters web",
+        "DeletionRequest | delete clusters web"
       })
   void aWriterNeedsEachOfTheseRightsAndNoOther(String kind, String rights) {
     List<String> all = List.of(rights.split(","));

@@ -44,6 +44,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || change instanceof Gone
+        || InPlaceRollout.mayUnblock(deployment, change)
         || (change instanceof Machine machine && isOf(machine, deployment))
         || (change instanceof MachineSet set
             && Adoption.canAdopt(deployment, deployment.getSpec().selector, set));
@@ -70,7 +71,9 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       Objects.setLabel(deployment, Labels.CLUSTER, deployment.getSpec().clusterName);
     }
     TemplateHold.plan(deployment, snapshot);
+    InPlaceRollout inPlace = new InPlaceRollout(scope);
     if (cluster.isPresent() && cluster.get().pauses(deployment)) {
+      inPlace.finish();
       DeploymentConditions.setPaused(deployment, scope.now());
       return scope.build();
     }
@@ -87,7 +90,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     if (Objects.isDeleting(deployment)) {
       deleteSets(sets, scope);
     } else if (cluster.isPresent() && !cluster.get().deleting()) {
-      syncSets(sets, scope);
+      syncSets(sets, inPlace, scope);
       RolloutPlanner.rolloutAfter(deployment)
           .filter(scope.now()::isBefore)
           .ifPresent(scope::wakeAt);
@@ -95,6 +98,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     List<Machine> machines =
         snapshot.all(Machine.class).stream().filter(machine -> isOf(machine, deployment)).toList();
     DeploymentConditions.updateStatus(deployment, sets, machines, scope.now());
+    inPlace.finish();
     return scope.build();
   }
 
@@ -139,7 +143,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   }
 
   private static void syncSets(
-      List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
+      List<MachineSet> sets, InPlaceRollout inPlace, PlanningScope<MachineDeployment, Void> scope) {
     MachineDeployment deployment = scope.object();
     Optional<MachineSet> current = RolloutPlanner.currentSet(deployment, sets, scope.now());
     boolean paused = Boolean.TRUE.equals(deployment.getSpec().paused);
@@ -150,18 +154,22 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     RolloutPlanner.Scaling scaling =
         paused
             ? RolloutPlanner.planPaused(deployment, sets)
-            : RolloutPlanner.plan(
-                deployment, current.get(), sets, scope.snapshot().all(Machine.class));
+            : inPlace.revise(
+                RolloutPlanner.plan(
+                    deployment, current.get(), sets, scope.snapshot().all(Machine.class)),
+                current.get(),
+                sets);
     scaling.notes().values().forEach(scope::because);
     for (MachineSet set : sets) {
       boolean isCurrent = current.filter(candidate -> candidate == set).isPresent();
       MachineSet next = desiredSet(set, isCurrent, scaling, deployment);
       setCreation(next, isCurrent, scope);
+      inPlace.mark(next);
       if (isCurrent) {
         setRevision(deployment, next, sets);
       }
       scope.effect(new Effect.Update(next, updateReason(set, scaling)));
-      if (!isCurrent && !paused && isScaledToZero(set)) {
+      if (!isCurrent && !paused && isScaledToZero(set) && !inPlace.needs(set, sets)) {
         scope.effect(
             new Effect.Delete(
                 set,

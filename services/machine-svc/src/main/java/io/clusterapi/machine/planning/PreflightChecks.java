@@ -6,6 +6,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.TopologyVersions;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -98,7 +99,7 @@ final class PreflightChecks {
     }
     return machines.stream()
         .filter(machine -> machine.getSpec().version != null)
-        .filter(machine -> !machine.getSpec().version.equals(controlPlane.getVersion()))
+        .filter(machine -> !runningVersion(machine).equals(controlPlane.getVersion()))
         .min(Comparator.comparing(machine -> machine.getMetadata().getName()))
         .map(
             machine ->
@@ -107,7 +108,18 @@ final class PreflightChecks {
                         name,
                         controlPlane.getVersion(),
                         machine.getMetadata().getName(),
-                        machine.getSpec().version));
+                        runningVersion(machine)));
+  }
+
+  /** In an update in place, the spec is ahead of the host. */
+  private static String runningVersion(Machine machine) {
+    String declared = machine.getSpec().version;
+    return Optional.ofNullable(machine.getStatus())
+        .filter(status -> MachineUpdate.isUnderWay(machine))
+        .map(status -> status.nodeInfo)
+        .map(info -> info.getKubeletVersion())
+        .filter(running -> !KubeletVersions.matches(running, declared))
+        .orElse(declared);
   }
 
   /**
