@@ -12,6 +12,7 @@ import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
 import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.operations.RolloutAnnotations;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -135,6 +136,7 @@ final class Exported {
   /** A restriction stays, in case the cluster comes back. */
   private static boolean isOwn(String annotation) {
     return OWN_ANNOTATIONS.contains(annotation)
+        || RolloutAnnotations.ALL.contains(annotation)
         || (annotation.startsWith("capi.clusterapi.io/")
             && !annotation.equals(UsedSecrets.RESTRICTED_BY));
   }

@@ -1,6 +1,5 @@
 package io.clusterapi.clusterctl.move;
 
-import io.clusterapi.model.runtime.InPlaceMarks;
 import static io.clusterapi.model.move.MovingObjects.name;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +139,9 @@ final class Fitness {
   }
 
   private static void checkMachine(ObjectNode machine, MovingObjects objects) {
-if (machine.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)) { objects.refuse(machine, "is being updated in place.\nWait until that has ended."); }
+    if (machine.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)) {
+      objects.refuse(machine, "is being updated in place.\nWait until that has ended.");
+    }
     boolean hosted =
         objects
             .referredTo(machine, "/spec/infrastructureRef")

@@ -14,5 +14,8 @@ public final class PoolBootstrap {
   /** The Kubernetes version that the data was rendered for. */
   public static final String VERSION = "capi.clusterapi.io/bootstrap-version";
 
+  /** The fingerprint of the spec that the data was rendered from. It leaves out the version. */
+  public static final String SPEC = "capi.clusterapi.io/bootstrap-spec";
+
   private PoolBootstrap() {}
 }

@@ -34,6 +34,11 @@ public record ClusterRollout(
     return RolloutAnnotations.read(annotations, RolloutAnnotations.STATE, ClusterRollout.class);
   }
 
+  /** What the change waits for, as a sentence for conditions and events. */
+  public Optional<String> describeWait() {
+    return Optional.ofNullable(waiting).map(wait -> "Change " + change.id() + " " + wait.message());
+  }
+
   /** Whether an admitted replacement may begin. */
   public boolean isOpenAt(Instant time) {
     return !closed && (closesAt == null || time.isBefore(closesAt));

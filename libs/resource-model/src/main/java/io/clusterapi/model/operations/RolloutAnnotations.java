@@ -44,6 +44,9 @@ public final class RolloutAnnotations {
    */
   public static void write(HasMetadata object, String key, Object value) {
     Map<String, String> stored = object.getMetadata().getAnnotations();
+    if (value == null && (stored == null || !stored.containsKey(key))) {
+      return;
+    }
     Map<String, String> annotations = new LinkedHashMap<>(stored == null ? Map.of() : stored);
     annotations.compute(
         key, (same, old) -> value == null ? null : Mapper.valueToTree(value).toString());

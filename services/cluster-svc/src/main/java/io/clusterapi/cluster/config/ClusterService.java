@@ -5,6 +5,7 @@ import io.clusterapi.cluster.planning.ClusterClassController;
 import io.clusterapi.cluster.planning.ClusterController;
 import io.clusterapi.cluster.planning.DeletionRequestController;
 import io.clusterapi.cluster.planning.ExtensionConfigController;
+import io.clusterapi.cluster.planning.MaintenanceWindowController;
 import io.clusterapi.cluster.planning.ResourceSetPlanner;
 import io.clusterapi.cluster.planning.WorkloadPublisher;
 import io.clusterapi.loop.plan.ClusterPlanner;
@@ -38,6 +39,7 @@ public class ClusterService implements ServiceDefinition {
         new ClusterController(),
         new ClusterClassController(),
         new ExtensionConfigController(),
+        new MaintenanceWindowController(),
         new DeletionRequestController());
   }
 

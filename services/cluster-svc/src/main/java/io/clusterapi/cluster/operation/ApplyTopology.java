@@ -23,12 +23,15 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.core.TopologyFinalizer;
+import io.clusterapi.model.operations.ClusterRollout;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.PartRollout;
 import io.clusterapi.topology.plan.SecretRestriction;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
+import io.clusterapi.topology.plan.TopologyHold;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -42,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,7 +94,7 @@ class ApplyTopology implements OperationHandler {
                   || cluster.get().getMetadata().getDeletionTimestamp() != null
                   || cluster.get().getSpec().controlPlaneRef == null) {
                 return Uni.createFrom()
-                    .item(result(request, Optional.empty(), List.of(), List.of()));
+                    .item(result(request, Optional.empty(), List.of(), List.of(), null));
               }
               return findOwn(
                       ClusterClass.class,
@@ -151,9 +155,38 @@ class ApplyTopology implements OperationHandler {
         .call(plan -> checkSecrets(plan, inputs, before))
         .call(this::checkForeignObjects)
         .chain(
-            plan ->
-                applyPlan(plan, request.namespace(), before)
-                    .chain(after -> summarize(request, plan, before, after)));
+            plan -> {
+              Optional<ClusterRollout> state =
+                  ClusterRollout.of(cluster.getMetadata().getAnnotations());
+              if (state.isEmpty()) {
+                return applyAndSummarize(request, plan, before, after -> null);
+              }
+              Uni<TopologyPlan> last =
+                  plan.upgrade().reason().isEmpty()
+                      ? Uni.createFrom().item(plan)
+                      : planning.planFinalState(cluster, clusterClass, templates, before);
+              return last.chain(
+                  found -> applyHeld(request, plan, found, inputs, before, state.get()));
+            });
+  }
+
+  private Uni<OperationResult> applyHeld(
+      TopologyRequest request,
+      TopologyPlan next,
+      TopologyPlan last,
+      List<ObjectNode> inputs,
+      List<ObjectNode> before,
+      ClusterRollout state) {
+    return threads
+        .run(request.namespace(), () -> TopologyHold.findUncertain(last, before))
+        .chain(this::preview)
+        .chain(
+            previews ->
+                threads.run(
+                    request.namespace(),
+                    () -> new TopologyHold(next, last, before, previews, state)))
+        .call(hold -> checkSecrets(hold.plan(), inputs, before))
+        .chain(hold -> applyAndSummarize(request, hold.plan(), before, hold::report));
   }
 
   /** Fails before any object is applied, if the plan uses a Secret beyond its writers' rights. */
@@ -176,24 +209,35 @@ class ApplyTopology implements OperationHandler {
 
   /** Fails before any object is applied, if the host would refuse a foreign object. */
   private Uni<Void> checkForeignObjects(TopologyPlan plan) {
-    return joinAll(
-            plan.apply().stream()
-                .filter(ForeignKinds::isForeign)
-                .map(
-                    object ->
-                        objects.previewApply(
-                            CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER))
-                .toList())
+    return preview(plan.apply().stream().filter(ForeignKinds::isForeign).toList())
         .replaceWithVoid();
+  }
+
+  private Uni<List<ObjectNode>> preview(List<ObjectNode> desired) {
+    return joinAll(
+        desired.stream()
+            .map(
+                object ->
+                    objects.previewApply(
+                        CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER))
+            .toList());
   }
 
   /**
    * Comparing all objects is work in proportion to the plan, so it stays off the event loop too.
    */
-  private Uni<OperationResult> summarize(
-      TopologyRequest request, TopologyPlan plan, List<ObjectNode> before, List<ObjectNode> after) {
-    return threads.run(
-        request.namespace(), () -> result(request, Optional.of(plan), before, after));
+  private Uni<OperationResult> applyAndSummarize(
+      TopologyRequest request,
+      TopologyPlan plan,
+      List<ObjectNode> before,
+      Function<List<ObjectNode>, List<PartRollout>> rollouts) {
+    return applyPlan(plan, request.namespace(), before)
+        .chain(
+            after ->
+                threads.run(
+                    request.namespace(),
+                    () ->
+                        result(request, Optional.of(plan), before, after, rollouts.apply(after))));
   }
 
   /**
@@ -340,7 +384,8 @@ class ApplyTopology implements OperationHandler {
       TopologyRequest request,
       Optional<TopologyPlan> plan,
       List<ObjectNode> before,
-      List<ObjectNode> after) {
+      List<ObjectNode> after,
+      List<PartRollout> rollouts) {
     Map<String, Long> generations = new TreeMap<>();
     for (ObjectNode object : after) {
       String kind = object.path("kind").asText();
@@ -367,7 +412,8 @@ class ApplyTopology implements OperationHandler {
             plan.map(applied -> applied.upgrade().plans().controlPlane()).orElse(List.of()),
             plan.map(applied -> applied.upgrade().plans().workers()).orElse(List.of()),
             changes,
-            plan.flatMap(applied -> applied.upgrade().hook()).orElse(null));
+            plan.flatMap(applied -> applied.upgrade().hook()).orElse(null),
+            rollouts);
     try {
       return OperationResult.of(Mapper.json().writeValueAsString(outcome));
     } catch (JsonProcessingException e) {

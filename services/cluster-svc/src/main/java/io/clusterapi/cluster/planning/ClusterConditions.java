@@ -67,7 +67,8 @@ final class ClusterConditions {
       set(cluster, now, workersCondition(summary, type));
     }
     set(cluster, now, controlPlaneMachinesCondition(summary, "ControlPlaneMachinesUpToDate"));
-    for (String type : List.of("RollingOut", "ScalingUp", "ScalingDown", "Remediating")) {
+    set(cluster, now, RolloutStep.show(cluster, activityCondition(cluster, summary, "RollingOut")));
+    for (String type : List.of("ScalingUp", "ScalingDown", "Remediating")) {
       set(cluster, now, activityCondition(cluster, summary, type));
     }
     set(cluster, now, probeCondition(summary, plan));

@@ -248,6 +248,7 @@ class TopologyStepTest {
                       List.of(),
                       List.of(),
                       List.of("created AWSCluster c1"),
+                      null,
                       null)));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);

@@ -40,8 +40,8 @@ public record ConfigsInQuestion(ObjectNode current, ObjectNode desired) {
     JsonNode whole = node.deepCopy();
     UpToDate.withoutEmpty(spec);
     copy(whole, node, "taints");
-// Even an empty controlPlane makes the node one of the control plane.
-join.withObjectProperty("controlPlane");
+    // Even an empty controlPlane makes the node one of the control plane.
+    join.withObjectProperty("controlPlane");
     return spec;
   }
 

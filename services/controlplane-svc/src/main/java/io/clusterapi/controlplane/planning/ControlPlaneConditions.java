@@ -52,7 +52,7 @@ final class ControlPlaneConditions {
     this.scope = scope;
     this.controlPlane = scope.object();
     this.machines = scope.machines();
-    this.upToDate = scope.upToDate();
+    this.upToDate = scope.declared();
     this.initialized = scope.initialized();
     this.snapshot = scope.snapshot();
     this.status = controlPlane.getStatus();
@@ -101,7 +101,7 @@ final class ControlPlaneConditions {
     set(health.etcd());
     set(machinesReady());
     set(machinesUpToDate());
-    set(rollingOut());
+    set(ControlPlaneHold.show(rollingOut(), scope));
     set(scalingUp());
     set(scalingDown());
     set(remediating());

@@ -43,7 +43,7 @@ public final class ControlPlaneForecast implements MachineForecast<KubeadmContro
     }
     for (ControlPlaneMachine machine : staying) {
       List<String> differences =
-          new ArrayList<>(scope.upToDate().differences().get(machine.name()));
+          new ArrayList<>(scope.declared().differences().get(machine.name()));
       differences.remove(InPlaceMarks.MESSAGE);
       if (!differences.isEmpty()) {
         if (InPlaceUpdates.isEligible(machine, scope)) {

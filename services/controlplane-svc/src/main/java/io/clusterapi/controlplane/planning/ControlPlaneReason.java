@@ -16,6 +16,7 @@ public enum ControlPlaneReason implements Reason {
   IssuingKubeconfig,
   // machines
   Initializing,
+  HoldOverridden,
   Initialized,
   NotInitialized,
   ScalingUp,

@@ -83,7 +83,8 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     Set<String> uids =
         scope.machines().stream().map(ControlPlaneMachine::uid).collect(Collectors.toSet());
     scope.remember(scope.memory().keepingMachines(uids));
-    UpToDate.deadlines(controlPlane, scope.machines())
+    scope.gate().writeReport(controlPlane);
+    UpToDate.deadlines(scope.permitted(), scope.machines())
         .filter(at -> scope.now().isBefore(at))
         .forEach(scope::wakeAt);
     ControlPlaneConditions conditions = new ControlPlaneConditions(scope);

@@ -16,6 +16,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.operations.ReplacingFields;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -136,6 +137,7 @@ final class PoolConfig {
           PoolBootstrap.DIGEST,
           ChildNames.token(Metadata.name(config), spec, scope.version()));
       Metadata.setAnnotation(config, PoolBootstrap.VERSION, scope.version());
+      Metadata.setAnnotation(config, PoolBootstrap.SPEC, ReplacingFields.fingerprint(config));
       deleteOtherSecrets(name, scope);
     }
   }

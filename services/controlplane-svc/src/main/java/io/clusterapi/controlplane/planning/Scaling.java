@@ -73,8 +73,10 @@ public final class Scaling {
     boolean down = !up && (outdated || scope.machines().size() > replicas(scope.object()));
     if (!up && !down) {
       if (scope.connected()) {
-        KubeProxySync.plan(scope);
-        CoreDnsSync.plan(scope);
+        if (!scope.gate().isHeld()) {
+          KubeProxySync.plan(scope);
+          CoreDnsSync.plan(scope);
+        }
         CertificateExpiry.plan(scope);
       }
       return;
@@ -87,7 +89,7 @@ public final class Scaling {
     if (!blockers.isEmpty() && up && Remediation.isInProgress(scope)) {
       blockers = Preflight.blockersOfReplacement(etcd, scope);
     }
-    if (blockers.isEmpty()) {
+    if (blockers.isEmpty() && !scope.gate().isHeld()) {
       blockers = SnapshotSchedules.holdUpgrade(scope);
       scope.upgradeHolds().addAll(blockers);
     }
@@ -210,8 +212,9 @@ public final class Scaling {
         List.of(
             machine -> !upToDate.test(machine) && machine.hasAnnotation(Labels.DELETE_MACHINE),
             machine -> machine.hasAnnotation(Labels.DELETE_MACHINE),
-            machine -> !upToDate.test(machine) && !scope.serves(machine),
+            machine -> !scope.declared().test(machine) && !scope.serves(machine),
             machine -> !upToDate.test(machine),
+            machine -> !scope.declared().test(machine),
             machine -> true);
     for (Predicate<ControlPlaneMachine> preference : preferences) {
       List<ControlPlaneMachine> candidates = machines.stream().filter(preference).toList();

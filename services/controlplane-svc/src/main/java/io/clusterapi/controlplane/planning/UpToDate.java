@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 record UpToDate(Map<String, List<String>> differences) {
   static final String EXPIRING = "Certificates will expire soon";
-  private static final String TOO_OLD = "KubeadmControlPlane spec.rollout.after expired";
+  static final String TOO_OLD = "KubeadmControlPlane spec.rollout.after expired";
 
   static UpToDate of(
       KubeadmControlPlane controlPlane,
@@ -41,6 +42,13 @@ record UpToDate(Map<String, List<String>> differences) {
           machine.name(), differences(controlPlane, memory, machine, first ? init : join, now));
     }
     return new UpToDate(Map.copyOf(differences));
+  }
+
+  /** The same with some of the differences. */
+  UpToDate only(Predicate<String> counts) {
+    Map<String, List<String>> some = new HashMap<>(differences);
+    some.replaceAll((name, lines) -> lines.stream().filter(counts).toList());
+    return new UpToDate(some);
   }
 
   boolean test(ControlPlaneMachine machine) {
@@ -103,7 +111,7 @@ record UpToDate(Map<String, List<String>> differences) {
     return template.kind + "." + template.apiGroup + "/" + template.name;
   }
 
-  private static Optional<String> template(ControlPlaneMachine machine) {
+  static Optional<String> template(ControlPlaneMachine machine) {
     return machine
         .desired()
         .map(desired -> desired.getMeta().getAnnotations().get(Labels.INFRASTRUCTURE_TEMPLATE));

@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.core.Machine;
@@ -19,7 +20,11 @@ final class DeploymentConditions {
   }
 
   static void updateStatus(
-      MachineDeployment deployment, List<MachineSet> sets, List<Machine> machines, Instant now) {
+      MachineDeployment deployment,
+      List<MachineSet> sets,
+      List<Machine> machines,
+      RolloutGate gate,
+      Instant now) {
     MachineDeploymentStatus status = deployment.getStatus();
     List<Machine> current =
         RolloutPlanner.currentSet(deployment, sets, now)
@@ -51,12 +56,14 @@ final class DeploymentConditions {
     setCondition(
         deployment,
         now,
-        RollingOut.of(
-            machines.stream()
-                .flatMap(
-                    machine ->
-                        Conditions.get(MachineConditions.conditions(machine), "UpToDate").stream())
-                .toList()));
+        gate.show(
+            RollingOut.of(
+                machines.stream()
+                    .flatMap(
+                        machine ->
+                            Conditions.get(MachineConditions.conditions(machine), "UpToDate")
+                                .stream())
+                    .toList())));
     SetConditions.scaling(desired, all.total(), deleting)
         .forEach(condition -> setCondition(deployment, now, condition));
     setCondition(deployment, now, SetConditions.aggregate("Ready", "MachinesReady", machines));

@@ -70,12 +70,16 @@ final class PoolConditions {
     set(scope, available(scope, replicas));
     set(
         scope,
-        RollingOut.of(
-            machines.stream()
-                .flatMap(
-                    machine ->
-                        Conditions.get(MachineConditions.conditions(machine), "UpToDate").stream())
-                .toList()));
+        new PoolHold(scope, machines)
+            .gate()
+            .show(
+                RollingOut.of(
+                    machines.stream()
+                        .flatMap(
+                            machine ->
+                                Conditions.get(MachineConditions.conditions(machine), "UpToDate")
+                                    .stream())
+                        .toList())));
     for (Condition scaling :
         SetConditions.scaling(PoolScope.replicas(pool), replicas.total(), deleting)) {
       set(scope, deleting ? scaling : withObstacles(scaling, blocked, scope));

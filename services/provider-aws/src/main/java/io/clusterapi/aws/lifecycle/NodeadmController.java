@@ -22,6 +22,7 @@ import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigSpec;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
+import io.clusterapi.model.operations.ReplacingFields;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.lifecycle.InfraContract;
@@ -179,6 +180,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     status.initialization = new NodeadmConfigStatus.Initialization();
     status.initialization.dataSecretCreated = true;
     Marks.annotate(config, PoolBootstrap.REVISION, ofPool ? revision : null);
+    Marks.annotate(config, PoolBootstrap.SPEC, ofPool ? ReplacingFields.fingerprint(config) : null);
     return Optional.empty();
   }
 
