@@ -39,8 +39,15 @@ public final class TestUpdater {
                         cluster.at("/metadata/annotations").path(InPlaceMarks.UPDATER).asText())
                 .toList();
     List<String> before = marks.get();
-    api.apply(
-        ClassCluster.yaml(
+    api.apply(config(name, extension, namespace));
+    Awaitility.await("the mark of " + name)
+        .atMost(Settings.patience())
+        .until(() -> Collections.disjoint(before, marks.get()));
+  }
+
+  /** The ExtensionConfig for one namespace. */
+  public static ObjectNode config(String name, TestExtension extension, String namespace) {
+    return ClassCluster.yaml(
 """
 apiVersion: %s
 kind: ExtensionConfig
@@ -49,10 +56,7 @@ spec:
   clientConfig: {url: "%s", caBundle: %s}
   namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}
 """
-                .formatted(RUNTIME, name, extension.url(), extension.caBundle(), namespace)));
-    Awaitility.await("the mark of " + name)
-        .atMost(Settings.patience())
-        .until(() -> Collections.disjoint(before, marks.get()));
+            .formatted(RUNTIME, name, extension.url(), extension.caBundle(), namespace));
   }
 
   /** Gives a MachineDeployment copies of its templates, with {@link #FILE} as the only change. */
