@@ -123,6 +123,7 @@ final class ControlPlaneHold {
         .max(
             Comparator.comparing((ControlPlaneMachine machine) -> !machine.nodeName().isEmpty())
                 .thenComparing(machine -> !machine.deleting())
+                .thenComparing(machine -> Versions.of(machine.version()))
                 .thenComparing(UpToDate::requestedAt)
                 .thenComparing(
                     machine ->
