@@ -94,10 +94,10 @@ class HeldRolloutTest {
           "a hold by the policy",
           () -> isHeld(cluster, "RolloutPolicy") && state(cluster).change().machines() == 3);
       assertThat(state(cluster).change().version()).isEqualTo(NEW);
-      ids.put(cluster, state(cluster).change().id());
     }
-    scaleAndRepair();
     awaitRest();
+    both.forEach(cluster -> ids.put(cluster, state(cluster).change().id()));
+    scaleAndRepair();
 
     window(Instant.now().plus(Duration.ofHours(3)));
     stack.api().delete(OPERATIONS, "RolloutPolicy", NAMESPACE, "fleet");
@@ -171,6 +171,9 @@ class HeldRolloutTest {
               runs(cluster, 5, OLD)
                   && cluster.machines().stream()
                       .noneMatch(machine -> sick.contains(name(machine))));
+      assertThat(new ClassCluster(stack, cluster).all("AWSMachinePool"))
+          .map(pool -> pool.at("/status/launchTemplateVersion").asText())
+          .containsExactly("1");
     }
   }
 
@@ -192,7 +195,17 @@ class HeldRolloutTest {
                   .formatted(cluster.name())));
     }
     for (ObjectNode object : List.copyOf(all)) {
+      if (object.at("/spec/awsLaunchTemplate") instanceof ObjectNode launch
+          && version.equals(NEW)) {
+        launch.put("instanceType", "m5.xlarge");
+      }
       switch (object.path("kind").asText()) {
+        case "KubeadmConfig" -> object.withArray("/spec/preKubeadmCommands").add("echo " + version);
+        case "KubeadmConfigTemplate" -> {
+          if (name(object).equals("aws-worker")) {
+            object.withArray("/spec/template/spec/preKubeadmCommands").add("echo " + version);
+          }
+        }
         case "KubeadmControlPlane" -> object.withObject("/spec").put("version", version);
         case "MachineDeployment", "MachinePool" ->
             object

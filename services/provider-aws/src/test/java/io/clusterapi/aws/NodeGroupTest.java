@@ -53,6 +53,8 @@ class NodeGroupTest extends PoolContract<NodeGroupFixture> {
     pool.untilRunning(2);
     run.until("the release waits", () -> reported.get().waits() && reported.get().launch() != null);
     assertThat(fixture.describe(run, "workers").launchTemplate().version()).isEqualTo("1");
+    assertThat(run.object(AWSManagedMachinePool.class, "workers").getStatus().launchTemplateVersion)
+        .isEqualTo("1");
     List<String> old = pool.ids();
 
     release.accept(reported.get().fingerprint());

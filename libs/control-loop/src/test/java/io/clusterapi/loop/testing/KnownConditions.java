@@ -39,7 +39,7 @@ public final class KnownConditions {
       """;
 
   private static final String ROLLING_OUT =
-      "RollingOut: True=RollingOut False=NotRollingOut Unknown=RollingOutUnknown\n";
+      "RollingOut: True=RollingOut False=NotRollingOut,RolloutHeld Unknown=RollingOutUnknown\n";
 
   private static final Map<String, Map<String, Set<String>>> TABLE =
       Map.of(
@@ -58,7 +58,7 @@ public final class KnownConditions {
               FaultFree: False=MachineHasFault,KindNotServed
               RemoteConnectionProbe: True=ProbeSucceeded False=ProbeFailed
               Deleting: False=NotDeleting True=WaitingForBeforeDeleteHook,WaitingForWorkersDeletion,WaitingForControlPlaneDeletion,WaitingForInfrastructureDeletion,DeletionCompleted
-              TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred
+              TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred,RolloutHeld
               """
                   + ROLLING_OUT
                   + SCALING),

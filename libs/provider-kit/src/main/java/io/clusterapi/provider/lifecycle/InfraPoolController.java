@@ -169,7 +169,19 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     if (start.parts().predecessor() != null) {
       scope.remember(start.parts());
     }
-    Optional<String> refusal = refusal(object, context, scope.memory(), snapshot);
+    // Until the group exists, its user may correct it at once.
+    Parts known = scope.memory();
+    if (known.settings() != null
+        || request.getMeta().getAnnotations().containsKey(PoolSettings.RELEASED)) {
+      scope.remember(
+          HeldSettings.follow(
+              object,
+              request,
+              group(object, Optional.of(request), known).isPresent()
+                  ? known
+                  : known.withSettings(null)));
+    }
+    Optional<String> refusal = refusal(permitted(scope), context, scope.memory(), snapshot);
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
     }
@@ -180,7 +192,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
               LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
     PartGraph graph = graph(scope, cluster.get());
-    P marked = scope.memory().asMarked(object);
+    P marked = scope.memory().asMarked(permitted(scope));
     PartPlan plan = graph.plan(desired(marked, context, graph.parts()));
     carryOut(plan, scope);
     return plan.problems().stream()
@@ -236,7 +248,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   }
 
   private void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
-    scope.remember(plan.parts().with(prune(plan.parts()).parts()));
+    scope.remember(
+        plan.parts().with(prune(plan.parts()).parts()).withSettings(scope.memory().settings()));
     plan.effects().forEach(scope::effect);
     plan.wakeAt().ifPresent(scope::wakeAt);
   }
@@ -278,7 +291,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                 .view(MachinePoolDesired.class, OWNER, owner.get().getName())
                 .map(MachinePoolDesired::getReplicas)
                 .orElse(0));
-    Optional<Group> group = group(object, request(object, scope.snapshot()), scope.memory());
+    Optional<Group> group =
+        group(permitted(scope), request(object, scope.snapshot()), scope.memory());
     List<PoolInstance> instances = group.map(Group::instances).orElse(List.of());
     scope.effect(
         new Effect.Publish(
@@ -309,6 +323,10 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                 .build()));
   }
 
+  private P permitted(PlanningScope<P, Parts> scope) {
+    return HeldSettings.apply(scope.object(), type(), scope.memory());
+  }
+
   private PoolContext<C> context(
       C cluster, PoolInstancesDesired request, ClusterSnapshot snapshot) {
     return new PoolContext<>(
@@ -329,18 +347,22 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                         part.operation() == null
                             && part.failures() == 0
                             && (part.ready() || !part.exists()));
+    boolean kept =
+        !ReplacingFields.fingerprint(permitted(scope))
+            .equals(ReplacingFields.fingerprint(scope.object()));
     return new PoolSettings(
         ReplacingFields.fingerprint(parts.asMarked(scope.object())),
         atRest ? PoolSettings.launchOf(launch.getVersion(), launch.getBootstrapRevision()) : null,
-        launch != null
-            && infrastructure(scope.snapshot())
-                .filter(
-                    cluster ->
-                        holdsUpdate(
-                            parts.asMarked(scope.object()),
-                            context(cluster, request, scope.snapshot()),
-                            parts))
-                .isPresent());
+        kept
+            || (launch != null
+                && infrastructure(scope.snapshot())
+                    .filter(
+                        cluster ->
+                            holdsUpdate(
+                                parts.asMarked(scope.object()),
+                                context(cluster, request, scope.snapshot()),
+                                parts))
+                    .isPresent()));
   }
 
   private static Optional<PoolInstancesDesired> request(

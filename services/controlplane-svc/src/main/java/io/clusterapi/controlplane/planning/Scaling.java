@@ -207,14 +207,14 @@ public final class Scaling {
   /** Chooses the Machine to delete, in upstream's order. */
   static ControlPlaneMachine chooseVictim(
       List<ControlPlaneMachine> machines, ControlPlaneScope scope) {
-    UpToDate upToDate = scope.upToDate();
+    // A held control plane that only shrinks prefers the Machines that it will replace anyway.
+    UpToDate upToDate = isOutdated(scope) ? scope.upToDate() : scope.declared();
     List<Predicate<ControlPlaneMachine>> preferences =
         List.of(
             machine -> !upToDate.test(machine) && machine.hasAnnotation(Labels.DELETE_MACHINE),
             machine -> machine.hasAnnotation(Labels.DELETE_MACHINE),
-            machine -> !scope.declared().test(machine) && !scope.serves(machine),
+            machine -> !upToDate.test(machine) && !scope.serves(machine),
             machine -> !upToDate.test(machine),
-            machine -> !scope.declared().test(machine),
             machine -> true);
     for (Predicate<ControlPlaneMachine> preference : preferences) {
       List<ControlPlaneMachine> candidates = machines.stream().filter(preference).toList();

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.planning;
 
 import io.clusterapi.events.PoolInstance;
+import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.Groups;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Holds the rollout of a MachinePool. Its target combines the pool, its bootstrap configuration and
@@ -51,6 +53,7 @@ final class PoolHold {
    */
   Optional<MachineSet> findHeldVersion() {
     if (!gate.isHeld()
+        || scope.memory().launch() == null
         || (gate.isAdmitted()
             && PreflightChecks.failing(PoolMachines.asSet(scope.object()), scope.snapshot())
                 .isEmpty())) {
@@ -75,25 +78,36 @@ final class PoolHold {
     }
   }
 
-  /** The annotations of the request to the provider. */
+  /**
+   * The annotations of the request. A cloud that replaces the instances itself gets new settings
+   * only inside a window.
+   */
   Map<String, String> requestAnnotations() {
-    return governed
-        ? Map.of(
-            PoolSettings.RELEASED,
-            settings
-                .filter(any -> isOutdated() && !gate.isHeld())
-                .map(PoolSettings::fingerprint)
-                .orElse(""))
-        : Map.of();
+    if (!governed) {
+      return Map.of();
+    }
+    boolean released =
+        isOutdated()
+            && (scope.report().filter(PoolInstancesObserved::getCloudReplaces).isPresent()
+                ? !gate.isHeld()
+                : gate.isAdmitted());
+    return Map.of(PoolSettings.RELEASED, released ? String.join(",", declaredSettings()) : "");
+  }
+
+  private List<String> declaredSettings() {
+    return Stream.concat(
+            settings.map(PoolSettings::fingerprint).stream(),
+            bootstrap(PoolBootstrap.SPEC).stream())
+        .toList();
+  }
+
+  private Optional<String> bootstrap(String annotation) {
+    return scope.bootstrap().map(config -> config.getMeta().getAnnotations().get(annotation));
   }
 
   private RolloutGate.Facts facts() {
-    List<String> target = new ArrayList<>(List.of(ReplacingFields.fingerprint(scope.object())));
-    settings.map(PoolSettings::fingerprint).ifPresent(target::add);
-    scope
-        .bootstrap()
-        .map(config -> config.getMeta().getAnnotations().get(PoolBootstrap.SPEC))
-        .ifPresent(target::add);
+    List<String> target = new ArrayList<>(declaredSettings());
+    target.add(ReplacingFields.fingerprint(scope.object()));
     List<Machine> old = findOutdated();
     boolean available =
         machines.stream().noneMatch(Objects::isDeleting)
@@ -114,7 +128,10 @@ final class PoolHold {
   }
 
   private boolean affectsAll() {
-    return isUpgradeDue() || settings.filter(PoolSettings::waits).isPresent();
+    return isUpgradeDue()
+        || settings.filter(PoolSettings::waits).isPresent()
+        || (bootstrap(PoolBootstrap.RENDERED).isPresent()
+            && !bootstrap(PoolBootstrap.RENDERED).equals(bootstrap(PoolBootstrap.SPEC)));
   }
 
   private boolean isUpgradeDue() {

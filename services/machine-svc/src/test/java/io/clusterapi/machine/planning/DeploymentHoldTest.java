@@ -66,6 +66,8 @@ class DeploymentHoldTest {
 
     assertThat(versions()).hasSize(3).containsOnlyOnce(NEW);
     assertThat(report().state()).isEqualTo(State.Held);
+    edit(spec -> spec.template.spec.version = OLD);
+    assertThat(report().returning()).isTrue();
   }
 
   @Test
@@ -88,7 +90,7 @@ class DeploymentHoldTest {
     assertThat(versions()).contains(NEW);
     tell(Permits.closed(world.deployment()));
     edit(spec -> spec.template.spec.version = OLD);
-    assertThat(report().returning()).isTrue();
+
     settle();
 
     assertThat(names()).isEqualTo(before);

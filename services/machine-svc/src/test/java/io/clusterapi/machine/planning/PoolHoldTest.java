@@ -64,7 +64,7 @@ class PoolHoldTest {
   void onlyTheBegunReplacementFinishesAfterTheWindow() {
     begin();
     tell(Permits.closed(cloud.pool()));
-    assertThat(cloud.request().getMeta().getAnnotations()).containsEntry(PoolSettings.RELEASED, "");
+
     cloud.world.nodeReady("i3", true);
     cloud.settle();
 
@@ -85,11 +85,12 @@ class PoolHoldTest {
   private void begin() {
     render("second");
     assertThat(cloud.started).isEqualTo(3);
+    assertThat(cloud.request().getMeta().getAnnotations()).containsEntry(PoolSettings.RELEASED, "");
     cloud.joins = false;
     tell(Permits.open(cloud.pool()));
     assertThat(cloud.instances).hasSize(4);
     assertThat(cloud.request().getMeta().getAnnotations())
-        .containsEntry(PoolSettings.RELEASED, "settings");
+        .containsEntry(PoolSettings.RELEASED, "settings,second");
   }
 
   private void render(String revision) {

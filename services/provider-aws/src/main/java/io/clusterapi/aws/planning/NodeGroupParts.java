@@ -10,7 +10,6 @@ import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
 import io.clusterapi.model.operations.PoolSettings;
-import io.clusterapi.model.operations.ReplacingFields;
 import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
@@ -46,8 +45,7 @@ public final class NodeGroupParts {
     this.cluster = (EksNetwork) context.cluster();
     this.clusterParts = context.clusterParts();
     this.request = context.request();
-    String released = request.getMeta().getAnnotations().get(PoolSettings.RELEASED);
-    this.held = released != null && !released.equals(ReplacingFields.fingerprint(pool));
+    this.held = PoolSettings.isHeld(request.getMeta().getAnnotations(), pool);
     AWSMachinePool same = new AWSMachinePool();
     same.setMetadata(pool.getMetadata());
     same.setSpec(new AWSMachinePoolSpec());
