@@ -3,6 +3,7 @@ package io.clusterapi.model.operations;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class RolloutAnnotations {
   /** On a control plane, MachineDeployment or MachinePool: the Machines that it would replace. */
   public static final String REPORT = Groups.OPERATIONS + "/rollout-report";
 
-  public static final List<String> ALL = List.of(STATE, REPORT);
+  /** Also the mark of an updater: a write that dropped it would let Machines be replaced. */
+  public static final List<String> ALL = List.of(STATE, REPORT, InPlaceMarks.UPDATER);
 
   private RolloutAnnotations() {}
 

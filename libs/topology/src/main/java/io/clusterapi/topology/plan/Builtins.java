@@ -11,7 +11,6 @@ import io.clusterapi.model.core.ClusterTopology.Overrides;
 import io.clusterapi.model.core.ClusterTopology.VariableValue;
 import io.clusterapi.model.core.WorkerKind;
 import io.clusterapi.model.operations.RolloutAnnotations;
-import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.topology.extension.PendingHooks;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,6 @@ final class Builtins {
           "kubectl.kubernetes.io/last-applied-configuration",
           "cluster.x-k8s.io/conversion-data",
           TopologyLabels.REVISION,
-          InPlaceMarks.UPDATER,
           PendingHooks.ANNOTATION,
           PendingHooks.STEP);
 

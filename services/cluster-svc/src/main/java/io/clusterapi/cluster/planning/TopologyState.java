@@ -22,7 +22,6 @@ import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.model.operations.ClusterRollout;
 import io.clusterapi.model.operations.RolloutAnnotations;
 import io.clusterapi.model.runtime.ExtensionConfig;
-import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.plan.ClassInUse;
@@ -148,7 +147,6 @@ public record TopologyState(
     Map<String, String> annotations = sorted(cluster.getMetadata().getAnnotations());
     annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
     annotations.remove(TopologyLabels.REVISION);
-    annotations.remove(InPlaceMarks.UPDATER);
     ClusterRollout.of(annotations).ifPresent(state -> parts.put(PERMIT, permitOf(state)));
     RolloutAnnotations.ALL.forEach(annotations::remove);
     parts.put("metadata", hash(List.of(sorted(cluster.getMetadata().getLabels()), annotations)));

@@ -74,6 +74,7 @@ public final class InPlaceUpdates {
       ControlPlaneMachine machine, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     long upToDate = scope.machines().stream().filter(scope.upToDate()::test).count();
     if (!isEligible(machine, scope)
+        || scope.gate().isHeld()
         || machine.deleting()
         || upToDate >= Scaling.replicas(scope.object())
         || etcd.flatMap(
@@ -98,10 +99,10 @@ public final class InPlaceUpdates {
   }
 
   static boolean isEligible(ControlPlaneMachine machine, ControlPlaneScope scope) {
-    return !scope.upToDate().test(machine)
+    return !scope.declared().test(machine)
         && InPlaceUpdater.exists(scope.snapshot())
         && machine.config().isPresent()
-        && !scope.upToDate().needsNewHost(machine)
+        && !scope.declared().needsNewHost(machine)
         && !machine.hasAnnotation(Labels.DELETE_MACHINE)
         && !machine.hasAnnotation(Labels.REMEDIATE_MACHINE);
   }

@@ -11,6 +11,9 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.operations.ClusterRollout;
+import io.clusterapi.model.operations.ReplacingFields;
+import io.clusterapi.model.operations.RolloutAnnotations;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.HashMap;
@@ -91,6 +94,35 @@ class InPlaceUpdatesTest {
         .doesNotContain(last)
         .filteredOn(before::contains)
         .hasSize(kept);
+  }
+
+  @Test
+  void updatesWaitForThePermitAndThenOutlastTheWindow() {
+    start(0);
+    govern(ClusterRollout.IDLE);
+    edit("first");
+    cluster.play();
+    assertThat(findOrdered()).isEmpty();
+
+    List<String> permit = List.of(ReplacingFields.fingerprint(cluster.controlPlane()));
+    govern(new ClusterRollout(null, null, permit, false, null));
+    govern(new ClusterRollout(null, null, permit, true, null));
+    assertThat(updateAll()).isEqualTo(3);
+    assertThat(cluster.machines.keySet()).isEqualTo(before);
+  }
+
+  private void govern(ClusterRollout state) {
+    ClusterDesired next =
+        ClusterDesired.newBuilder(cluster.table.view(ClusterDesired.class).orElseThrow()).build();
+    next.getMeta()
+        .setAnnotations(
+            Map.of(
+                InPlaceMarks.UPDATER,
+                "updater/1",
+                RolloutAnnotations.STATE,
+                Mapper.valueToTree(state).toString()));
+    cluster.table.see("Cluster", "c1", next);
+    cluster.play();
   }
 
   @Test

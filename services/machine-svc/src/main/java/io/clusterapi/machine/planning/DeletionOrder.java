@@ -61,6 +61,7 @@ final class DeletionOrder {
 
   static boolean isAvailable(Machine machine) {
     return machine.getStatus() != null
+        && !MachineUpdate.isUnderWay(machine)
         && Conditions.isTrue(MachineConditions.conditions(machine), "Available");
   }
 

@@ -1,7 +1,5 @@
 package io.clusterapi.machine.planning;
 
-import io.clusterapi.events.ControlPlaneDesired;
-import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.InPlaceUpdater;
@@ -83,14 +81,11 @@ public final class InPlaceRollout {
         : old.kind.equals(wanted.kind) && old.kind.endsWith("Template");
   }
 
-  /** Whether a change may let the preflight checks pass for which the deployment waits. */
-  static boolean mayUnblock(MachineDeployment deployment, Object change) {
-    return (change instanceof ControlPlaneDesired
-            || change instanceof ControlPlaneObserved
-            || (change instanceof Machine machine && MachineController.isControlPlane(machine)))
-        && findRollingOut(deployment)
-            .filter(condition -> condition.getMessage().contains(BLOCKED))
-            .isPresent();
+  /** Whether the deployment waits for preflight checks. */
+  static boolean isBlocked(MachineDeployment deployment) {
+    return findRollingOut(deployment)
+        .filter(condition -> condition.getMessage().contains(BLOCKED))
+        .isPresent();
   }
 
   /**
@@ -223,10 +218,7 @@ public final class InPlaceRollout {
     List<Machine> live =
         DeletionOrder.sorted(machinesOf(set), order, scope.now()).stream()
             .filter(machine -> !Objects.isDeleting(machine))
-            .sorted(
-                Comparator.comparing(
-                    machine ->
-                        DeletionOrder.isAvailable(machine) && !MachineUpdate.isUnderWay(machine)))
+            .sorted(Comparator.comparing(DeletionOrder::isAvailable))
             .toList();
     int allowed = -change(set, scaling);
     int lost = Math.min(allowed, Math.max(0, replicas(set) - live.size()));

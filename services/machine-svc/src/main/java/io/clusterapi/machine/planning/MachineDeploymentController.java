@@ -47,8 +47,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || change instanceof Gone
-        || InPlaceRollout.mayUnblock(deployment, change)
-        || (isOfControlPlane(change) && DeploymentHold.isHeld(deployment))
+        || (isOfControlPlane(change)
+            && (DeploymentHold.isHeld(deployment) || InPlaceRollout.isBlocked(deployment)))
         || (change instanceof Machine machine && isOf(machine, deployment))
         || (change instanceof MachineSet set
             && Adoption.canAdopt(deployment, deployment.getSpec().selector, set));

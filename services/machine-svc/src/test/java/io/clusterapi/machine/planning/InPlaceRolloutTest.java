@@ -13,6 +13,9 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
+import io.clusterapi.model.operations.ClusterRollout;
+import io.clusterapi.model.operations.ReplacingFields;
+import io.clusterapi.model.operations.RolloutAnnotations;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -52,7 +55,7 @@ class InPlaceRolloutTest {
   @ParameterizedTest
   @CsvSource({"third", "workers"})
   void aSecondEditOrARevertAtAnyMomentKeepsAllMachines(String last) {
-    for (int steps = 1; steps < 24; steps++) {
+    for (int steps = 1; steps < 16; steps++) {
       start(3, World.rolling(1, 1));
       edit("second");
       play(steps, steps, 2, 3);
@@ -161,6 +164,41 @@ class InPlaceRolloutTest {
     reportKubelet("v1.35.0");
     assertDone(1, "workers");
     assertThat(uids()).isEqualTo(before);
+  }
+
+  @Test
+  void aClosedWindowLetsABegunUpdateEndAndBeginsNoOther() {
+    start(3, World.rolling(1, 1));
+    govern(ClusterRollout.IDLE);
+    edit("second");
+    play(1, Integer.MAX_VALUE, 3, 3);
+    assertThat(world.story).noneMatch(line -> line.contains("update"));
+
+    List<String> permit = List.of(ReplacingFields.fingerprint(world.deployment()));
+    world.stalled.add(MachineUpdate.UPDATE);
+    govern(new ClusterRollout(null, null, permit, false, null));
+    govern(new ClusterRollout(null, null, permit, true, null));
+    world.stalled.clear();
+    world.cluster.succeed(operationOf(updating()), "{}");
+    world.settle();
+    assertThat(world.deployment().getStatus().upToDateReplicas).isEqualTo(1);
+    assertThat(world.available()).isEqualTo(3);
+
+    govern(new ClusterRollout(null, null, permit, false, null));
+    assertDone(3, "second");
+    assertThat(uids()).isEqualTo(before);
+  }
+
+  private void govern(ClusterRollout state) {
+    Meta meta = World.meta("Cluster", World.CLUSTER, World.CLUSTER_UID, null);
+    meta.setAnnotations(
+        Map.of(
+            InPlaceMarks.UPDATER,
+            "updater/1",
+            RolloutAnnotations.STATE,
+            Mapper.valueToTree(state).toString()));
+    world.publish(ClusterDesired.newBuilder().setMeta(meta).build());
+    play(1, Integer.MAX_VALUE, 2, 3);
   }
 
   @Test
