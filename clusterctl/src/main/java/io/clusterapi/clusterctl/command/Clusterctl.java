@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
       Version.class,
       Completion.class,
       Config.class,
+      Convert.class,
       Init.class,
       MoveCommand.class,
       BackupCommand.class,
