@@ -33,19 +33,34 @@ public final class Budget {
 
   private long work;
   private long memory;
+  private final long maxWork;
+  private final String holder;
+
+  public Budget() {
+    this(MAX_WORK, "one Cluster or class");
+  }
+
+  /**
+   * @param maxWork whole millions
+   * @param holder what shares the budget, for the message
+   */
+  public Budget(long maxWork, String holder) {
+    this.maxWork = maxWork;
+    this.holder = holder;
+  }
 
   /** Counts work. After the limit is exceeded, every further call fails too. */
   public void spend(long units) {
-    work += Math.min(Math.max(0, units), MAX_WORK + 1);
+    work += Math.min(Math.max(0, units), maxWork + 1);
     if (isSpent()) {
       throw new LimitExceeded(
-          "exceeds the limit of %d million units of work for one Cluster or class; use fewer or shorter loops"
-              .formatted(MAX_WORK / 1_000_000));
+          "exceeds the limit of %d million units of work for %s; use fewer or shorter loops"
+              .formatted(maxWork / 1_000_000, holder));
     }
   }
 
   public boolean isSpent() {
-    return work > MAX_WORK;
+    return work > maxWork;
   }
 
   /** Counts a new value. */
