@@ -92,6 +92,7 @@ public final class KnownConditions {
           rows(
               """
               Available: True=Available False=NotAvailable Unknown=WaitingForReplicasSet,WaitingForAvailableReplicasSet
+              FaultFree: False=MachineHasFault
               Deleting: True=Deleting False=NotDeleting
               """
                   + ROLLING_OUT
@@ -111,6 +112,7 @@ public final class KnownConditions {
               CertificatesAvailable: True=Available False=NotAvailable
               KubeconfigAvailable: True=Available False=NotAvailable
               AddOnsUpToDate: False=NotUpToDate
+              FaultFree: False=MachineHasFault
               EtcdSnapshotsCurrent: True=SnapshotVerified False=SnapshotLate,SnapshotFailed,NotSupported Unknown=WaitingForSnapshot
               MachinesAdopted: False=AdoptionFailed
               EtcdDefragmented: False=NotDefragmented

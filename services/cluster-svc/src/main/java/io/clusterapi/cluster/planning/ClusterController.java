@@ -95,7 +95,7 @@ public final class ClusterController implements Controller<Cluster> {
       memory = ClusterDeletion.plan(cluster, summary, memory, plan);
     }
     memory = rollout.plan(memory);
-    ClusterConditions.update(cluster, summary, plan);
+    ClusterConditions.update(cluster, summary, deleting ? null : memory.topology(), plan);
     plan.effect(new Effect.Remember(cluster, memory));
     return plan.build();
   }

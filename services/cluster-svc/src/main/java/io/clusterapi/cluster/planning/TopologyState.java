@@ -137,7 +137,7 @@ public record TopologyState(
         .map(key -> withoutUid(key) + " is gone");
   }
 
-  private static String withoutUid(String key) {
+  static String withoutUid(String key) {
     return key.substring(0, key.indexOf('/'));
   }
 

@@ -1,5 +1,7 @@
 package io.clusterapi.cluster.planning;
 
+import io.clusterapi.loop.plan.CountedGenerations;
+import io.clusterapi.loop.messaging.Metas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 class TopologyStepTest {
   private final ClusterWorld world = new ClusterWorld();
+private Map<String, Long> appliedGenerations = Map.of();
 
   @AfterEach
   void noPlannerFailed() {
@@ -72,6 +75,25 @@ class TopologyStepTest {
   }
 
   @Test
+void aRolloutIsUnknownUntilTheWorkersHaveReportedOnWhatWasApplied() {
+appliedGenerations = Map.of("MachineDeployment md/uid-md", 2L);
+world.workers(DeletionStage.NONE, 1);
+applied(false);
+assertThat(world.reason("RollingOut")).as("with an older machine-svc").isEqualTo("NotRollingOut");
+
+assertThat(rollingOutAfter(Map.of())).isEqualTo("RollingOutUnknown");
+assertThat(rollingOutAfter(Map.of("uid-md", 1L))).isEqualTo("RollingOutUnknown");
+assertThat(world.message("RollingOut")).contains("MachineDeployment md to report");
+assertThat(rollingOutAfter(Map.of("uid-md", 2L, "uid-other", 7L))).isEqualTo("NotRollingOut");
+}
+
+private String rollingOutAfter(Map<String, Long> counted) {
+world.cluster.publish(WorkersObserved.newBuilder(world.cluster.view(WorkersObserved.class).orElseThrow()).setConditions(Metas.conditions(CountedGenerations.set(List.of(), counted, Instant.EPOCH))).build());
+world.reconcile();
+return world.reason("RollingOut");
+}
+
+@Test
   void aRefusalIsToldAndTriedAgainWhenSomethingChanged() {
     create();
     clusterClass();
@@ -243,8 +265,7 @@ class TopologyStepTest {
                       request.generation(),
                       waits,
                       waits ? "ClusterUpgrading" : "",
-                      waits ? "Cluster is upgrading to v1.35.3" : "",
-                      Map.of(),
+                      waits ? "Cluster is upgrading to v1.35.3" : "", appliedGenerations,
                       List.of(),
                       List.of(),
                       List.of("created AWSCluster c1"),

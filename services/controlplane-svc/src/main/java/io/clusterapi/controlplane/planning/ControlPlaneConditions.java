@@ -5,6 +5,7 @@ import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -105,6 +106,12 @@ final class ControlPlaneConditions {
     set(scalingUp());
     set(scalingDown());
     set(remediating());
+    status.conditions =
+        Fault.set(
+            status.conditions,
+            Fault.ofMachines(sources(ControlPlaneConditions::conditions).stream()),
+            controlPlane.getMetadata().getGeneration(),
+            snapshot.now());
     setAddOnsUpToDate();
     setMachinesAdopted();
     setDefragmented();

@@ -2,6 +2,7 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -53,6 +54,12 @@ final class DeploymentConditions {
     setCondition(
         deployment, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
     setCondition(deployment, now, available(deployment, all, desired));
+    status.conditions =
+        Fault.set(
+            status.conditions,
+            MachineFaults.among(machines.stream()),
+            status.observedGeneration,
+            now);
     setCondition(
         deployment,
         now,

@@ -64,7 +64,13 @@ final class PoolConditions {
         Fault.set(
             status.conditions,
             Optional.of(Fault.of(Fault.KIND_NOT_SERVED, infrastructure.getMessage()))
-                .filter(any -> isUnserved(scope)),
+                .filter(any -> isUnserved(scope))
+                .or(
+                    () ->
+                        Optional.of(infrastructure)
+                            .filter(MachineFaults::isFaultOfProvider)
+                            .map(cause -> Fault.of(cause.getReason(), cause.getMessage())))
+                .or(() -> MachineFaults.among(machines.stream())),
             status.observedGeneration,
             scope.now());
     set(scope, available(scope, replicas));
