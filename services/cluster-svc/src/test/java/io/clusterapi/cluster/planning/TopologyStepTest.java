@@ -1,7 +1,5 @@
 package io.clusterapi.cluster.planning;
 
-import io.clusterapi.loop.plan.CountedGenerations;
-import io.clusterapi.loop.messaging.Metas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -14,6 +12,8 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.Owner;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.events.WorkersObserved;
+import io.clusterapi.loop.messaging.Metas;
+import io.clusterapi.loop.plan.CountedGenerations;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.runtime.TestCluster;
 import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 class TopologyStepTest {
   private final ClusterWorld world = new ClusterWorld();
-private Map<String, Long> appliedGenerations = Map.of();
+  private Map<String, Long> appliedGenerations = Map.of();
 
   @AfterEach
   void noPlannerFailed() {
@@ -75,25 +75,31 @@ private Map<String, Long> appliedGenerations = Map.of();
   }
 
   @Test
-void aRolloutIsUnknownUntilTheWorkersHaveReportedOnWhatWasApplied() {
-appliedGenerations = Map.of("MachineDeployment md/uid-md", 2L);
-world.workers(DeletionStage.NONE, 1);
-applied(false);
-assertThat(world.reason("RollingOut")).as("with an older machine-svc").isEqualTo("NotRollingOut");
+  void aRolloutIsUnknownUntilTheWorkersHaveReportedOnWhatWasApplied() {
+    appliedGenerations = Map.of("MachineDeployment md/uid-md", 2L);
+    world.workers(DeletionStage.NONE, 1);
+    applied(false);
+    assertThat(world.reason("RollingOut"))
+        .as("with an older machine-svc")
+        .isEqualTo("NotRollingOut");
 
-assertThat(rollingOutAfter(Map.of())).isEqualTo("RollingOutUnknown");
-assertThat(rollingOutAfter(Map.of("uid-md", 1L))).isEqualTo("RollingOutUnknown");
-assertThat(world.message("RollingOut")).contains("MachineDeployment md to report");
-assertThat(rollingOutAfter(Map.of("uid-md", 2L, "uid-other", 7L))).isEqualTo("NotRollingOut");
-}
+    assertThat(rollingOutAfter(Map.of())).isEqualTo("RollingOutUnknown");
+    assertThat(rollingOutAfter(Map.of("uid-md", 1L))).isEqualTo("RollingOutUnknown");
+    assertThat(world.message("RollingOut")).contains("MachineDeployment md to report");
+    assertThat(rollingOutAfter(Map.of("uid-md", 2L, "uid-other", 7L))).isEqualTo("NotRollingOut");
+  }
 
-private String rollingOutAfter(Map<String, Long> counted) {
-world.cluster.publish(WorkersObserved.newBuilder(world.cluster.view(WorkersObserved.class).orElseThrow()).setConditions(Metas.conditions(CountedGenerations.set(List.of(), counted, Instant.EPOCH))).build());
-world.reconcile();
-return world.reason("RollingOut");
-}
+  private String rollingOutAfter(Map<String, Long> counted) {
+    world.cluster.publish(
+        WorkersObserved.newBuilder(world.cluster.view(WorkersObserved.class).orElseThrow())
+            .setConditions(
+                Metas.conditions(CountedGenerations.set(List.of(), counted, Instant.EPOCH)))
+            .build());
+    world.reconcile();
+    return world.reason("RollingOut");
+  }
 
-@Test
+  @Test
   void aRefusalIsToldAndTriedAgainWhenSomethingChanged() {
     create();
     clusterClass();
@@ -265,7 +271,8 @@ return world.reason("RollingOut");
                       request.generation(),
                       waits,
                       waits ? "ClusterUpgrading" : "",
-                      waits ? "Cluster is upgrading to v1.35.3" : "", appliedGenerations,
+                      waits ? "Cluster is upgrading to v1.35.3" : "",
+                      appliedGenerations,
                       List.of(),
                       List.of(),
                       List.of("created AWSCluster c1"),
