@@ -44,3 +44,9 @@ export function cause(message = "") {
   // An item begins with the type of the condition that it quotes.
   return item.replace(/^(?:[A-Z][a-z]+(?:[A-Z][a-z]+)+: )+/, "");
 }
+
+/** A label selector as kubectl writes it. */
+export function selectorText({ matchLabels = {}, matchExpressions = [] }) {
+  const term = ({ key, operator, values }) => ({ Exists: key, DoesNotExist: `!${key}` })[operator] ?? `${key} ${operator.toLowerCase()} (${values})`;
+  return [...Object.entries(matchLabels).map((pair) => pair.join("=")), ...matchExpressions.map(term)].join(", ");
+}
