@@ -2,7 +2,7 @@
 import { request } from "./http.js";
 import { kindOf, pathOf } from "./kinds.js";
 
-const TRIES = 5;
+const TRIES = 20;
 
 /** Starts again if the policy changes meanwhile, so that no other user's skip is lost. */
 export async function steer(policy, annotationsFor) {
