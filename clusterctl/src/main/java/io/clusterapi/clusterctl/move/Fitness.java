@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
+import io.clusterapi.model.operations.RolloutWait;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import java.util.HashMap;
 import java.util.List;
@@ -167,7 +169,7 @@ final class Fitness {
     }
   }
 
-  /** Upstream would go on with a rollout or a scaling. */
+  /** Upstream would go on with a rollout or a scaling. A held change only gets a warning. */
   static void checkCounts(MovingObjects objects) {
     for (String counted : List.of("KubeadmControlPlane", "MachineDeployment", "MachineSet")) {
       for (ObjectNode owner : objects.ofKind(counted)) {
@@ -175,7 +177,10 @@ final class Fitness {
         int existing = owner.at("/status/replicas").asInt();
         int current =
             counted.equals("MachineSet") ? existing : owner.at("/status/upToDateReplicas").asInt();
-        if (existing != wanted || current != wanted) {
+        boolean held =
+            RolloutWait.CONDITION_REASON.equals(
+                Conditions.reason(Conditions.read(owner), "RollingOut"));
+        if (existing != wanted || (current != wanted && !held)) {
           objects.refuse(
               owner,
               "wants %d Machines and has %d, %d of them up to date.\nWait until this change has ended."

@@ -340,6 +340,7 @@ final class Selection {
               classRef.path("name").asText()));
       used.addAll(byKind.getOrDefault("MachineDrainRule " + here, List.of()));
       used.addAll(findSelecting(object));
+      used.addAll(References.policiesOf(object));
     } else if (OperationKinds.contains(kind(object)) && spec.has("storeName")) {
       used.add(MoveEntry.key("SnapshotStore", here, spec.path("storeName").asText()));
     } else if (kind(object).equals("ClusterResourceSetBinding")) {
