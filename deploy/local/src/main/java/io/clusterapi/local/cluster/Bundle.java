@@ -1,5 +1,7 @@
 package io.clusterapi.local.cluster;
 
+import java.util.Comparator;
+import java.util.Set;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Applied;
@@ -33,6 +35,7 @@ import java.util.function.Function;
  */
 public record Bundle(List<ObjectNode> objects) {
   private static final int AT_ONCE = 4;
+private static final Set<String> HOLDS = Set.of("RolloutPolicy", "MaintenanceWindow");
 
   private static final String CLUSTER_GROUP = "cluster.x-k8s.io/";
 
@@ -66,10 +69,14 @@ public record Bundle(List<ObjectNode> objects) {
    * @param line receives the result of each in the form of {@code kubectl apply}
    */
   public void apply(ApiClient api, Consumer<String> line) {
-    for (ObjectNode object : objects) {
-      line.accept(api.apply(object).line());
-    }
-  }
+for (ObjectNode object : holdsFirst()) { line.accept(api.apply(object).line()); }
+}
+
+/** A change would begin before a policy or a window further down in the file could hold it. */
+List<ObjectNode> holdsFirst() {
+if (objects.stream().noneMatch(object -> HOLDS.contains(object.path("kind").asText()))) { return objects; }
+return objects.stream().sorted(Comparator.comparing(object -> object.path("kind").asText(), Comparator.comparing((String kind) -> !kind.equals("Namespace")).thenComparing(kind -> !HOLDS.contains(kind)))).toList();
+}
 
   /** Reports what {@link #apply} would do. The API checks every object without storing it. */
   public void tryOut(ApiClient api, Consumer<String> line) {

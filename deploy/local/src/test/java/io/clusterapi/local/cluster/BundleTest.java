@@ -1,5 +1,7 @@
 package io.clusterapi.local.cluster;
 
+import io.clusterapi.model.Mapper;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -82,6 +84,13 @@ class BundleTest {
     server.stop(0);
     threads.shutdownNow();
   }
+
+@Test
+void policiesAndWindowsAreAppliedBeforeTheChangesThatTheyHold() {
+Bundle bundle = new Bundle(Stream.of("Secret", "Cluster", "RolloutPolicy", "Namespace", "MaintenanceWindow").map(kind -> Mapper.json().createObjectNode().put("kind", kind)).toList());
+
+assertThat(bundle.holdsFirst()).map(object -> object.path("kind").asText()).containsExactly("Namespace", "RolloutPolicy", "MaintenanceWindow", "Secret", "Cluster");
+}
 
   @Test
   void fillsInVariablesAndKeepsTheOrderOfTheFile() {
