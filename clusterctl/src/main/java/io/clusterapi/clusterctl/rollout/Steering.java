@@ -159,7 +159,10 @@ public record Steering(ApiClient api, String namespace) {
             .put("resourceVersion", policy.getMetadata().getResourceVersion());
       }
       try {
-        if (api.patch(Fleet.POLICY.apiVersion(), Fleet.POLICY.kind(), namespace, name, patch).isEmpty()) { throw noPolicy(namespace, name); }
+        if (api.patch(Fleet.POLICY.apiVersion(), Fleet.POLICY.kind(), namespace, name, patch)
+            .isEmpty()) {
+          throw noPolicy(namespace, name);
+        }
         return;
       } catch (ApiFailure refused) {
         if (refused.code() != 409 || attempt == TRIES) {
