@@ -188,7 +188,7 @@ spec:
                   format: int64
                   type: integer
                 permits:
-                  description: "The Clusters whose turn it is, until they are changed and healthy."
+                  description: The Clusters whose turn it is.
                   items:
                     properties:
                       change:
@@ -209,6 +209,9 @@ spec:
                         type: boolean
                       stage:
                         description: Stage of the Cluster.
+                        type: string
+                      ticket:
+                        description: The request of the Cluster that this permit answers.
                         type: string
                     type: object
                   type: array

@@ -1,7 +1,5 @@
 package io.clusterapi.local.cluster;
 
-import io.clusterapi.model.Mapper;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.template.TemplateError;
+import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -27,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,12 +85,18 @@ class BundleTest {
     threads.shutdownNow();
   }
 
-@Test
-void policiesAndWindowsAreAppliedBeforeTheChangesThatTheyHold() {
-Bundle bundle = new Bundle(Stream.of("Secret", "Cluster", "RolloutPolicy", "Namespace", "MaintenanceWindow").map(kind -> Mapper.json().createObjectNode().put("kind", kind)).toList());
+  @Test
+  void policiesAndWindowsAreAppliedBeforeTheChangesThatTheyHold() {
+    Bundle bundle =
+        new Bundle(
+            Stream.of("Secret", "Cluster", "RolloutPolicy", "Namespace", "MaintenanceWindow")
+                .map(kind -> Mapper.json().createObjectNode().put("kind", kind))
+                .toList());
 
-assertThat(bundle.holdsFirst()).map(object -> object.path("kind").asText()).containsExactly("Namespace", "RolloutPolicy", "MaintenanceWindow", "Secret", "Cluster");
-}
+    assertThat(bundle.holdsFirst())
+        .map(object -> object.path("kind").asText())
+        .containsExactly("Namespace", "RolloutPolicy", "MaintenanceWindow", "Secret", "Cluster");
+  }
 
   @Test
   void fillsInVariablesAndKeepsTheOrderOfTheFile() {

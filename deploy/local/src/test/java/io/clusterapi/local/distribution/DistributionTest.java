@@ -53,7 +53,8 @@ class DistributionTest {
           "deploy/kubernetes/services/c",
           "deploy/kubernetes/components/d",
           "deploy/kubernetes/overlays/e",
-          "deploy/kubernetes/crds/f", "deploy/kubernetes/gitops/f",
+          "deploy/kubernetes/crds/f",
+          "deploy/kubernetes/gitops/f",
           "deploy/kubernetes/pom.xml"
         }) {
       write(project.resolve(file), file);

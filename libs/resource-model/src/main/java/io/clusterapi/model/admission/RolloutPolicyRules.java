@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /** A policy needs stages that Clusters can reach, and controls that mean something. */
 final class RolloutPolicyRules implements Rules {
   private static final Pattern PERCENT = Pattern.compile("(100|[1-9][0-9]?)%");
-  private static final Pattern SKIPPED = Pattern.compile("([a-z0-9-]+/)?[a-z0-9.-]+(=[\\w.-]+)?");
+  private static final Pattern RELEASED = Pattern.compile("([a-z0-9-]+/)?[a-z0-9.-]+(=[\\w.-]+)");
+  private static final Pattern SKIPPED = Pattern.compile(RELEASED.pattern() + "?");
 
   @Override
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
@@ -85,11 +86,17 @@ final class RolloutPolicyRules implements Rules {
     if (key.equals(RolloutControls.PAUSED) && !value.asText().matches("true|false")) {
       problems.add(FieldError.notSupported(pathOf(key), value, List.of("true", "false")));
     } else if (key.equals(RolloutControls.SKIP)) {
-      for (String entry : value.asText().split(",", -1)) {
-        if (!entry.isBlank() && !SKIPPED.matcher(entry.strip()).matches()) {
-          problems.invalid(
-              pathOf(key), entry, "must list Clusters as [NAMESPACE/]NAME[=CHANGE], with commas");
-        }
+      checkClusters(key, value, SKIPPED, "[NAMESPACE/]NAME[=CHANGE]", problems);
+    } else if (key.equals(RolloutControls.RELEASE_NOW)) {
+      checkClusters(key, value, RELEASED, "[NAMESPACE/]NAME=CHANGE", problems);
+    }
+  }
+
+  private static void checkClusters(
+      String key, JsonNode value, Pattern pattern, String form, Problems problems) {
+    for (String entry : value.asText().split(",", -1)) {
+      if (!entry.isBlank() && !pattern.matcher(entry.strip()).matches()) {
+        problems.invalid(pathOf(key), entry, "must list Clusters as " + form + ", with commas");
       }
     }
   }

@@ -22,7 +22,8 @@ public final class RolloutAnnotations {
   public static final String REPORT = Groups.OPERATIONS + "/rollout-report";
 
   /** Also the mark of an updater: a write that dropped it would let Machines be replaced. */
-  public static final List<String> ALL = List.of(STATE, REPORT, InPlaceMarks.UPDATER);
+  public static final List<String> ALL =
+      List.of(STATE, REPORT, StageMember.ANNOTATION, InPlaceMarks.UPDATER);
 
   private RolloutAnnotations() {}
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * have them, so applying it neither conflicts with them nor removes them.
  */
 public final class RolloutControls {
-  /** With {@code true}, no further Cluster gets a permit. */
+  /** With {@code true}, no further replacement begins. */
   public static final String PAUSED = Groups.OPERATIONS + "/paused";
 
   /** Followed by a stage's name. The value is that stage's {@code changeToApprove}. */
@@ -21,6 +21,12 @@ public final class RolloutControls {
    * [NAMESPACE/]NAME}; with {@code =CHANGE} it ends at the Cluster's next change.
    */
   public static final String SKIP = Groups.OPERATIONS + "/skip";
+
+  /**
+   * Urgent changes, as {@code [NAMESPACE/]NAME=CHANGE} with commas. They wait for no earlier stage,
+   * approval or failure. Limit, window and pre-flight still count.
+   */
+  public static final String RELEASE_NOW = Groups.OPERATIONS + "/release-now";
 
   private RolloutControls() {}
 
@@ -35,7 +41,16 @@ public final class RolloutControls {
 
   /** The entries of {@link #SKIP}, each with its namespace. */
   public static Set<String> skips(RolloutPolicy policy) {
-    return Rollouts.entries(policy.getMetadata(), SKIP).stream()
+    return readClusters(policy, SKIP);
+  }
+
+  /** The entries of {@link #RELEASE_NOW}, each with its namespace. */
+  public static Set<String> releases(RolloutPolicy policy) {
+    return readClusters(policy, RELEASE_NOW);
+  }
+
+  private static Set<String> readClusters(RolloutPolicy policy, String annotation) {
+    return Rollouts.entries(policy.getMetadata(), annotation).stream()
         .map(
             entry ->
                 entry.contains("/") ? entry : policy.getMetadata().getNamespace() + "/" + entry)

@@ -23,7 +23,7 @@ public class RolloutPolicyStatus extends ProgressStatus {
   @Size(max = 20)
   public List<Stage> stages;
 
-  @JsonPropertyDescription("The Clusters whose turn it is, until they are changed and healthy.")
+  @JsonPropertyDescription("The Clusters whose turn it is.")
   public List<Permit> permits;
 
   @JsonPropertyDescription(
@@ -95,6 +95,9 @@ public class RolloutPolicyStatus extends ProgressStatus {
 
     @JsonPropertyDescription("Id of the permitted change.")
     public String change;
+
+    @JsonPropertyDescription("The request of the Cluster that this permit answers.")
+    public String ticket;
 
     @JsonPropertyDescription("When the permit was given.")
     @Format("date-time")

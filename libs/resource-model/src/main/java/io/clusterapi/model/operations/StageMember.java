@@ -2,10 +2,9 @@ package io.clusterapi.model.operations;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.model.Groups;
-import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,7 +27,7 @@ public final class StageMember {
     Checking,
     /** The pre-flight has a finding. */
     Blocked,
-    /** The Cluster takes its change, or is not healthy after it yet. */
+    /** The Cluster takes its change. */
     Rolling
   }
 
@@ -42,18 +41,51 @@ public final class StageMember {
   /** The id of the pending change, or else of the last one. */
   public String change = "";
 
-  /** What holds this Cluster apart from its stage, such as a finding or a window. */
+  /** The finding of the pre-flight. */
   public String message = "";
 
-  /** Empty for a Cluster without a policy, and for an annotation that cannot be read. */
+  /** The policy that the Cluster or its class names; null for none. */
+  public String named;
+
+  /**
+   * A permit counts only for this ticket. The Cluster takes a new one when it ends or gives up its
+   * turn. So the policy knows when a place is free, however late either side reads.
+   */
+  public String ticket = "";
+
+  /** When the pending change arrived. */
+  public Instant pendingSince;
+
+  /** When the window opens next; null while it is open. */
+  public Instant opensAt;
+
+  /** The id of the change that has begun and not ended; null for none. */
+  public String begun;
+
+  /** When that change began, moved later by the time for which it stood still. */
+  public Instant startedAt;
+
+  /** Since when it stands still; null while it goes on. */
+  public Instant stoppedAt;
+
+  /** When the last change ended that had begun. */
+  public Instant finishedAt;
+
+  /** The Kubernetes version that it runs; with a pending change the new one, or empty. */
+  public String version = "";
+
+  /** {@code NAMESPACE/NAME} of the class that it names. */
+  public String className = "";
+
+  /** Whether the pending change leads to another class. */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean rebasing;
+
+  /** Hashes of the class and its templates as they were last planned: of revision, by name. */
+  public Map<String, String> inputs = new TreeMap<>();
+
+  /** Empty for a Cluster without a policy. */
   public static Optional<StageMember> of(ObjectMeta cluster) {
-    String text = Rollouts.annotation(cluster, ANNOTATION);
-    try {
-      return text.isEmpty()
-          ? Optional.empty()
-          : Optional.ofNullable(Mapper.json().readValue(text, StageMember.class));
-    } catch (JsonProcessingException unreadable) {
-      return Optional.empty();
-    }
+    return RolloutAnnotations.read(cluster.getAnnotations(), ANNOTATION, StageMember.class);
   }
 }

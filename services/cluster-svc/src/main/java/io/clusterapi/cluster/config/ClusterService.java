@@ -7,6 +7,7 @@ import io.clusterapi.cluster.planning.DeletionRequestController;
 import io.clusterapi.cluster.planning.ExtensionConfigController;
 import io.clusterapi.cluster.planning.MaintenanceWindowController;
 import io.clusterapi.cluster.planning.ResourceSetPlanner;
+import io.clusterapi.cluster.planning.RolloutPolicyController;
 import io.clusterapi.cluster.planning.WorkloadPublisher;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.Controller;
@@ -39,6 +40,7 @@ public class ClusterService implements ServiceDefinition {
         new ClusterController(),
         new ClusterClassController(),
         new ExtensionConfigController(),
+        new RolloutPolicyController(),
         new MaintenanceWindowController(),
         new DeletionRequestController());
   }

@@ -63,6 +63,11 @@ class TopologyAdmission extends ModelRules {
   }
 
   @Override
+  public Uni<List<String>> awaitEffect(StoredResource written) {
+    return PolicyInForce.await(store, written);
+  }
+
+  @Override
   public boolean hasQuota() {
     return clusterQuota.isPresent();
   }

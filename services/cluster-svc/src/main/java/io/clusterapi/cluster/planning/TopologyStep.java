@@ -62,6 +62,16 @@ public final class TopologyStep {
     this.clusterClass = findClass(cluster, snapshot);
   }
 
+  /** The class of a Cluster, if it has one that its namespace may use. */
+  static Optional<ClusterClass> findClass(Cluster cluster, ClusterSnapshot snapshot) {
+    return Optional.ofNullable(cluster.getSpec().topology)
+        .flatMap(
+            topology ->
+                snapshot.sharedIn(
+                    ClassInUse.namespace(cluster), ClusterClass.class, topology.classRef.name))
+        .filter(found -> ClassInUse.isOpenTo(found.getMetadata(), snapshot.namespace()));
+  }
+
   /** Returns the new memory of the Cluster. */
   static ClusterMemory plan(
       Cluster cluster,
@@ -99,15 +109,6 @@ public final class TopologyStep {
             .filter(
                 found -> TopologyState.of(cluster, found, snapshot).declaresTheSameAs(last.state()))
             .isPresent();
-  }
-
-  private static Optional<ClusterClass> findClass(Cluster cluster, ClusterSnapshot snapshot) {
-    return snapshot
-        .sharedIn(
-            ClassInUse.namespace(cluster),
-            ClusterClass.class,
-            cluster.getSpec().topology.classRef.name)
-        .filter(found -> ClassInUse.isOpenTo(found.getMetadata(), snapshot.namespace()));
   }
 
   private static List<OperationState> operations(Cluster cluster, ClusterSnapshot snapshot) {

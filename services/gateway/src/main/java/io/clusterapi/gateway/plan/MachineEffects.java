@@ -35,7 +35,7 @@ final class MachineEffects {
   private final Map<String, ObjectNode> changed = new LinkedHashMap<>();
 
   private final List<ObjectNode> deleted = new ArrayList<>();
-private boolean rollsOut;
+  private boolean rollsOut;
 
   MachineEffects(UserView view, String namespace, String cluster, Plan plan) {
     this.view = view;
@@ -100,8 +100,12 @@ private boolean rollsOut;
     byOwner.forEach(this::addForecasts);
   }
 
-/** Whether an owner would replace outdated Machines. The repair of a deleted one does not count. */
-boolean rollsOut() { return rollsOut; }
+  /**
+   * Whether an owner would replace outdated Machines. The repair of a deleted one does not count.
+   */
+  boolean rollsOut() {
+    return rollsOut;
+  }
 
   private void addForecasts(Owner owner, List<ObjectNode> objects) {
     ObjectNode request =
@@ -116,8 +120,8 @@ boolean rollsOut() { return rollsOut; }
       }
       for (JsonNode change : answer.path(keyOf(object))) {
         MachineChange found = Mapper.value(change, MachineChange.class);
-rollsOut |= found.action() == MachineChange.Action.Replace;
-plan.add(found, kindOf(object), nameOf(object));
+        rollsOut |= found.action() == MachineChange.Action.Replace;
+        plan.add(found, kindOf(object), nameOf(object));
       }
     }
   }
