@@ -41,7 +41,7 @@ metadata:
   namespace: team
   labels: {ring: canary}
   annotations:
-    operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"canary"},"phase":"Rolling","change":"c1"}'
+    operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"canary"},"phase":"Rolling","version":"v1.34.6","change":"c1"}'
     operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":3,"version":""}}'
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -51,7 +51,7 @@ metadata:
   namespace: team
   labels: {ring: prod}
   annotations:
-    operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Held","change":"c1"}'
+    operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Held","pendingSince":"2025-12-30T00:00:00Z","change":"c1"}'
     operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":3,"version":""},"waiting":{"message":"waits for its turn"}}'
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
@@ -71,5 +71,5 @@ metadata:
   namespace: team
   labels: {ring: prod}
   annotations:
-    operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Blocked","change":"c1"}'
+    operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Blocked","version":"v1.35.3","change":"c1"}'
     operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":3,"version":"v1.35.3"},"waiting":{"message":"its pre-flight has a finding"}}'

@@ -165,12 +165,7 @@ final class Rollout implements Runnable {
       throw new Failure("--always and --undo contradict each other.", "Omit one of them.");
     }
     Steering steering = steering(management);
-    Standing cluster =
-        steering
-            .api()
-            .get(Kinds.of(Cluster.class).apiVersion(), "Cluster", steering.namespace(), name)
-            .map(Standing::of)
-            .orElseThrow(() -> Management.noCluster(steering.namespace(), name));
+    Standing cluster = standing(steering, name);
     terminal.out().println(undo ? steering.include(cluster) : steering.skip(cluster, always));
   }
 
@@ -183,6 +178,22 @@ final class Rollout implements Runnable {
                 .items(),
             terminal.clock().instant());
     options.render(list, list.lines()).forEach(terminal.out()::println);
+  }
+
+  @Command(name = "release", description = "Lets a cluster take an urgent change out of turn.")
+  void release(
+      @Mixin Management management,
+      @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.") String name) {
+    Steering steering = steering(management);
+    terminal.out().println(steering.release(standing(steering, name)));
+  }
+
+  private static Standing standing(Steering steering, String name) {
+    return steering
+        .api()
+        .get(Kinds.of(Cluster.class).apiVersion(), "Cluster", steering.namespace(), name)
+        .map(Standing::of)
+        .orElseThrow(() -> Management.noCluster(steering.namespace(), name));
   }
 
   private Steering steering(Management management) {

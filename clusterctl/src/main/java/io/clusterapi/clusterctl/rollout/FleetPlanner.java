@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.operations.ClusterRollout;
 import io.clusterapi.model.operations.MaintenanceCalendar;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.RolloutPolicy;
-import io.clusterapi.model.operations.RolloutWait;
 import io.clusterapi.model.operations.Rollouts;
+import io.clusterapi.model.operations.StageMember;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.semver4j.Semver;
 
 /** Sorts the pending and the proposed changes into the stages of their policies. Pure. */
 final class FleetPlanner {
@@ -120,16 +120,17 @@ final class FleetPlanner {
     if (proposed.isEmpty() && own.state() == Standing.State.Blocked) {
       obstacles.add("a clean pre-flight");
     }
-    if (proposed.isEmpty() && standing.state() == Standing.State.Failed) {
+    if (proposed.isEmpty() && own.hasBegun() && standing.state() == Standing.State.Failed) {
       obstacles.add("a fix, a revert or a skip");
     }
-    // The files may change the windows, so the calendar alone tells when they open.
-    Instant notBefore =
-        ClusterRollout.of(metadata.getAnnotations())
-            .map(ClusterRollout::waiting)
-            .filter(wait -> proposed.isEmpty() && !RolloutWait.WINDOW.equals(wait.reason()))
-            .map(RolloutWait::until)
-            .orElse(now);
+    Optional<StageMember> reported = StageMember.of(metadata);
+    Instant since =
+        reported.filter(any -> proposed.isEmpty()).map(found -> found.pendingSince).orElse(now);
+    String version =
+        cluster
+            .at("/spec/topology/version")
+            .asText(
+                reported.filter(any -> proposed.isEmpty()).map(found -> found.version).orElse(""));
     return new Member(
         standing,
         proposed.orElse(own.machines()),
@@ -137,7 +138,12 @@ final class FleetPlanner {
         proposed.isPresent(),
         MaintenanceCalendar.forCluster(
             metadata.getLabels(), windows.getOrDefault(metadata.getNamespace(), List.of())),
-        notBefore,
+        since,
+        Optional.ofNullable(Semver.parse(version)),
+        !own.version().isEmpty()
+            || reported
+                .filter(found -> !found.version.isEmpty() && !found.version.equals(version))
+                .isPresent(),
         obstacles);
   }
 }

@@ -4,12 +4,15 @@ import io.clusterapi.model.operations.MaintenanceCalendar;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.semver4j.Semver;
 
 /**
  * A Cluster as the plan sees it.
  *
  * @param proposed whether the files give it a new change
- * @param notBefore the end of a wait that the Cluster reports
+ * @param since when its change arrived
+ * @param version the Kubernetes version that it is to run
  * @param obstacles what a person must do for this Cluster alone
  */
 record Member(
@@ -18,16 +21,23 @@ record Member(
     boolean changes,
     boolean proposed,
     MaintenanceCalendar calendar,
-    Instant notBefore,
+    Instant since,
+    Optional<Semver> version,
+    boolean upgrades,
     List<String> obstacles) {
 
   boolean hasBegun() {
     return !proposed && standing.hasBegun();
   }
 
+  /** A new change of a failed Cluster may cure it, so the stop does not hold it. */
+  boolean isCure() {
+    return proposed && standing.state() == Standing.State.Failed;
+  }
+
   /** When its change can begin, if it has its turn from this time on. */
   Instant start(Instant turn) {
-    return hasBegun() ? turn : calendar.nextOpening(notBefore.isAfter(turn) ? notBefore : turn);
+    return hasBegun() ? turn : calendar.nextOpening(turn);
   }
 
   FleetPlan.Step step(

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.semver4j.Semver;
 
 /**
  * Walks through the stages of one policy as if every Cluster succeeds and every person acts at
@@ -31,6 +34,10 @@ final class StageSchedule {
   /** What people must do before the present stage. Later stages inherit it. */
   private final List<String> acts = new ArrayList<>();
 
+  /** The newest version of each earlier stage. No later Cluster may overtake it. */
+  private final Map<String, Semver> versions = new LinkedHashMap<>();
+
+  private final Set<String> releases;
   private Instant opens;
   private Duration longestSoak = Duration.ZERO;
   private int waves;
@@ -44,15 +51,13 @@ final class StageSchedule {
     this.now = now;
     this.each = each;
     this.opens = now;
+    this.releases = RolloutControls.releases(policy);
   }
 
   /**
    * @param members all Clusters of the policy, by stage
    */
   List<FleetPlan.Step> plan(Map<String, List<Member>> members) {
-    if (RolloutControls.isPaused(policy)) {
-      acts.add("resume");
-    }
     if (Fleet.stages(policy).stream()
         .anyMatch(stage -> RolloutPolicyStatus.Phase.Failed.name().equals(stage.phase))) {
       acts.add("end of the stop");
@@ -96,6 +101,12 @@ final class StageSchedule {
     skipped
         .get(true)
         .forEach(one -> steps.add(one.stepWithoutTime(key, stage.name, "end of its skip")));
+    if (members.stream().allMatch(one -> one.version().isPresent())) {
+      members.stream()
+          .flatMap(one -> one.version().stream())
+          .max(Comparator.naturalOrder())
+          .ifPresent(newest -> versions.put(stage.name, newest));
+    }
     longestSoak = Collections.max(List.of(longestSoak, Rollouts.soak(stage)));
   }
 
@@ -122,22 +133,44 @@ final class StageSchedule {
         waveStart = start;
       }
       inWave++;
-      List<String> waits = new ArrayList<>(acts);
-      if (!longestSoak.isZero() && turn(member).isAfter(now)) {
-        waits.add("soak");
-      }
-      steps.add(member.step(key, stage.name, waves, turn, waits));
+      steps.add(member.step(key, stage.name, waves, turn, waits(member)));
       free.add(member.hasBegun() ? now : start.plus(each));
     }
     return Collections.max(free);
   }
 
-  /** A new change waits for the longest earlier soak, even if the earlier stages do not have it. */
-  private Instant turn(Member member) {
-    if (member.hasBegun()) {
-      return now;
+  private List<String> waits(Member member) {
+    List<String> waits = new ArrayList<>();
+    if (RolloutControls.isPaused(policy)) {
+      waits.add("resume");
     }
-    return member.proposed() ? Collections.max(List.of(opens, now.plus(longestSoak))) : opens;
+    if (!isUrgent(member)) {
+      waits.addAll(acts);
+      versions.forEach(
+          (stage, newest) ->
+              member
+                  .version()
+                  .filter(newest::isLowerThan)
+                  .filter(any -> member.upgrades())
+                  .ifPresent(own -> waits.add("v" + own + " in " + stage)));
+    }
+    if (!longestSoak.isZero() && turn(member).isAfter(now)) {
+      waits.add("soak");
+    }
+    return waits;
+  }
+
+  /** A change waits for the longest earlier soak, even if the earlier stages do not have it. */
+  private Instant turn(Member member) {
+    return member.hasBegun() || isUrgent(member)
+        ? now
+        : Collections.max(List.of(opens, member.since().plus(longestSoak)));
+  }
+
+  private boolean isUrgent(Member member) {
+    return member.isCure()
+        || (!member.proposed()
+            && releases.contains(member.standing().cluster() + "=" + member.standing().change()));
   }
 
   private void openNotBefore(Instant time) {

@@ -54,8 +54,7 @@ public record Steering(ApiClient api, String namespace) {
           }
           return paused ? "true" : "";
         });
-    return label(name)
-        + (paused ? " is paused. No further cluster begins its change." : " is resumed.");
+    return label(name) + (paused ? " is paused. No further replacement begins." : " is resumed.");
   }
 
   /**
@@ -93,8 +92,9 @@ public record Steering(ApiClient api, String namespace) {
    */
   public String skip(Standing cluster, boolean always) {
     boolean lasts = always || cluster.change().isEmpty();
-    changeSkips(
+    changeList(
         cluster,
+        RolloutControls.SKIP,
         skips -> {
           removeEntries(skips, cluster);
           skips.add(lasts ? cluster.cluster() : cluster.cluster() + "=" + cluster.change());
@@ -107,8 +107,9 @@ public record Steering(ApiClient api, String namespace) {
   }
 
   public String include(Standing cluster) {
-    changeSkips(
+    changeList(
         cluster,
+        RolloutControls.SKIP,
         skips -> {
           if (!removeEntries(skips, cluster)) {
             throw new Failure("Cluster %s is not skipped.".formatted(cluster.cluster()), "");
@@ -118,11 +119,27 @@ public record Steering(ApiClient api, String namespace) {
         .formatted(cluster.policy(), cluster.cluster());
   }
 
-  private static boolean removeEntries(Set<String> skips, Standing cluster) {
-    return skips.removeIf(entry -> entry.split("=", 2)[0].equals(cluster.cluster()));
+  public String release(Standing cluster) {
+    if (cluster.message().isEmpty()) {
+      throw new Failure(
+          "Cluster %s holds no change.".formatted(cluster.cluster()), "Apply the change first.");
+    }
+    changeList(
+        cluster,
+        RolloutControls.RELEASE_NOW,
+        releases -> {
+          removeEntries(releases, cluster);
+          releases.add(cluster.cluster() + "=" + cluster.change());
+        });
+    return "Cluster %s takes %s out of turn.\nA pause, a skip, the stage's limit, windows and the pre-flight still hold it."
+        .formatted(cluster.cluster(), cluster.describeChange());
   }
 
-  private void changeSkips(Standing cluster, Consumer<Set<String>> change) {
+  private static boolean removeEntries(Set<String> entries, Standing cluster) {
+    return entries.removeIf(entry -> entry.split("=", 2)[0].equals(cluster.cluster()));
+  }
+
+  private void changeList(Standing cluster, String annotation, Consumer<Set<String>> change) {
     if (cluster.policy().isEmpty()) {
       throw new Failure(
           "Cluster %s is in no stage of one RolloutPolicy.".formatted(cluster.cluster()),
@@ -132,11 +149,15 @@ public record Steering(ApiClient api, String namespace) {
     new Steering(api, path[0])
         .annotate(
             path[1],
-            RolloutControls.SKIP,
+            annotation,
             policy -> {
-              Set<String> skips = new TreeSet<>(RolloutControls.skips(policy));
-              change.accept(skips);
-              return String.join(",", skips);
+              Set<String> entries =
+                  new TreeSet<>(
+                      annotation.equals(RolloutControls.SKIP)
+                          ? RolloutControls.skips(policy)
+                          : RolloutControls.releases(policy));
+              change.accept(entries);
+              return String.join(",", entries);
             });
   }
 
@@ -153,7 +174,7 @@ public record Steering(ApiClient api, String namespace) {
           .putObject("metadata")
           .putObject("annotations")
           .put(annotation, value.isEmpty() ? null : value);
-      if (annotation.equals(RolloutControls.SKIP)) {
+      if (List.of(RolloutControls.SKIP, RolloutControls.RELEASE_NOW).contains(annotation)) {
         patch
             .withObject("/metadata")
             .put("resourceVersion", policy.getMetadata().getResourceVersion());

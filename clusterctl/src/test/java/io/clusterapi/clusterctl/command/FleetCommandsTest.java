@@ -53,6 +53,8 @@ class FleetCommandsTest extends CommandTest {
             "pause policy/other",
             "skip lab",
             "skip none",
+            "release lab",
+            "release mail",
             "skip web --undo",
             "skip web",
             "plan")) {
