@@ -4,6 +4,7 @@ import static io.clusterapi.e2e.stack.ClassCluster.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.OnTheStack;
@@ -19,9 +20,9 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
-import io.clusterapi.model.operations.ClusterRollout;
-import io.clusterapi.model.operations.PendingChange;
-import io.clusterapi.model.operations.RolloutWait;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.model.rollout.RolloutWait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -139,6 +140,8 @@ class HeldRolloutTest {
     }
     assertThat(generations()).isEqualTo(generations);
 
+    breakAndRevertAfterTheWindow();
+
     both.forEach(TestCluster::delete);
     for (TestCluster cluster : both) {
       cluster.awaitGone();
@@ -175,6 +178,27 @@ class HeldRolloutTest {
           .map(pool -> pool.at("/status/launchTemplateVersion").asText())
           .containsExactly("1");
     }
+  }
+
+  private void breakAndRevertAfterTheWindow() throws IOException {
+    ClassCluster topology = new ClassCluster(stack, shop);
+    List<String> before = topology.machineNames();
+    List<ObjectNode> broken = manifests(NEW, 2);
+    for (ObjectNode object : broken) {
+      if (object.at("/spec/topology/variables") instanceof ArrayNode variables) {
+        variables.add(yaml("{name: machineType, value: nonesuch}"));
+      }
+    }
+    new Bundle(broken).apply(stack.api(), line -> {});
+    await(shop, "two Machines that cannot start", () -> shop.machines().size() == 7);
+    window(Instant.now().plus(Duration.ofHours(3)));
+    await(shop, "a closed window", () -> state(shop).closed());
+
+    declare(NEW, 2);
+    await(
+        shop,
+        "its former Machines",
+        () -> state(shop).change() == null && topology.machineNames().equals(before));
   }
 
   private void declare(String version, int workers) throws IOException {

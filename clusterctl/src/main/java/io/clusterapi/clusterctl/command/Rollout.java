@@ -12,7 +12,7 @@ import io.clusterapi.clusterctl.rollout.WindowList;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.operations.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;

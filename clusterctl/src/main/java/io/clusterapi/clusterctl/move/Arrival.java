@@ -10,7 +10,7 @@ import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
-import io.clusterapi.model.operations.RolloutControls;
+import io.clusterapi.model.rollout.RolloutControls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

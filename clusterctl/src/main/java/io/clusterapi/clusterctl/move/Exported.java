@@ -13,7 +13,7 @@ import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.model.operations.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -9,7 +9,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
-import io.clusterapi.model.operations.RolloutWait;
+import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterapi.clusterctl.rollout;
 
-import io.clusterapi.model.operations.MaintenanceCalendar;
+import io.clusterapi.model.rollout.MaintenanceCalendar;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.clusterapi.clusterctl.rollout;
 
-import io.clusterapi.model.operations.RolloutControls;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicySpec;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
-import io.clusterapi.model.operations.Rollouts;
+import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.rollout.Rollouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

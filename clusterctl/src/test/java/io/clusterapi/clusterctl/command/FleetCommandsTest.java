@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.operations.RolloutControls;
+import io.clusterapi.model.rollout.RolloutControls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -18,7 +18,7 @@ import io.clusterapi.local.cluster.Recipe;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
-import io.clusterapi.model.operations.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.topology.plan.CurrentTopology;
 import java.io.IOException;
 import java.nio.file.Files;

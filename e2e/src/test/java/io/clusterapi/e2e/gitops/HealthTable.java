@@ -7,7 +7,7 @@ import static io.clusterapi.e2e.gitops.Health.IN_PROGRESS;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.OperationKinds;
-import io.clusterapi.model.operations.RolloutWait;
+import io.clusterapi.model.rollout.RolloutWait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

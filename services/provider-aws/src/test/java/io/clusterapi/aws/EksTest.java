@@ -26,7 +26,7 @@ import io.clusterapi.model.infrastructure.aws.AWSManagedCluster;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
-import io.clusterapi.model.operations.ClusterRollout;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;

@@ -6,7 +6,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.infrastructure.aws.AWSFargateProfile;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
-import io.clusterapi.model.operations.PoolSettings;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.provider.contract.PoolContract;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;

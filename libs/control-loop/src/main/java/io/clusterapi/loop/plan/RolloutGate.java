@@ -2,12 +2,12 @@ package io.clusterapi.loop.plan;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.operations.ClusterRollout;
-import io.clusterapi.model.operations.ReplacingFields;
-import io.clusterapi.model.operations.RolloutAnnotations;
-import io.clusterapi.model.operations.RolloutReport;
-import io.clusterapi.model.operations.RolloutReport.State;
-import io.clusterapi.model.operations.RolloutWait;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.ReplacingFields;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.model.rollout.RolloutReport.State;
+import io.clusterapi.model.rollout.RolloutWait;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiFailure.Cause;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.operations.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;

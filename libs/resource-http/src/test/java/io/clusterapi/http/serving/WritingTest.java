@@ -14,7 +14,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.feature.Feature;
 import io.clusterapi.model.feature.Features;
-import io.clusterapi.model.operations.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.smallrye.mutiny.Uni;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.clusterapi.model.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.conversion.Durations;
-import io.clusterapi.model.operations.MaintenanceCalendar;
+import io.clusterapi.model.rollout.MaintenanceCalendar;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;

@@ -2,8 +2,8 @@ package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.model.operations.RolloutControls;
-import io.clusterapi.model.operations.Rollouts;
+import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.schema.FieldError;
 import java.time.Duration;
 import java.util.HashSet;

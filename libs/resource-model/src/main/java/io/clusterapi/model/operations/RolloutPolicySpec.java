@@ -54,7 +54,7 @@ public class RolloutPolicySpec {
 
     @JsonPropertyDescription(
         "Automatic, the default, or Manual: each change then waits for an approval.")
-    @OneOf({"Automatic", Rollouts.MANUAL})
+    @OneOf({"Automatic", "Manual"})
     public String approval;
   }
 

@@ -10,7 +10,7 @@ import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.Overrides;
 import io.clusterapi.model.core.ClusterTopology.VariableValue;
 import io.clusterapi.model.core.WorkerKind;
-import io.clusterapi.model.operations.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.topology.extension.PendingHooks;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.clusterapi.topology.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.model.operations.ReplacingFields;
+import io.clusterapi.model.rollout.ReplacingFields;
 import java.util.Set;
 import java.util.TreeSet;
 

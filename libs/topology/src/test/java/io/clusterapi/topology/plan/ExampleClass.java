@@ -13,7 +13,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
-import io.clusterapi.model.operations.ClusterRollout;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.TopologyCheck;

@@ -23,7 +23,7 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.core.TopologyFinalizer;
-import io.clusterapi.model.operations.ClusterRollout;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;

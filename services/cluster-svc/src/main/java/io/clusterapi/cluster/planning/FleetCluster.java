@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.operations.StageMember;
+import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.planning.ChildNames;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -1,7 +1,7 @@
 package io.clusterapi.cluster.planning;
 
 import io.clusterapi.model.operations.RolloutPolicy;
-import io.clusterapi.model.operations.Rollouts;
+import io.clusterapi.model.rollout.Rollouts;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.clusterapi.cluster.planning;
 
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.operations.RolloutControls;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Permit;
-import io.clusterapi.model.operations.Rollouts;
-import io.clusterapi.model.operations.StageMember;
+import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.planning.Note;
 import java.time.Duration;
 import java.time.Instant;

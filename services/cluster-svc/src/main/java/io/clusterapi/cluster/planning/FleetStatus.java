@@ -2,11 +2,11 @@ package io.clusterapi.cluster.planning;
 
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.Progress;
-import io.clusterapi.model.operations.RolloutControls;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Phase;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Problem;
+import io.clusterapi.model.rollout.RolloutControls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

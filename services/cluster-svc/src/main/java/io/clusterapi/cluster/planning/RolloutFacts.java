@@ -1,7 +1,7 @@
 package io.clusterapi.cluster.planning;
 
-import io.clusterapi.model.operations.MaintenanceCalendar;
-import io.clusterapi.model.operations.PendingChange;
+import io.clusterapi.model.rollout.MaintenanceCalendar;
+import io.clusterapi.model.rollout.PendingChange;
 import java.util.Optional;
 
 /**

@@ -5,17 +5,19 @@ import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
-import io.clusterapi.model.operations.ClusterRollout;
-import io.clusterapi.model.operations.MaintenanceCalendar;
 import io.clusterapi.model.operations.MaintenanceWindow;
-import io.clusterapi.model.operations.PendingChange;
-import io.clusterapi.model.operations.RolloutAnnotations;
-import io.clusterapi.model.operations.RolloutWait;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.MaintenanceCalendar;
+import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Plans the {@link ClusterRollout} of a Cluster: finds its change, asks policy and calendar, and
@@ -32,9 +34,15 @@ final class RolloutStep {
     this.cluster = cluster;
     this.snapshot = snapshot;
     this.plan = plan;
+    Map<String, String> labels =
+        cluster.getMetadata().getLabels() == null
+            ? Map.of()
+            : Map.copyOf(cluster.getMetadata().getLabels());
     this.calendar =
-        MaintenanceCalendar.forCluster(
-            cluster.getMetadata().getLabels(), snapshot.shared(MaintenanceWindow.class));
+        snapshot.sharedAnswer(
+            MaintenanceWindow.class,
+            Set.of(snapshot.namespace()),
+            windows -> MaintenanceCalendar.forCluster(labels, windows));
     this.before = stateOf(cluster).orElse(ClusterRollout.IDLE);
   }
 

@@ -1,8 +1,8 @@
 package io.clusterapi.cluster.planning;
 
 import io.clusterapi.model.operations.RolloutPolicySpec;
-import io.clusterapi.model.operations.Rollouts;
-import io.clusterapi.model.operations.StageMember;
+import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.StageMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -25,7 +25,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.KubeadmConfigStatus;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
-import io.clusterapi.model.operations.RolloutReport;
+import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;

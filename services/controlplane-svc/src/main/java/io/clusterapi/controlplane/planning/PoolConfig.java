@@ -16,7 +16,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
-import io.clusterapi.model.operations.ReplacingFields;
+import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.OwnerReference;

@@ -18,7 +18,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.operations.PoolSettings;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;

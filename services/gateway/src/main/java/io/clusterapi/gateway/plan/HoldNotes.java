@@ -3,10 +3,10 @@ package io.clusterapi.gateway.plan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.operations.ClusterRollout;
-import io.clusterapi.model.operations.MaintenanceCalendar;
 import io.clusterapi.model.operations.MaintenanceWindow;
-import io.clusterapi.model.operations.StageMember;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.MaintenanceCalendar;
+import io.clusterapi.model.rollout.StageMember;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 

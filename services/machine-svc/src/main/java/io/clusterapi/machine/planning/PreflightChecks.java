@@ -12,7 +12,7 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
-import io.clusterapi.model.operations.RolloutReport;
+import io.clusterapi.model.rollout.RolloutReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;

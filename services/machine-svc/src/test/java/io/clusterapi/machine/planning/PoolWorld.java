@@ -13,7 +13,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.MachinePool;
-import io.clusterapi.model.operations.PoolSettings;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -7,8 +7,8 @@ import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
-import io.clusterapi.model.operations.ReplacingFields;
-import io.clusterapi.model.operations.RolloutReport;
+import io.clusterapi.model.rollout.ReplacingFields;
+import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.provider.part.Parts;
 import java.util.Optional;
 

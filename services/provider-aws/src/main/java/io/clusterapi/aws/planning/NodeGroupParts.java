@@ -9,7 +9,7 @@ import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
-import io.clusterapi.model.operations.PoolSettings;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;

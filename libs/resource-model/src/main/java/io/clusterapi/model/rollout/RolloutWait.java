@@ -1,4 +1,4 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 import java.time.Instant;
 

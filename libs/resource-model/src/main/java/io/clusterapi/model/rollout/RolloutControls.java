@@ -1,6 +1,7 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.operations.RolloutPolicy;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;

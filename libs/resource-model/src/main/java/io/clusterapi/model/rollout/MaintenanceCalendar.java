@@ -1,7 +1,9 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.conversion.Durations;
+import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.operations.MaintenanceWindowSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -31,6 +33,8 @@ public final class MaintenanceCalendar {
   private static final Duration HORIZON = Duration.ofDays(400);
 
   private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
+
+  private static final MaintenanceCalendar ALWAYS_OPEN = new MaintenanceCalendar();
 
   private final List<String> names = new ArrayList<>();
   private final List<Weekly> windows = new ArrayList<>();
@@ -69,6 +73,9 @@ public final class MaintenanceCalendar {
   }
 
   public static MaintenanceCalendar of(List<MaintenanceWindow> objects) {
+    if (objects.isEmpty()) {
+      return ALWAYS_OPEN;
+    }
     MaintenanceCalendar calendar = new MaintenanceCalendar();
     objects.forEach(object -> calendar.add(object.getMetadata().getName(), object.getSpec()));
     return calendar;
@@ -126,6 +133,19 @@ public final class MaintenanceCalendar {
     return Stream.concat(
             firstInstants(exclusions.stream(), time), nextOutsideWindows(time).stream())
         .min(Comparator.naturalOrder());
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof MaintenanceCalendar that
+        && names.equals(that.names)
+        && windows.equals(that.windows)
+        && exclusions.equals(that.exclusions);
+  }
+
+  @Override
+  public int hashCode() {
+    return names.hashCode();
   }
 
   private Optional<Span> findExclusion(Instant time) {

@@ -1,4 +1,4 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 /**
  * The declared changes of a Cluster that replace Machines, or update them in place. It lasts until

@@ -1,4 +1,4 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 import io.clusterapi.model.Groups;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,7 +1,9 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.operations.MaintenanceWindowSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,8 +1,10 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.conversion.Durations;
+import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.operations.RolloutPolicySpec;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.clusterapi.model.operations;
+package io.clusterapi.model.rollout;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.model.Groups;
