@@ -2,6 +2,9 @@ package io.clusterapi.model.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.operations.PreflightWaiver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +42,27 @@ final class UpgradeCheckRules implements Rules {
             "must be spec.version or one of spec.via");
       }
     }
+  }
+
+  /** A waiver with a typing error, or on another kind, would waive nothing. */
+  static void checkWaiver(
+      Kind kind, ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    String value = waiverOf(object);
+    if (value.isEmpty() || existing.filter(old -> waiverOf(old).equals(value)).isPresent()) {
+      return;
+    }
+    String path = "metadata.annotations[" + PreflightWaiver.ANNOTATION + "]";
+    if (kind.kind().equals("Cluster")) {
+      PreflightWaiver.parse(value)
+          .findProblem()
+          .ifPresent(why -> problems.invalid(path, value, why));
+    } else if (!kind.group().equals(Groups.CORE)) {
+      problems.forbidden(path, "has no effect on this kind: annotate the Cluster");
+    }
+  }
+
+  private static String waiverOf(JsonNode object) {
+    return object.at("/metadata/annotations").path(PreflightWaiver.ANNOTATION).asText();
   }
 
   private static void checkVersion(String path, String version, Problems problems) {

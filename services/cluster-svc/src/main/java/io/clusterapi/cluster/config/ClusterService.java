@@ -8,6 +8,8 @@ import io.clusterapi.cluster.planning.ExtensionConfigController;
 import io.clusterapi.cluster.planning.MaintenanceWindowController;
 import io.clusterapi.cluster.planning.ResourceSetPlanner;
 import io.clusterapi.cluster.planning.RolloutPolicyController;
+import io.clusterapi.cluster.planning.UpgradeCheckController;
+import io.clusterapi.cluster.planning.UpgradeWarnings;
 import io.clusterapi.cluster.planning.WorkloadPublisher;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.Controller;
@@ -39,6 +41,7 @@ public class ClusterService implements ServiceDefinition {
     return List.of(
         new ClusterController(),
         new ClusterClassController(),
+        new UpgradeCheckController(),
         new ExtensionConfigController(),
         new RolloutPolicyController(),
         new MaintenanceWindowController(),
@@ -47,7 +50,7 @@ public class ClusterService implements ServiceDefinition {
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
-    return List.of(new WorkloadPublisher(), new ResourceSetPlanner());
+    return List.of(new WorkloadPublisher(), new ResourceSetPlanner(), new UpgradeWarnings());
   }
 
   @Override

@@ -34,6 +34,7 @@ import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyHold;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
+import io.clusterapi.topology.proposal.PlannedCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -96,27 +97,56 @@ class ApplyTopology implements OperationHandler {
                 return Uni.createFrom()
                     .item(result(request, Optional.empty(), List.of(), List.of(), null));
               }
-              return findOwn(
-                      ClusterClass.class,
-                      ClassInUse.namespace(cluster.get()),
-                      cluster.get().getSpec().topology.classRef.name)
-                  .map(
-                      found ->
-                          found
-                              .filter(
-                                  clusterClass ->
-                                      ClassInUse.isOpenTo(
-                                          clusterClass.getMetadata(), request.namespace()))
-                              .orElseThrow(
-                                  () ->
-                                      OperationFailure.terminal(
-                                          "ClusterClassMissing", "the ClusterClass is gone")))
-                  .chain(found -> apply(request, cluster.get(), found));
+              return readClass(cluster.get()).chain(found -> apply(request, cluster.get(), found));
             });
   }
 
-  private <T extends HasMetadata> Uni<Optional<T>> findOwn(
-      Class<T> type, String namespace, String name) {
+  /**
+   * Plans the Cluster as it would be at a version, and applies nothing.
+   *
+   * @param via the way there, for a class that lists no versions
+   */
+  Uni<PlannedCluster> planAt(Cluster stored, String version, List<String> via) {
+    Cluster cluster = Mapper.copy(stored, Cluster.class);
+    cluster.getSpec().topology.version = version;
+    return readClass(cluster)
+        .chain(
+            found -> {
+              ClusterClassSpec spec = found.getSpec();
+              if (spec.kubernetesVersions == null) {
+                spec.kubernetesVersions = via;
+              }
+              return Uni.combine()
+                  .all()
+                  .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
+                  .withUni(
+                      (templates, before) ->
+                          planning
+                              .planFinalState(cluster, found, templates, before)
+                              .map(
+                                  plan ->
+                                      new PlannedCluster(
+                                          cluster, spec, plan, before, Optional.empty())));
+            });
+  }
+
+  private Uni<ClusterClass> readClass(Cluster cluster) {
+    String namespace = cluster.getMetadata().getNamespace();
+    return findOwn(
+            ClusterClass.class,
+            ClassInUse.namespace(cluster),
+            cluster.getSpec().topology.classRef.name)
+        .map(
+            found ->
+                found
+                    .filter(one -> ClassInUse.isOpenTo(one.getMetadata(), namespace))
+                    .orElseThrow(
+                        () ->
+                            OperationFailure.terminal(
+                                "ClusterClassMissing", "the ClusterClass is gone")));
+  }
+
+  <T extends HasMetadata> Uni<Optional<T>> findOwn(Class<T> type, String namespace, String name) {
     return store
         .find(Kinds.of(type), namespace, name)
         .map(found -> found.map(stored -> Mapper.fromTree(stored.object(), type)));

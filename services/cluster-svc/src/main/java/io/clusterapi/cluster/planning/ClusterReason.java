@@ -61,6 +61,7 @@ public enum ClusterReason implements Reason {
   PreflightWaived,
   PreflightWarning,
   PreflightFailed,
+  PreflightExpired,
   ClusterNotFound,
   ClusterProtected,
   ClusterDeleting,

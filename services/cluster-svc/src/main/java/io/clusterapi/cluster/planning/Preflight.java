@@ -1,5 +1,6 @@
 package io.clusterapi.cluster.planning;
 
+import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -55,7 +56,7 @@ public final class Preflight {
     Optional<UpgradeCheck> check =
         find(cluster, snapshot).filter(found -> isAbout(found, changeId));
     if (check.isEmpty()) {
-      run(cluster, changeId, 1, snapshot, plan);
+      plan.effect(run(cluster, changeId, 1, snapshot));
       return running;
     }
     UpgradeCheckStatus status = check.get().getStatus();
@@ -68,7 +69,7 @@ public final class Preflight {
     Instant due =
         Instant.parse(status.checkedAt).plus(progress.isReady() ? VALID_FOR : pauseAfter(number));
     if (!snapshot.now().isBefore(due)) {
-      run(cluster, changeId, number + 1, snapshot, plan);
+      plan.effect(run(cluster, changeId, number + 1, snapshot));
       return progress.isReady() ? running : failed;
     }
     if (progress.isReady()) {
@@ -86,7 +87,25 @@ public final class Preflight {
         "preflight");
   }
 
-  private static Optional<UpgradeCheck> find(Cluster cluster, ClusterSnapshot snapshot) {
+  /** Begins the first run for a change, unless it has begun. */
+  static Optional<Effect> begin(Cluster cluster, String change, ClusterSnapshot snapshot) {
+    return find(cluster, snapshot).filter(found -> isAbout(found, change)).isPresent()
+        ? Optional.empty()
+        : Optional.of(run(cluster, change, 1, snapshot));
+  }
+
+  static boolean isRepeated(UpgradeCheck check, Cluster cluster) {
+    return check.getMetadata().getName().equals(nameFor(cluster)) && numberOfRun(check) > 1;
+  }
+
+  /** The version that the control plane is to reach; empty if nothing declares one. */
+  static String declaredVersion(Cluster cluster, ClusterSummary summary) {
+    return cluster.getSpec().topology != null
+        ? cluster.getSpec().topology.version
+        : summary.controlPlaneDesired().map(ControlPlaneDesired::getVersion).orElse("");
+  }
+
+  static Optional<UpgradeCheck> find(Cluster cluster, ClusterSnapshot snapshot) {
     return snapshot.named(UpgradeCheck.class, nameFor(cluster));
   }
 
@@ -111,23 +130,19 @@ public final class Preflight {
     return Duration.ofSeconds(Math.min(FIRST_PAUSE.toSeconds() * runs, VALID_FOR.toSeconds()));
   }
 
-  private static void run(
-      Cluster cluster,
-      String change,
-      int number,
-      ClusterSnapshot snapshot,
-      ResourcePlan.Builder<?> plan) {
+  private static Effect run(Cluster cluster, String change, int number, ClusterSnapshot snapshot) {
     Optional<UpgradeCheck> stored = find(cluster, snapshot);
     UpgradeCheck check =
         stored
-            .map(found -> Mapper.fromTree(Mapper.toTree(found), UpgradeCheck.class))
+            .map(found -> Mapper.copy(found, UpgradeCheck.class))
             .orElseGet(() -> newCheck(cluster));
     check.setSpec(new UpgradeCheckSpec());
     check.getSpec().clusterName = cluster.getMetadata().getName();
     check.getSpec().run = change + "/" + number;
     Note because = Note.of(ClusterReason.PreflightRunning, "checking the change %s", change);
-    plan.effect(
-        stored.isPresent() ? new Effect.Update(check, because) : new Effect.Create(check, because));
+    return stored.isPresent()
+        ? new Effect.Update(check, because)
+        : new Effect.Create(check, because);
   }
 
   private static UpgradeCheck newCheck(Cluster cluster) {

@@ -1,21 +1,20 @@
-package io.clusterapi.gateway.plan;
+package io.clusterapi.topology.proposal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.topology.explain.Origins;
-import io.clusterapi.topology.proposal.PlannedCluster;
 import java.util.List;
 import java.util.Optional;
 
 /** Leads a finding from an object that a class makes to the field that the user has written. */
-record ClassFields(PlannedCluster planned, List<ObjectNode> made) {
-  Finding trace(Finding finding) {
+public record ClassFields(PlannedCluster planned, List<ObjectNode> made) {
+  public Finding trace(Finding finding) {
     return made.stream()
         .filter(
             one ->
-                Planning.kindOf(one).equals(finding.kind())
-                    && Planning.nameOf(one).equals(finding.name()))
+                one.path("kind").asText().equals(finding.kind())
+                    && one.at("/metadata/name").asText().equals(finding.name()))
         .findFirst()
         .map(object -> finding.at(source(object, finding.field())))
         .orElse(finding);
@@ -36,7 +35,7 @@ record ClassFields(PlannedCluster planned, List<ObjectNode> made) {
           inCluster.orElse("spec.topology.variables") + "[" + variable.get() + "]");
     }
     String className = planned.cluster().getSpec().topology.classRef.name;
-    boolean sameShape = Planning.kindOf(object).endsWith("Template") || path.isEmpty();
+    boolean sameShape = object.path("kind").asText().endsWith("Template") || path.isEmpty();
     return inCluster
         .map(place -> new FieldRef("Cluster", cluster, place))
         .or(
