@@ -312,7 +312,7 @@ const held = (name, phase = "Held") => cluster(RUNNING, {}, { name, annotations:
   [`${OPS}/rollout-state`]: JSON.stringify({ change: { id: "c1", machines: 3 }, waiting: { message: "waits for stage canary" } }),
   [`${OPS}/rollout-stage`]: JSON.stringify({ stages: { "team/fleet": "prod" }, phase }),
 } });
-const policy = (skip, status) => object("RolloutPolicy", "fleet", { stages: [{ name: "prod" }] }, [], { annotations: { [`${OPS}/skip`]: skip } }, status);
+const policy = (skip, status) => object("RolloutPolicy", "fleet", { stages: [{ name: "prod", clusterSelector: {} }] }, [], { annotations: { [`${OPS}/skip`]: skip } }, status);
 
 test("a held cluster is healthy, and says what it waits for", () => {
   const { tone, text, detail } = wait(held("shop"));
@@ -329,6 +329,21 @@ test("of thousands of clusters, a stage lists the failed first, and a skip ends 
   same(rollouts[0].stages[0].members.slice(0, 3).map(({ row, state }) => `${row.name} ${state}`), ["c4000 Failed", "c7 Skipped", "c0 Held"]);
   same(others.map(({ row }) => row.name), ["shop"]);
   same(model.search(rows, { q: "stage:team/fleet/prod/" }).length, 5000);
+});
+
+const { RolloutsScreen } = await import("/page/views/rollouts.js");
+const { render } = await import("/page/lit/lit-html.js");
+
+test("a stage of thousands of clusters draws a few, and a search finds any other", () => {
+  const rows = Array.from({ length: 5000 }, (_, i) => model.summarize(held(`c${i}`), NOW));
+  const screen = new RolloutsScreen({ loaded: true, rows: () => rows, shared: (kind) => ({ loaded: true, items: kind === "RolloutPolicy" ? [policy("")] : [] }) });
+  const root = document.createElement("div");
+  const links = (query) => {
+    render(screen.view({ query }, NOW), root);
+    return [...root.querySelectorAll(".members a")].map((link) => link.textContent);
+  };
+  same(links({}).slice(7), ["c7", "4,992 more clusters"]);
+  same(links({ q: "c4321" }), ["c4321"]);
 });
 
 test("a skip keeps the others, and an approval covers only what the user saw", () => {

@@ -108,7 +108,7 @@ export class RolloutsScreen {
       <header>
         <div><h3>${index + 1}. ${spec.name}</h3><small>${rules.filter(Boolean).join(" · ")}</small></div>
         ${badge({ tone: PHASE_TONES[status.phase] ?? "idle", title: spaced(status.phase ?? "Waiting") })}
-        <span>${capitalized(status.message ?? "")}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
+        <span>${policyState(policy).message.includes(status.message) ? "" : capitalized(status.message ?? "")}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
       </header>
       ${clusterLines(shown, { q: `stage:${idOf(policy.metadata)}/${spec.name}/` }, (member) => this.#steering.skipButton(policy, member))}
     </li>`;

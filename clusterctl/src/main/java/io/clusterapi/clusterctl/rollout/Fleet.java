@@ -72,7 +72,7 @@ public final class Fleet {
 
   Fleet load(ApiClient api, Kind... kinds) {
     for (Kind kind : kinds) {
-      api.list(kind.apiVersion(), kind.kind(), scope).items().forEach(object -> put(kind, object));
+      replace(kind, api.list(kind.apiVersion(), kind.kind(), scope).items());
     }
     return this;
   }
@@ -87,13 +87,15 @@ public final class Fleet {
                     kind.kind(),
                     scope,
                     "",
-                    () -> forget(kind),
+                    () -> load(api, kind),
                     event -> take(kind, event)))
         .toList();
   }
 
-  private synchronized void forget(Kind kind) {
-    objects.remove(kind.kind());
+  /** In one step, since a fleet that is half read would look complete. */
+  private synchronized void replace(Kind kind, List<ObjectNode> listed) {
+    byKey(kind).clear();
+    listed.forEach(object -> put(kind, object));
   }
 
   private synchronized void take(Kind kind, WatchEvent event) {

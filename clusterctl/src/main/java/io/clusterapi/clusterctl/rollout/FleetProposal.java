@@ -148,7 +148,7 @@ public final class FleetProposal {
     for (ObjectNode manifest : manifests) {
       String kind = manifest.path("kind").asText();
       String apiVersion = manifest.path("apiVersion").asText();
-      if (OUTDATES_MACHINES.matcher(kind).matches()) {
+      if (OUTDATES_MACHINES.matcher(kind).matches() && manifest.path("metadata").has("name")) {
         ObjectMeta metadata = Fleet.metadata(manifest);
         api.get(apiVersion, kind, metadata.getNamespace(), metadata.getName())
             .ifPresent(

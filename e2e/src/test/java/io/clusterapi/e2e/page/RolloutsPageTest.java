@@ -180,6 +180,7 @@ class RolloutsPageTest {
     user.click("shop-eu");
     user.sees(".sentence", "A change of 1 machine is held");
     user.sees("[aria-label='Rollout policy']", "Stopped");
+    user.clickOn("[aria-label='Pre-flight'] summary");
     user.sees("[data-finding=snapshot]", "snapshot");
     user.capture("rollouts-cluster");
     assertThat(kubectl("get upgradechecks")).containsPattern("next +shop-eu +v1.35.3");
