@@ -60,7 +60,7 @@ public record FleetStatus(State state, List<Policy> policies, List<Standing> clu
     List<Standing> clusters = new ArrayList<>();
     Set<State> states = EnumSet.of(State.Complete);
     for (ObjectNode cluster : fleet.clusters()) {
-      Standing own = Standing.of(cluster);
+      Standing own = Standing.of(cluster).withTopologyOf(cluster);
       if (chosen.test(own.policy()) || (only.isEmpty() && inside.test(own.cluster()))) {
         Standing standing = all.containsKey(own.policy()) ? own.under(all.get(own.policy())) : own;
         clusters.add(standing);

@@ -10,6 +10,7 @@ import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.StageMember;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,15 @@ public record Standing(
     return version.isEmpty()
         ? "a change of " + amount
         : "an upgrade of " + amount + " to " + version;
+  }
+
+  /** A Cluster whose class cannot be applied has no pending change, and yet lacks the edit. */
+  Standing withTopologyOf(JsonNode object) {
+    List<Condition> conditions = Conditions.read(object);
+    return state == State.UpToDate
+            && "ReconcileFailed".equals(Conditions.reason(conditions, "TopologyReconciled"))
+        ? in(State.Blocked, Conditions.message(conditions, "TopologyReconciled"))
+        : this;
   }
 
   boolean hasBegun() {

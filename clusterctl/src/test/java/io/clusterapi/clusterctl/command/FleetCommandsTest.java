@@ -102,6 +102,23 @@ class FleetCommandsTest extends CommandTest {
   }
 
   @Test
+  void aClusterWhoseClassCannotBeAppliedIsNotUpToDate() {
+    report("Ready", "Complete", "Complete");
+    Stream.of("try", "web", "shop", "mail").forEach(name -> rollout("skip " + name));
+    server
+        .object("/apis/cluster.x-k8s.io/v1beta2/namespaces/team/clusters/lab")
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "TopologyReconciled")
+        .put("status", "False")
+        .put("reason", "ReconcileFailed")
+        .put("message", "patch region fails");
+
+    assertThat(rollout("status")).isEqualTo(3);
+    assertThat(out.toString()).containsPattern("team/lab +Blocked +0 +patch region fails");
+  }
+
+  @Test
   void aWatchThatTimesOutEndsWithTheStateThatItFound() throws IOException {
     report("Reconciling", "Complete", "AwaitingApproval");
 
