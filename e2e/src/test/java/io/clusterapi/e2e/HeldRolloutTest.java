@@ -141,6 +141,7 @@ class HeldRolloutTest {
     assertThat(generations()).isEqualTo(generations);
 
     breakAndRevertAfterTheWindow();
+    holdAnEditThatFollowsANewWindowAndPrunesItsTemplate();
 
     both.forEach(TestCluster::delete);
     for (TestCluster cluster : both) {
@@ -201,6 +202,38 @@ class HeldRolloutTest {
         () -> state(shop).change() == null && topology.machineNames().equals(before));
   }
 
+  private void holdAnEditThatFollowsANewWindowAndPrunesItsTemplate() throws IOException {
+    stack.api().delete(OPERATIONS, "MaintenanceWindow", NAMESPACE, "nights");
+    await(plain, "the end of its holds", () -> state(plain) == null);
+    ObjectNode workers = new ClassCluster(stack, plain).all("MachineDeployment").get(0);
+    String template = workers.at("/spec/template/spec/infrastructureRef/name").asText();
+
+    window(Instant.now().plus(Duration.ofHours(3)));
+    assertThat(state(plain)).isNotNull();
+    stack
+        .api()
+        .patch(
+            TestCluster.CORE,
+            "MachineDeployment",
+            NAMESPACE,
+            name(workers),
+            yaml("spec: {template: {spec: {infrastructureRef: {name: aws-worker}}}}"));
+    await(plain, "a hold", () -> isHeld(plain, "nights"));
+    stack.api().delete(TestCluster.AWS, "AWSMachineTemplate", NAMESPACE, template);
+    plain.scaleWorkers(3);
+    await(
+        plain,
+        "the remedy",
+        () ->
+            Conditions.message(typed(plain).getStatus().conditions, "WorkerMachinesReady")
+                .contains(template + ", found none of that name: apply it"));
+
+    manifests(NEW, 2).stream()
+        .filter(object -> object.path("kind").asText().equals("AWSMachineTemplate"))
+        .forEach(stack.api()::apply);
+    await(plain, "another worker", () -> runs(plain, 6, NEW));
+  }
+
   private void declare(String version, int workers) throws IOException {
     new Bundle(manifests(version, workers)).apply(stack.api(), line -> {});
   }
@@ -242,14 +275,14 @@ class HeldRolloutTest {
                 object(
                     TestCluster.AWS,
                     "AWSMachinePoolTemplate",
-                    "pool",
+                    "pool-" + version,
                     "{template: {spec: " + object.get("spec") + "}}"));
         case "ClusterClass" -> {
           ObjectNode pool =
               ClassCluster.workers(object.get("spec")).deepCopy().without("healthCheck");
           pool.withObject("/infrastructure/templateRef")
               .put("kind", "AWSMachinePoolTemplate")
-              .put("name", "pool");
+              .put("name", "pool-" + version);
           object.withArray("/spec/workers/machinePools").add(pool);
         }
         default -> {

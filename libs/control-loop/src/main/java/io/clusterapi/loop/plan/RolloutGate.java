@@ -2,6 +2,7 @@ package io.clusterapi.loop.plan;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutAnnotations;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Decides whether an owner of Machines may replace them, and writes its {@link RolloutReport}. */
 public final class RolloutGate {
@@ -184,6 +186,29 @@ public final class RolloutGate {
 
   public void writeReport(HasMetadata owner) {
     RolloutAnnotations.write(owner, RolloutAnnotations.REPORT, report);
+  }
+
+  /**
+   * The owner's condition RollingOut, which also asks for the templates that a GitOps tool may
+   * prune.
+   *
+   * @param former the templates that new Machines get during a hold, and that the spec no longer
+   *     names
+   */
+  public Condition show(Condition rollingOut, Stream<ContractVersionedObjectReference> former) {
+    Condition shown = show(rollingOut);
+    List<String> names =
+        isHeld()
+            ? former.map(template -> template.kind + " " + template.name).distinct().toList()
+            : List.of();
+    if (!names.isEmpty()) {
+      shown.setMessage(
+          shown.getMessage()
+              + "\nScaling and repair still need "
+              + String.join(", ", names)
+              + ": keep it, or apply it again");
+    }
+    return shown;
   }
 
   /** The owner's condition RollingOut. */

@@ -32,6 +32,8 @@ public final class MaintenanceCalendar {
   /** Windows that leave no gap for more than a year leave none at a change of the clocks either. */
   private static final Duration HORIZON = Duration.ofDays(400);
 
+  private static final int SEARCH_BUDGET = 4_000;
+
   private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
 
   private static final MaintenanceCalendar ALWAYS_OPEN = new MaintenanceCalendar();
@@ -125,7 +127,14 @@ public final class MaintenanceCalendar {
    */
   public Instant nextOpening(Instant time) {
     Instant next = nextInWindow(time);
-    return findExclusion(next).map(freeze -> nextOpening(freeze.to())).orElse(next);
+    for (int step = 0; step < maxSteps(); step++) {
+      Optional<Span> freeze = findExclusion(next);
+      if (freeze.isEmpty()) {
+        break;
+      }
+      next = nextInWindow(freeze.get().to());
+    }
+    return next;
   }
 
   /** The first closed instant at or after this one; empty if it stays open. */
@@ -148,6 +157,14 @@ public final class MaintenanceCalendar {
     return names.hashCode();
   }
 
+  /**
+   * Each step of a search reads all entries. In a huge calendar the search ends early, at an
+   * instant before the true one. Planners ask again then.
+   */
+  private int maxSteps() {
+    return 1 + SEARCH_BUDGET / (1 + windows.size() + exclusions.size() / 10);
+  }
+
   private Optional<Span> findExclusion(Instant time) {
     return exclusions.stream().filter(freeze -> freeze.contains(time)).findFirst();
   }
@@ -158,14 +175,14 @@ public final class MaintenanceCalendar {
 
   private Optional<Instant> nextOutsideWindows(Instant time) {
     Instant reached = time;
-    while (!windows.isEmpty() && reached.isBefore(time.plus(HORIZON))) {
+    for (int step = 0; !windows.isEmpty() && reached.isBefore(time.plus(HORIZON)); step++) {
       Instant at = reached;
       Optional<Instant> end =
           openingsAround(at)
               .filter(span -> span.contains(at))
               .map(Span::to)
               .max(Comparator.naturalOrder());
-      if (end.isEmpty()) {
+      if (end.isEmpty() || step == maxSteps()) {
         return Optional.of(at);
       }
       reached = end.get();

@@ -69,6 +69,27 @@ class MaintenanceCalendarTest {
         .isEqualTo("2027-11-07T01:30:00Z");
   }
 
+  @Test
+  void aHugeCalendarGivesEarlyTimesButNeverAWrongState() {
+    MaintenanceWindow object = object("UTC");
+    for (int i = 0; i < 20_000; i++) {
+      object.getSpec().windows.add(window(DAYS, i % DAY, 1));
+      object.getSpec().exclusions.add(freeze(i, i + 1));
+    }
+    MaintenanceCalendar calendar = MaintenanceCalendar.of(List.of(object));
+
+    assertThat(calendar.nextOpening(at(0))).isStrictlyBetween(at(0), at(20_000));
+    assertThat(calendar.isOpen(at(20_000))).isTrue();
+    assertThat(calendar.nextClosing(at(20_000)).orElseThrow()).isAfter(at(20_000));
+  }
+
+  private static MaintenanceWindowSpec.Exclusion freeze(long from, long to) {
+    MaintenanceWindowSpec.Exclusion freeze = new MaintenanceWindowSpec.Exclusion();
+    freeze.from = at(from).toString();
+    freeze.to = at(to).toString();
+    return freeze;
+  }
+
   private static void compare(long seed, Random random, TimeZone first, long change) {
     long origin = change - 20 * DAY;
     List<MaintenanceWindow> objects = new ArrayList<>();
@@ -92,10 +113,7 @@ class MaintenanceCalendarTest {
       for (int left = random.nextInt(3); left > 0; left--) {
         int from = 15 * DAY + random.nextInt(10 * DAY);
         int to = from + 1 + random.nextInt(4 * DAY);
-        MaintenanceWindowSpec.Exclusion freeze = new MaintenanceWindowSpec.Exclusion();
-        freeze.from = at(origin + from).toString();
-        freeze.to = at(origin + to).toString();
-        object.getSpec().exclusions.add(freeze);
+        object.getSpec().exclusions.add(freeze(origin + from, origin + to));
         frozen.set(from, to);
       }
     }

@@ -122,10 +122,33 @@ public final class TopologyHold {
         && part.stored().at("/status/availableReplicas").asInt() < wanted;
   }
 
+  /** A control plane that is held later makes Machines from the template of one that it has. */
+  private Set<String> findRunningTemplates() {
+    return stored.stream()
+        .map(
+            object ->
+                object
+                    .at("/metadata/annotations")
+                    .path("machine.cluster.x-k8s.io/infrastructure-template")
+                    .asText()
+                    .replaceFirst("\\..*/", " "))
+        .collect(Collectors.toSet());
+  }
+
   /** The plan to apply. */
   public TopologyPlan plan() {
+    Set<String> running = findRunningTemplates();
+    List<TopologyPlan.Unwanted> delete =
+        next.delete().stream()
+            .filter(unwanted -> !running.contains(unwanted.kind() + " " + unwanted.name()))
+            .toList();
     if (kept.isEmpty() && following.isEmpty()) {
-      return next;
+      return new TopologyPlan(
+          next.apply(),
+          delete,
+          next.upgrade(),
+          next.waits() || delete.size() < next.delete().size(),
+          next.sources());
     }
     List<ObjectNode> apply = new ArrayList<>(next.apply());
     for (Part part : changed) {
@@ -155,7 +178,7 @@ public final class TopologyHold {
                         && call.hook() != Hook.BeforeControlPlaneUpgrade);
     return new TopologyPlan(
         List.copyOf(apply),
-        next.delete().stream()
+        delete.stream()
             .filter(unwanted -> !inUse.contains(unwanted.kind() + " " + unwanted.name()))
             .toList(),
         new UpgradeSteps(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.ClusterTopology;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TopologyHoldTest {
@@ -76,6 +78,19 @@ class TopologyHoldTest {
 
     assertThat(world.plan().delete()).hasSize(1);
     assertThat(world.hold(ClusterRollout.IDLE).plan().delete()).isEmpty();
+
+    Machine machine = ExampleClass.controlPlaneMachine("v1.34.6", true);
+    machine
+        .getMetadata()
+        .setAnnotations(
+            Map.of(
+                "machine.cluster.x-k8s.io/infrastructure-template",
+                "AWSMachineTemplate.infrastructure.cluster.x-k8s.io/"
+                    + world.plan().delete().get(0).name()));
+    world.put(machine);
+    TopologyPlan permitted = world.hold(permit(world.apply(ClusterRollout.IDLE), false)).plan();
+    assertThat(permitted.delete()).isEmpty();
+    assertThat(permitted.waits()).isTrue();
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Waits until a written RolloutPolicy holds its Clusters, so that it holds the next edit too. */
 final class PolicyInForce {
   /** Below the 10 s that many clients wait for an answer. */
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  static final Duration PATIENCE = Duration.ofSeconds(8);
 
   private PolicyInForce() {}
 

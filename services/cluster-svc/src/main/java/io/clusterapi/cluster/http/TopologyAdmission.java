@@ -18,6 +18,7 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
@@ -64,7 +65,9 @@ class TopologyAdmission extends ModelRules {
 
   @Override
   public Uni<List<String>> awaitEffect(StoredResource written) {
-    return PolicyInForce.await(store, written);
+    return written.kind().type() == MaintenanceWindow.class
+        ? WindowInForce.await(store, written)
+        : PolicyInForce.await(store, written);
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Holds the rollout of a control plane. A held one scales, repairs and renews its certificates with
@@ -151,7 +152,13 @@ final class ControlPlaneHold {
             .map(ControlPlaneMachine::name)
             .toList();
     if (expiring.isEmpty()) {
-      return scope.gate().show(rollingOut);
+      String declared = scope.object().getSpec().machineTemplate.spec.infrastructureRef.name;
+      return scope
+          .gate()
+          .show(
+              rollingOut,
+              Stream.of(scope.permitted().getSpec().machineTemplate.spec.infrastructureRef)
+                  .filter(template -> !template.name.equals(declared)));
     }
     String message = OVERRIDE + String.join(", ", expiring);
     if (!Conditions.message(scope.object().getStatus().conditions, "RollingOut")

@@ -55,7 +55,9 @@ class ControlPlaneHoldTest {
   void itBeginsOnlyInsideAWindowAndThenFinishes() {
     tell(Permits.closed(cluster.controlPlane()));
     assertThat(cluster.machines).containsOnlyKeys(first);
-    assertThat(rollingOut().getMessage()).isEqualTo("Change x7 waits for Sunday");
+    assertThat(rollingOut().getMessage())
+        .startsWith("Change x7 waits for Sunday")
+        .contains("still need AWSMachineTemplate cp:");
     begin();
     cluster.stuck = false;
     tell(Permits.closed(cluster.controlPlane()));

@@ -70,7 +70,8 @@ final class DeploymentConditions {
                         machine ->
                             Conditions.get(MachineConditions.conditions(machine), "UpToDate")
                                 .stream())
-                    .toList())));
+                    .toList()),
+            DeploymentHold.formerTemplates(deployment, sets)));
     SetConditions.scaling(desired, all.total(), deleting)
         .forEach(condition -> setCondition(deployment, now, condition));
     setCondition(deployment, now, SetConditions.aggregate("Ready", "MachinesReady", machines));

@@ -3,9 +3,11 @@ package io.clusterapi.machine.planning;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
+import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.Note;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Plans the MachineSets of a MachineDeployment whose rollout is held. They scale, repair, and
@@ -68,6 +71,24 @@ final class DeploymentHold {
     return RolloutReport.of(Objects.annotations(deployment))
         .filter(report -> report.state() == RolloutReport.State.Held)
         .isPresent();
+  }
+
+  /** The templates that only its sets name. A topology keeps its own. */
+  static Stream<ContractVersionedObjectReference> formerTemplates(
+      MachineDeployment deployment, List<MachineSet> sets) {
+    return sets.stream()
+        .filter(set -> !Objects.labels(set).containsKey(Labels.TOPOLOGY_OWNED))
+        .flatMap(set -> templates(set.getSpec().template.spec))
+        .filter(
+            old ->
+                templates(deployment.getSpec().template.spec)
+                    .noneMatch(
+                        named -> named.kind.equals(old.kind) && named.name.equals(old.name)));
+  }
+
+  private static Stream<ContractVersionedObjectReference> templates(MachineSpec machine) {
+    return Stream.concat(
+        Stream.of(machine.infrastructureRef), Stream.ofNullable(machine.bootstrap.configRef));
   }
 
   private RolloutGate.Facts facts() {

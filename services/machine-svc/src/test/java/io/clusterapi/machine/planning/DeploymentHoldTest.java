@@ -74,8 +74,10 @@ class DeploymentHoldTest {
   void aSecondEditNeedsItsOwnPermit() {
     heldUpgrade(1, 0);
     tell(Permits.open(world.deployment()));
-    edit(spec -> spec.template.spec.version = "v1.35.1");
+    edit(spec -> spec.template.spec.infrastructureRef.name = "larger");
     settle();
+    assertThat(Conditions.message(world.deployment().getStatus().conditions, "RollingOut"))
+        .contains("still need AWSMachineTemplate workers:");
 
     assertThat(versions()).containsExactly(OLD, OLD, OLD);
     assertThat(report().state()).isEqualTo(State.Held);
