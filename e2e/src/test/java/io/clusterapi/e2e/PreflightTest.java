@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -113,27 +114,26 @@ class PreflightTest {
     closeBudget(workload);
     apply(workload, STRAY_NODE);
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
-      clouds.fillEtcd("asked", Map.of("live", 3L << 30));
+
       clouds.rule("*", "quota").put("resource", "L-1216C47A").put("limit", 8);
       clouds.begin();
-      await()
-          .atMost(Settings.patience())
-          .until(
-              () ->
-                  stack
-                      .api()
-                      .list(TestCluster.CONTROL_PLANE, "KubeadmControlPlane", "asked")
-                      .items()
-                      .toString(),
-              text -> text.contains("etcd is full"));
 
       assertThat(run(cluster, 1, "upgrade check", "--to=v1.32.99"))
           .containsPattern("failed +apis +API flowcontrol.apiserver.k8s.io/v1beta3 flowschemas")
           .containsPattern("failed +budgets +PodDisruptionBudget kube-system/dns")
           .containsPattern("failed +skew +Node stray")
-          .containsPattern("failed +etcd +KubeadmControlPlane asked")
           .containsPattern("failed +image +AWSMachineTemplate asked")
           .containsPattern("failed +quota +\\w+ asked");
+
+      clouds.fillEtcd("asked", Map.of("live", 3L << 30));
+      clouds.stopInstances("eu-central-1", cluster.controlPlaneMachines().subList(2, 3));
+      await()
+          .atMost(Settings.patience())
+          .pollInterval(Duration.ofSeconds(2))
+          .untilAsserted(
+              () ->
+                  assertThat(run(cluster, 1, "upgrade check", "--to=" + NEW))
+                      .containsPattern("failed +etcd +KubeadmControlPlane asked"));
     }
     assertThat(checks(cluster)).isEmpty();
   }
