@@ -175,7 +175,7 @@ class PreflightTest {
     TestCluster cluster = create("held", "topology", 1);
     assertThat(run(cluster, 1, "upgrade check", "--to=v1.33.3 --via=v1.32.99"))
         .containsPattern("failed +image +AWSMachineTemplate aws-kubeadm,")
-        .contains("an image for v1.33.3");
+        .contains("an image for 1.33.3");
     ApiClient workload = connect(cluster);
     addStore(cluster);
     closeBudget(workload);
