@@ -149,6 +149,9 @@ definitions:
       cluster.await(
           "the worker updated",
           () -> {
+            assertThat(readOwners(new ClassCluster(stack, cluster)))
+                .as("a failed question, or a refusal")
+                .noneMatch(conditions -> conditions.contains("in place: "));
             assertKept(new ClassCluster(stack, cluster), uids);
             return written.containsValue("hello")
                 && cluster.workerMachines().get(0).at("/status/phase").asText().equals("Running");

@@ -50,7 +50,7 @@ public final class Clones {
   }
 
   Clones(ServiceClient services, String namespace) {
-    this.services = services.as("system:capi:in-place-update");
+    this.services = services;
     this.namespace = namespace;
   }
 

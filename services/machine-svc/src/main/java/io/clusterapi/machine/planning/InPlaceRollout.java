@@ -105,11 +105,19 @@ public final class InPlaceRollout {
         covered.isEmpty() ? List.of() : PreflightChecks.failing(current, scope.snapshot());
     blocked.forEach(check -> remarks.add(BLOCKED + check));
     if (!blocked.isEmpty() || questions.stream().anyMatch(asked -> asked.problem().isPresent())) {
-      return RolloutPlanner.planPaused(deployment, sets);
+      // A Machine that the rollout has taken must not come back with its old template.
+      return sets.stream().mapToInt(InPlaceRollout::replicas).sum()
+              < RolloutPlanner.replicas(deployment)
+          ? new DeploymentHold(deployment, Optional.of(current), sets, scope.snapshot()).plan(true)
+          : RolloutPlanner.planPaused(deployment, sets);
     }
     Scaling revised = new Scaling(new LinkedHashMap<>(), new LinkedHashMap<>());
     if (questions.stream().anyMatch(asked -> Verdict.of(asked).isEmpty())) {
       return revised;
+    }
+    if (!replacing.replicas().isEmpty()) {
+      // The condition loses its remark with the last old Machine, so an event keeps it.
+      remarks.forEach(remark -> scope.because(new Note(MachineReason.NotUpdatedInPlace, remark)));
     }
     if (covered.isEmpty()) {
       return replacing;

@@ -38,6 +38,7 @@ public enum MachineReason implements Reason {
   InPlaceUpdating,
   InPlaceUpdateFailed,
   InPlaceUpdated,
+  NotUpdatedInPlace,
   NotPaused,
   Paused,
   NotDeleting,

@@ -112,6 +112,18 @@ class InPlaceRolloutTest {
   }
 
   @Test
+  void anEventSaysWhyTheOnlyMachineIsReplaced() {
+    start(1, World.rolling(1, 1));
+    world.stalled.add(InPlaceRollout.ASK);
+    edit("second");
+    world.settle();
+    world.cluster.succeed(
+        operationOf(world.deployment()), new Verdict("spec.users differs").toJson());
+
+    assertThat(world.reconcile().reasons()).contains("NotUpdatedInPlace");
+  }
+
+  @Test
   void aQuestionThatFailsHoldsTheRolloutButNotScaling() {
     start(2, World.rolling(1, 1));
     world.stalled.add(InPlaceRollout.ASK);
