@@ -73,6 +73,18 @@ final class RolloutStep {
 
   /** Returns the new memory of the Cluster. */
   ClusterMemory plan(ClusterMemory memory) {
+    Optional<ClusterRollout> readByTopology = stateOf(cluster);
+    // This plan may have found the control plane initialized.
+    mark();
+    ClusterMemory next = advance(memory);
+    if (cluster.getSpec().topology != null && !stateOf(cluster).equals(readByTopology)) {
+      // An object's own change does not plan it again.
+      plan.wakeAt(snapshot.now());
+    }
+    return next;
+  }
+
+  private ClusterMemory advance(ClusterMemory memory) {
     if (stateOf(cluster).isEmpty() || cluster.isMarkedForDeletion()) {
       PermitStep.plan(
           cluster, snapshot, new RolloutFacts(Optional.empty(), true, false, calendar), plan);
