@@ -53,12 +53,16 @@ spec:
       extension.on(
           "UpdateMachine",
           (request, answer) -> {
-            RealCluster.apply(
-                cluster.workload(),
-                POD.formatted(
-                    "updater",
-                    node,
-                    "echo %s > %s".formatted(TestUpdater.readFile(request), TestUpdater.FILE)));
+            // The hook is called until the Pod has ended, and the spec of a Pod cannot be applied
+            // twice.
+            if (cluster.workload().get("v1", "Pod", NAMESPACE, "updater").isEmpty()) {
+              RealCluster.apply(
+                  cluster.workload(),
+                  POD.formatted(
+                      "updater",
+                      node,
+                      "echo %s > %s".formatted(TestUpdater.readFile(request), TestUpdater.FILE)));
+            }
             answer.put("retryAfterSeconds", hasPhase(cluster, "updater", "Succeeded") ? 0 : 1);
           });
       TestUpdater.register(cluster.api(), "files", extension, NAMESPACE);

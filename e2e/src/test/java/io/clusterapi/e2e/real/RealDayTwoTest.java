@@ -82,6 +82,7 @@ class RealDayTwoTest {
           });
 
       assertThat(check())
+          .doesNotContainPattern("unknown +apis")
           .containsPattern("failed +budgets +PodDisruptionBudget kube-system/dns")
           .containsPattern("failed +apis +API " + OLD_API + " servicecidrs\\s+v1.37 removes it")
           .contains(

@@ -11,7 +11,9 @@ import io.vertx.core.buffer.Buffer;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The reads of one pre-flight, which share a deadline. They block, and throw WorkloadException. */
@@ -38,6 +40,7 @@ public final class Survey {
   private final ApiConnection api;
   private final EtcdTunnels apiServers;
   private final long deadline;
+  private List<Kubelet> kubelets;
 
   public Survey(ApiConnection api, EtcdTunnels apiServers, Duration timeLimit) {
     this.api = api;
@@ -64,6 +67,13 @@ public final class Survey {
   }
 
   public List<Kubelet> listKubelets() {
+    if (kubelets == null) {
+      kubelets = readKubelets();
+    }
+    return kubelets;
+  }
+
+  private List<Kubelet> readKubelets() {
     return list(
             "/api/v1/nodes?",
             "metadata.name",
@@ -75,13 +85,15 @@ public final class Survey {
 
   /** The Nodes with the static Pod of an API server. A managed control plane has none. */
   public List<String> listApiServers() {
+    // A Pod outlives its deleted Node until the garbage collector comes.
+    Set<String> existing = listKubelets().stream().map(Kubelet::node).collect(Collectors.toSet());
     List<String> nodes =
         list(
                 "/api/v1/namespaces/kube-system/pods?labelSelector=component%3Dkube-apiserver&",
                 "metadata.name", "spec.nodeName")
             .filter(pod -> pod.get(0).equals(Component.API_SERVER.podName(pod.get(1))))
             .map(pod -> pod.get(1))
-            .filter(node -> node.matches("[-a-z0-9.]+"))
+            .filter(node -> existing.contains(node) && node.matches("[-a-z0-9.]+"))
             .toList();
     if (nodes.size() > MAX_SERVERS) {
       throw new WorkloadException(

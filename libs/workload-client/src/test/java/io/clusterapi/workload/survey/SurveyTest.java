@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,10 @@ class SurveyTest {
 
   @Test
   void eachApiServerTellsItsOwnRequests() {
+    String nodes =
+        Stream.of("a", "b", "c")
+            .map("{\"metadata\":{\"name\":\"%s\"}}"::formatted)
+            .collect(Collectors.joining(",", "{\"items\":[", "]}"));
     ports.put("a", listen(request -> request.response().end("process_start_time_seconds 5\n")));
     ports.put("b", listen(request -> request.response().end(METRICS)));
     Survey survey =
@@ -58,8 +63,11 @@ class SurveyTest {
                 request
                     .response()
                     .end(
-                        """
+                        request.path().endsWith("nodes")
+                            ? nodes
+                            : """
         {"items":[{"metadata":{"name":"kube-apiserver-a"},"spec":{"nodeName":"a"}},
+                  {"metadata":{"name":"kube-apiserver-gone"},"spec":{"nodeName":"gone"}},
                   {"metadata":{"name":"lookalike"},"spec":{"nodeName":"c"}},
                   {"metadata":{"name":"kube-apiserver-b"},"spec":{"nodeName":"b"}}]}
         """));
