@@ -211,7 +211,7 @@ data:
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
     if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
-    if get('Ready').reason == 'AwaitingApproval' or get('Ready').reason == 'Soaking' or get('Ready').reason == 'Paused' or get('Ready').reason == 'WaitingForWindow' then return {status = 'Suspended', message = explain('Ready')} end
+    if get('Ready').reason == 'AwaitingApproval' or get('Ready').reason == 'StageSoaking' or get('Ready').reason == 'Paused' or get('Ready').reason == 'StageWaiting' then return {status = 'Suspended', message = explain('Ready')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
   resource.customizations.health.operations.clusterapi.io_MaintenanceWindow: |

@@ -198,7 +198,7 @@ spec:
         has(metadata.deletionTimestamp) ? false :
         !has(status.observedGeneration) || !has(s.conditions) ? false :
         s.conditions.exists(c, c.type == 'Stalled' && c.status == 'True') ? false :
-        s.conditions.exists(c, c.type == 'Ready' && c.reason in ['AwaitingApproval', 'Soaking', 'Paused', 'WaitingForWindow']) ? true :
+        s.conditions.exists(c, c.type == 'Ready' && c.reason in ['AwaitingApproval', 'StageSoaking', 'Paused', 'StageWaiting']) ? true :
         !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
         true)
   - apiVersion: operations.clusterapi.io/v1alpha1

@@ -105,7 +105,8 @@ final class HealthTable {
       case "DeletionRequest" -> ofOperation(onReason(HELD, "Ready", "GracePeriod"));
       case "RolloutPolicy" ->
           ofOperation(
-              onReason(HELD, "Ready", "AwaitingApproval", "Soaking", "Paused", "WaitingForWindow"));
+              onReason(
+                  HELD, "Ready", "AwaitingApproval", "StageSoaking", "Paused", "StageWaiting"));
       default -> OperationKinds.contains(kind) ? ofOperation() : List.of();
     };
   }
