@@ -2,7 +2,7 @@
 import { html, nothing } from "../lit/lit-html.js";
 import { condition, keyOf } from "../model/objects.js";
 import { policyState } from "../model/rollouts.js";
-import { capitalized, moment, selectorText } from "../model/words.js";
+import { capitalized, moment, readable, selectorText } from "../model/words.js";
 import { badge, since } from "./marks.js";
 import { linkWith } from "./navigation.js";
 
@@ -41,7 +41,7 @@ export function holdCards({ place, policy, windows, checks }, now) {
   const state = policy && policyState(policy);
   return html`
     ${policy ? card("Rollout policy", html`<li><span><a href="#/rollouts">${policy.metadata.name}</a> <small>stage ${place.stage}</small></span>
-      ${badge(state)}<span class="muted">${capitalized(state.message)}</span></li>`) : nothing}
+      ${badge(state)}<span class="muted">${readable(state.message, now)}</span></li>`) : nothing}
     ${windows.length > 0 ? card("Maintenance windows", windows.map((found) => windowLine(found, now))) : nothing}
     ${checks.map((check) => checkCard(check, now))}`;
 }

@@ -5,7 +5,7 @@ import { compareText } from "../model/objects.js";
 import { arrangeRollouts, CLUSTER_STATES, idOf, policyState } from "../model/rollouts.js";
 import { formatRoute } from "../model/route.js";
 import { TONES } from "../model/state.js";
-import { capitalized, count, moment, selectorText, spaced } from "../model/words.js";
+import { capitalized, count, moment, readable, selectorText, spaced } from "../model/words.js";
 import { windowLine } from "./holds.js";
 import { badge, blank, icon } from "./marks.js";
 import { clusterLink, setQuery } from "./navigation.js";
@@ -26,13 +26,14 @@ export function rolloutsLink(policies) {
   return html`<a class="button" href="#/rollouts" data-key="r">Rollouts${state && state.tone !== "good" ? badge(state) : nothing}</a>`;
 }
 
-function clusterLines(members, link, action = () => nothing) {
+function clusterLines(members, link, now, action = () => nothing) {
   const line = (member) => {
     const { row, state, message } = member;
-    const { machines, version } = row.rollout;
+    const { machines, version, stage, policy } = row.rollout;
+    const why = link.q ? message.replace(` in stage ${stage} of RolloutPolicy ${policy}`, "") : message;
     return html`<li data-cluster=${row.id}>
       <span><a data-step href=${clusterLink(row.namespace, row.name)}>${row.name}</a> <small>${row.namespace}</small></span>${badge(CLUSTER_STATES[state])}
-      <span class="muted">${capitalized(message || row.problem || row.activity)}</span>
+      <span class="muted">${readable(why || row.problem || row.activity, now)}</span>
       <span class="size">${machines > 0 ? count(machines, "machine") : ""}${version ? ` → ${version}` : ""}</span><span>${action(member)}</span></li>`;
   };
   return html`<ul class="lines members">${repeat(members.slice(0, MOST_CLUSTERS), ({ row }) => row.id, line)}
@@ -80,13 +81,13 @@ export class RolloutsScreen {
       ${repeat(rollouts.slice(0, MOST_OBJECTS), ({ policy }) => policy.metadata.uid, (rollout) => this.#policy(rollout, now))}${rest(rollouts)}
       ${windows.length === 0 ? nothing : html`<section class="card holds" aria-label="Maintenance windows"><h2>Maintenance windows</h2>
         <ul class="lines">${windows.slice(0, MOST_OBJECTS).map((found) => windowLine(found, now))}</ul></section>${rest(windows)}`}
-      ${loaded ? this.#others(others) : nothing}
+      ${loaded ? this.#others(others, now) : nothing}
     </main>`;
   }
 
-  #others(members) {
+  #others(members, now) {
     const { free = [], hidden = [] } = Object.groupBy(members, ({ row }) => (row.rollout.policy ? "hidden" : "free"));
-    const card = (title, list, link) => list.length === 0 ? nothing : html`<section class="card holds" aria-label=${title}><h2>${title}</h2>${clusterLines(list, link)}</section>`;
+    const card = (title, list, link) => list.length === 0 ? nothing : html`<section class="card holds" aria-label=${title}><h2>${title}</h2>${clusterLines(list, link, now)}</section>`;
     return html`${card("Under a policy that you cannot read", hidden, {})}${card("In no stage", free, { q: "stage:none" })}`;
   }
 
@@ -96,21 +97,21 @@ export class RolloutsScreen {
     const when = finishedAt ? `ended ${moment(finishedAt, now)}` : startedAt && `began ${moment(startedAt, now)}`;
     return html`<section class="card policy" data-policy=${idOf(metadata)}>
       <header><h2>${metadata.name} <small>${[metadata.namespace, when].filter(Boolean).join(" · ")}</small></h2>${this.#steering.pauseButton(policy)}</header>
-      <div class="sentence ${state.tone}">${icon(state.tone)}<div><p class="says" aria-live="polite">${state.title}</p><p class="detail">${capitalized(state.message)}</p></div></div>
-      <ol>${stages.map((stage, index) => this.#stage(policy, stage, index))}</ol>
+      <div class="sentence ${state.tone}">${icon(state.tone)}<div><p class="says" aria-live="polite">${state.title}</p><p class="detail">${readable(state.message, now)}</p></div></div>
+      <ol>${stages.map((stage, index) => this.#stage(policy, stage, index, now))}</ol>
     </section>`;
   }
 
-  #stage(policy, stage, index) {
+  #stage(policy, stage, index, now) {
     const { spec, status, shown } = stage;
     const rules = [selectorText(spec.clusterSelector) || (index > 0 ? "the rest" : "all clusters"), `${spec.maxConcurrent ?? 1} at once`, spec.soak && `soaks ${spec.soak}`, spec.approval === "Manual" && "by approval"];
     return html`<li class="stage" data-stage=${spec.name}>
       <header>
         <div><h3>${index + 1}. ${spec.name}</h3><small>${rules.filter(Boolean).join(" · ")}</small></div>
         ${badge({ tone: PHASE_TONES[status.phase] ?? "idle", title: spaced(status.phase ?? "Waiting") })}
-        <span>${policyState(policy).message.includes(status.message) ? "" : capitalized(status.message ?? "")}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
+        <span>${policyState(policy).message.includes(status.message) ? "" : readable(status.message ?? "", now)}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
       </header>
-      ${clusterLines(shown, { q: `stage:${idOf(policy.metadata)}/${spec.name}/` }, (member) => this.#steering.skipButton(policy, member))}
+      ${clusterLines(shown, { q: `stage:${idOf(policy.metadata)}/${spec.name}/` }, now, (member) => this.#steering.skipButton(policy, member))}
     </li>`;
   }
 }

@@ -41,6 +41,7 @@ import org.openqa.selenium.Keys;
 class RolloutsPageTest {
   private static final String NAMESPACE = "retail";
   private static final String STATE = ".policy .sentence";
+  private static final String BREAKS_THE_BOOT = "rm -r /run/kubeadm";
   private static final Map<String, String> RINGS =
       Map.of("staging", "canary", "shop-eu", "prod", "shop-us", "prod");
   private static final String MAY_STEER =
@@ -115,7 +116,7 @@ class RolloutsPageTest {
         "sale",
         "spec: {exclusions: [{from: '%s', to: '%s'}]}".formatted(today, thaw));
     user = new Browser(stack.local().address(Component.GATEWAY), folder);
-    user.resize(1360, 860);
+    user.resize(1360, 780);
     user.open(
         stack
             .http()
@@ -134,7 +135,7 @@ class RolloutsPageTest {
     workers.withObject("/spec/template/spec").put("failureDomain", "eu-central-1b");
     String files =
         " -f "
-            + file("exit 1")
+            + file(BREAKS_THE_BOOT)
             + " -f "
             + Files.writeString(folder.resolve("lab.yaml"), Mapper.toYaml(workers));
 
@@ -147,7 +148,8 @@ class RolloutsPageTest {
   }
 
   private void aBadChangeStopsAtTheCanary() throws Exception {
-    kubectl("apply -f " + file("exit 1"));
+    kubectl("apply -f " + file(BREAKS_THE_BOOT));
+    user.sees(STATE, "In progress");
 
     assertThat(clusterctl(4, "rollout status --watch --timeout 120"))
         .contains("is in progress", "is stopped", "rollout skip staging");
