@@ -98,7 +98,8 @@ export function rolloutObjects(cluster, objects) {
     place,
     policy: ofKind(objects, "RolloutPolicy").find(({ metadata }) => idOf(metadata) === place.policy),
     windows: ofKind(objects, "MaintenanceWindow").filter(({ spec }) => selects(spec.clusterSelector, cluster)),
-    checks: ofKind(objects, "UpgradeCheck"),
+    // An automatic check has an owner, and matters only until its change has ended.
+    checks: ofKind(objects, "UpgradeCheck").filter(({ metadata }) => place.state !== "UpToDate" || !metadata.ownerReferences?.length),
   };
 }
 

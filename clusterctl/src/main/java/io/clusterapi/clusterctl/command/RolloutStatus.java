@@ -109,8 +109,11 @@ final class RolloutStatus implements Callable<Integer> {
     long unsettled = start;
     while (true) {
       FleetStatus status = FleetStatus.of(fleet, namespace, policy);
-long now = System.nanoTime();
-if (!hasEnded(status)) { show(status, false); unsettled = now; }
+      long now = System.nanoTime();
+      if (!hasEnded(status)) {
+        show(status, false);
+        unsettled = now;
+      }
       boolean late = timeout != null && now - start >= TimeUnit.SECONDS.toNanos(timeout);
       if (late || now - unsettled >= SETTLING.toNanos()) {
         // A broken watch is silent, so the exit code comes from a new read.

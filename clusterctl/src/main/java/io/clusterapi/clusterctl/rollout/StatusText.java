@@ -85,8 +85,7 @@ public final class StatusText {
     clusters.stream()
         .limit(most)
         .forEach(
-            one ->
-                table.add(one.cluster(), one.stage(), one.state(), one.machines(), why(one)));
+            one -> table.add(one.cluster(), one.stage(), one.state(), one.machines(), why(one)));
     List<String> block = new ArrayList<>(table.lines());
     if (clusters.size() > most) {
       block.add(Words.more(clusters.size() - most));
@@ -94,8 +93,11 @@ public final class StatusText {
     addBlock(block);
   }
 
-/** The table names stage and policy already. */
-private static String why(Standing one) { return one.message().replace(" in stage %s of RolloutPolicy %s".formatted(one.stage(), one.policy()), ""); }
+  /** The table names stage and policy already. */
+  private static String why(Standing one) {
+    return one.message()
+        .replace(" in stage %s of RolloutPolicy %s".formatted(one.stage(), one.policy()), "");
+  }
 
   private static List<String> suggest(FleetStatus.Policy policy, List<Standing> clusters) {
     return switch (policy.state()) {

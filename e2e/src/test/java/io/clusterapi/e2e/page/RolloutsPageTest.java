@@ -78,7 +78,9 @@ class RolloutsPageTest {
     aRevertEndsTheStop();
     aGoodChangeWaitsForItsApprovalAndItsWindow();
     aViewerIsOfferedNoAction();
-    assertThat(user.takeConsole()).allMatch(line -> line.contains("409"));
+    assertThat(user.takeConsole())
+        .as("only conflicts, which the page tries again, and the restart of the gateway")
+        .allMatch(line -> line.contains("status of 409") || line.contains("/auth/methods"));
   }
 
   private void createTheFleet() throws Exception {
