@@ -93,7 +93,7 @@ class ForeignObjects implements ExtraResource {
                 path.collection() ? "" : "/" + encode(name.name()),
                 http.query() == null ? "" : "?" + http.query());
     Context context = vertx.getOrCreateContext();
-    readBody(http)
+    readBody(http, patchType)
         .compose(
             body ->
                 Future.fromCompletionStage(
@@ -119,9 +119,15 @@ class ForeignObjects implements ExtraResource {
   }
 
   /** The host's client sends a method other than GET only with a body. */
-  private static Future<ObjectNode> readBody(HttpServerRequest http) {
+  private static Future<ObjectNode> readBody(HttpServerRequest http, String patchType) {
     return switch (http.method().name()) {
-      case "PATCH" -> RequestBody.read(http, MAX_BODY).map(Bodies::single);
+      case "PATCH" ->
+          RequestBody.read(http, MAX_BODY)
+              .map(
+                  body ->
+                      patchType.equals(APPLY_PATCH)
+                          ? Bodies.single(body)
+                          : (ObjectNode) Bodies.json(body));
       case "DELETE" ->
           Future.succeededFuture(
               Mapper.json()
