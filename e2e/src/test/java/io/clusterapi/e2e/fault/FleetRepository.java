@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.cluster.Bundle;
-import io.clusterapi.model.operations.Rollouts;
+import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.topology.plan.TopologyLabels;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +58,8 @@ final class FleetRepository {
                 Files.readString(Settings.root().resolve(TEMPLATE)),
                 name -> Optional.ofNullable(values.get(name)))
             .objects();
+    all.forEach(object -> object.withObject("/metadata").put("namespace", HOME));
+    policy.withObject("/metadata").put("namespace", HOME);
     clusterClass = all.get(1);
     clusterClass.withObject("/metadata/annotations").put(TopologyLabels.ALLOWED_NAMESPACES, TENANT);
     templates = all.subList(2, all.size());

@@ -19,10 +19,10 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.Progress;
-import io.clusterapi.model.operations.RolloutControls;
+import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
-import io.clusterapi.model.operations.Rollouts;
+import io.clusterapi.model.rollout.Rollouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,7 @@ class FleetRolloutTest {
   private static final int CLUSTERS =
       Integer.getInteger("capi.fault.clusters", FaultSettings.size(6, 200));
   private static final String OPERATIONS = "operations.clusterapi.io/v1alpha1";
-  private static final String BROKEN = "exit 1";
+  private static final String BROKEN = "rm -r /run/kubeadm";
 
   private final Random random = new Random(FaultSettings.seed());
   private final Instant start = Instant.now();
@@ -274,7 +274,7 @@ class FleetRolloutTest {
     }
   }
 
-  /** Every second victim is a replica of the service that gives the permits. */
+  /** At least half of the victims are replicas of the service that gives the permits. */
   private void killIfDue() throws Exception {
     if (Instant.now().isAfter(nextKill)) {
       Replica victim =

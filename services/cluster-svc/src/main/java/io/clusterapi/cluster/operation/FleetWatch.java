@@ -1,5 +1,7 @@
 package io.clusterapi.cluster.operation;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.cluster.planning.FleetCluster;
 import io.clusterapi.cluster.planning.FleetRequest;
 import io.clusterapi.loop.persistence.ResourceChange;
@@ -8,6 +10,7 @@ import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -88,20 +91,27 @@ final class FleetWatch {
   /** Reads all pages from here on, and answers the revision of the first. */
   private Uni<Long> list(Optional<ResourceQuery.Position> after) {
     return store
-        .list(new ResourceQuery(CLUSTER, namespace(), PAGE, after))
+        .listText(new ResourceQuery(CLUSTER, namespace(), PAGE, after))
         .chain(
             page -> {
-              page.items().forEach(this::takeListed);
+              page.items().stream().filter(request::mayReach).forEach(this::takeListed);
               return page.next().isEmpty()
                   ? Uni.createFrom().item(page.revision())
                   : list(page.next()).replaceWith(page.revision());
             });
   }
 
-  private synchronized void takeListed(StoredResource cluster) {
-    listed.put(key(cluster), cluster.revision());
-    FleetCluster.read(cluster.object(), request)
-        .ifPresent(read -> clusters.put(key(cluster), read));
+  private synchronized void takeListed(String text) {
+    JsonNode cluster;
+    try {
+      cluster = Mapper.json().readTree(text);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a stored Cluster is not JSON", e);
+    }
+    JsonNode own = cluster.path("metadata");
+    String key = own.path("namespace").asText() + "/" + own.path("name").asText();
+    listed.put(key, own.path("resourceVersion").asLong());
+    FleetCluster.read(cluster, request).ifPresent(read -> clusters.put(key, read));
   }
 
   private synchronized void endList() {
@@ -111,13 +121,13 @@ final class FleetWatch {
 
   private synchronized void take(ResourceChange change) {
     StoredResource cluster = change.resource();
-    String key = key(cluster);
+    String key = cluster.namespace() + "/" + cluster.name();
     if (cluster.revision() <= listed.getOrDefault(key, 0L)) {
       return;
     }
     listed.remove(key);
     boolean known = clusters.remove(key) != null;
-    if (change.type() != ResourceChange.Type.DELETED) {
+    if (change.type() != ResourceChange.Type.DELETED && request.mayReach(cluster.object())) {
       FleetCluster.read(cluster.object(), request).ifPresent(read -> clusters.put(key, read));
     }
     if (known || clusters.containsKey(key)) {
@@ -150,9 +160,5 @@ final class FleetWatch {
               ? new FleetRequest.Answer(request, List.copyOf(clusters.values()))
               : FleetRequest.Answer.NONE);
     }
-  }
-
-  private static String key(StoredResource cluster) {
-    return cluster.namespace() + "/" + cluster.name();
   }
 }

@@ -1,7 +1,10 @@
 package io.clusterapi.cluster.planning;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.StageMember;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,18 @@ public record FleetRequest(
         own.getAnnotations() != null
             && own.getAnnotations().containsKey(Rollouts.ALLOWED_NAMESPACES),
         Rollouts.gates(policy.getSpec()));
+  }
+
+  /** A cheap test before a Cluster is read: most of other namespaces do not name this policy. */
+  public boolean mayReach(JsonNode cluster) {
+    JsonNode own = cluster.path("metadata");
+    return own.path("namespace").asText().equals(namespace)
+        || own.path("annotations").path(StageMember.ANNOTATION).asText().contains(policy());
+  }
+
+  /** The same before its JSON text is parsed. Both kinds of members have the namespace in it. */
+  public boolean mayReach(String cluster) {
+    return cluster.contains('"' + namespace + '"') || cluster.contains(policy());
   }
 
   String policy() {
