@@ -42,8 +42,7 @@ final class FleetLedger {
     for (JsonNode entry : entries.subList(read, entries.size())) {
       String action = entry.path("action").asText();
       if (entry.path("type").asText().equals("machine") && action.matches("create|delete")) {
-        String cluster =
-            clusterOfHost.get(entry.path("tags").path("capi.clusterapi.io/owner-uid").asText());
+        String cluster = clusterOfHost.get(entry.path("tags").path("agent_name").asText());
         assertThat(cluster).as("the Cluster of %s", entry).isNotNull();
         take(cluster, action.equals("create") ? 1 : -1);
       }

@@ -1,12 +1,12 @@
 package io.clusterapi.e2e.fault;
 
-import io.clusterapi.clusterctl.ApiClient;
 import static io.clusterapi.e2e.fault.FleetRepository.HOME;
 import static io.clusterapi.e2e.fault.FleetRepository.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Settings;
