@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.RawApi;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
@@ -16,13 +16,15 @@ import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.Replica;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.Progress;
-import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
+import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +41,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,6 +67,7 @@ class FleetRolloutTest {
   private FleetRepository git;
   private Replicas replicas;
   private ApiClient api;
+  private RawApi http;
   private int cloud;
   private int applies;
   private Instant nextKill = Instant.MAX;
@@ -104,14 +106,15 @@ class FleetRolloutTest {
   private void connect(LocalStack stack) {
     replicas = new Replicas(stack);
     api = ApiClient.of(stack.kubeconfig());
+    http = new RawApi(stack);
     cloud = stack.port(Component.SIMULATOR);
   }
 
   private void createFleet() {
     api.apply(ClassCluster.yaml("{apiVersion: v1, kind: Namespace, metadata: {name: tenant}}"));
-    git.templates.forEach(api::applyOnServer);
-    api.applyOnServer(git.clusterClass);
-    git.clusters.forEach(api::applyOnServer);
+    git.templates.forEach(this::apply);
+    apply(git.clusterClass);
+    git.clusters.forEach(this::apply);
     awaitHealthy();
   }
 
@@ -300,9 +303,35 @@ class FleetRolloutTest {
     }
   }
 
-  /** It does not force, so a conflict fails. A write would renew the manager's entry. */
+  /** Server-side and without force, so a conflict fails. */
+  private JsonNode apply(ObjectNode manifest) {
+    String version = manifest.path("apiVersion").asText();
+    String path =
+        "/apis/%s/namespaces/%s/%s/%s?fieldManager=git"
+            .formatted(
+                version,
+                manifest.at("/metadata/namespace").asText(),
+                Kinds.findByApiVersion(version, manifest.path("kind").asText())
+                    .orElseThrow()
+                    .plural(),
+                manifest.at("/metadata/name").asText());
+    RawApi.Answer answer =
+        call(
+            () -> {
+              RawApi.Answer got =
+                  http.send("PATCH", path, "application/apply-patch+yaml", manifest.toString());
+              if (got.code() >= 500) {
+                throw new IOException(got.text());
+              }
+              return got;
+            });
+    assertThat(answer.code()).as(answer.text()).isIn(200, 201);
+    return answer.json();
+  }
+
+  /** A write would renew the manager's entry. */
   private void applyAgain(ObjectNode manifest) {
-    JsonNode metadata = call(() -> api.applyOnServer(manifest)).object().path("metadata");
+    JsonNode metadata = apply(manifest).path("metadata");
     String state =
         metadata.path("generation")
             + " "
@@ -366,19 +395,15 @@ class FleetRolloutTest {
         .toList();
   }
 
-  /** Once services are killed, a request may need another try. A conflict never gets one. */
-  private <T> T call(Supplier<T> request) {
-    if (kills.isEmpty()) {
-      return request.get();
-    }
+  /** Once services are killed, a request may need another try. */
+  private <T> T call(Callable<T> request) {
     return Awaitility.await()
         .atMost(Settings.patience())
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(1))
-        .ignoreExceptionsMatching(
-            failure -> failure instanceof Failure && !failure.getMessage().contains("conflict"))
-        .until(request::get, Objects::nonNull);
+        .ignoreExceptionsMatching(failure -> !kills.isEmpty())
+        .until(request, Objects::nonNull);
   }
 
   private <T> T pick(List<T> all) {

@@ -3,7 +3,6 @@ package io.clusterapi.cluster.planning;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.StageMember;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
