@@ -8,11 +8,16 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.operations.UpgradeCheck;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.StageMember;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -246,6 +251,83 @@ class RolloutPolicyTest {
     assertThat(fleet.members.get("a1").world.message("RollingOut"))
         .contains("RolloutPolicy default/later");
     assertThat(fleet.members.get("a2").world.message("RollingOut")).contains("several");
+  }
+
+  @Test
+  void aFindingHoldsItsClusterAndFreesItsPlace() {
+    FleetWorld fleet = new FleetWorld(1, "a1", "a2");
+    fleet.editPolicy(policy -> policy.getSpec().stages.get(0).maxConcurrent = null);
+    requirePreflight(fleet.members.get("a1"));
+    fleet.want("v2", "a1");
+    fleet.want("v2");
+    assertThat(fleet.touched()).isEmpty();
+
+    endPreflight(fleet, "Failed");
+    assertThat(fleet.touched()).containsExactly("a2");
+    assertThat(fleet.progress().isStalled()).isTrue();
+    assertThat(fleet.progress().message()).contains("default/a1", "the budget of shop");
+
+    fleet.pass(Duration.ofMinutes(1));
+    endPreflight(fleet, "Passed");
+    assertThat(fleet.running("v2")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tenant,default/fleet,true",
+    "*,default/fleet,true",
+    "*,,false",
+    "other,default/fleet,false"
+  })
+  void anotherNamespaceJoinsOnlyIfBothSidesAgree(String allowed, String named, boolean joins) {
+    FleetWorld fleet = new FleetWorld(1);
+    fleet.annotate(Rollouts.ALLOWED_NAMESPACES, allowed);
+
+    assertThat(
+            Rollouts.findStage(
+                    fleet.policy(),
+                    FleetCluster.metadata("tenant", "shop", Map.of()),
+                    Optional.ofNullable(named))
+                .isPresent())
+        .isEqualTo(joins);
+  }
+
+  @Test
+  void fiveThousandClustersWaitForTheCanariesClassAndLeaveTheStatusSmall() {
+    FleetWorld fleet = new FleetWorld(1);
+    for (String revisionOfCanary : List.of("old", "new")) {
+      List<FleetCluster> clusters = new ArrayList<>();
+      for (int i = 0; i < 5_000; i++) {
+        String ring = i == 0 ? "a" : "b";
+        StageMember member = new StageMember();
+        member.stages = Map.of("default/fleet", ring);
+        member.phase = i == 0 ? StageMember.Phase.UpToDate : StageMember.Phase.Held;
+        member.pendingSince = Instant.EPOCH;
+        member.inputs = Map.of("class", i == 0 ? revisionOfCanary : "new");
+        clusters.add(
+            new FleetCluster(
+                "default", ring + i, Map.of("ring", ring), member, "", "", Instant.EPOCH, ""));
+      }
+      fleet.shared.notice(
+          fleet.policy().getMetadata().getUid(),
+          new FleetRequest.Answer(FleetRequest.of(fleet.policy()), clusters));
+      fleet.shared.reconcile();
+
+      assertThat(fleet.stage(1).held).isEqualTo(revisionOfCanary.equals("old") ? 4_999 : 4_997);
+      assertThat(Mapper.toTree(fleet.policy()).toString()).hasSizeLessThan(3_000);
+    }
+  }
+
+  private static void endPreflight(FleetWorld fleet, String result) {
+    var cluster = fleet.members.get("a1").world.cluster;
+    String check = cluster.all(UpgradeCheck.class).get(0).getMetadata().getUid();
+    cluster.succeed(
+        cluster.operations(check).get(0).id(),
+        """
+        {"findings":[{"check":"budgets","result":"%s","message":"the budget of shop"}],"counts":{}}
+        """
+            .formatted(result));
+    fleet.settle();
   }
 
   private static void requirePreflight(FleetWorld.Member member) {
