@@ -51,7 +51,7 @@ final class MachineFaults {
     return Stream.concat(host.stream().flatMap(sum -> withSteps(sum, summary)), bootstrap.stream())
         .filter(MachineFaults::isFaultOfProvider)
         .findFirst()
-        .or(() -> host.filter(any -> machine.getStatus().nodeRef != null))
+        .or(() -> host.filter(sum -> machine.getStatus().nodeRef != null && !isWait(sum)))
         .or(() -> unmet(machine, "NodeReady").filter(node -> OF_NODES.contains(node.getReason())))
         .or(() -> unmet(machine, "HealthCheckSucceeded"))
         .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
@@ -83,6 +83,11 @@ final class MachineFaults {
             .flatMap(host -> host.getConditions().stream())
             .map(step -> MachineConditions.mirror(step.getType(), step))
             .filter(step -> !step.getStatus().equals(Conditions.TRUE)));
+  }
+
+  /** A new Node may join before its host is behind the load balancer or in the DNS. */
+  private static boolean isWait(Condition host) {
+    return host.getReason().startsWith("Waiting") || host.getReason().endsWith("Pending");
   }
 
   /** Providers choose their own reasons. By upstream's convention, a failure's ends in "Failed". */

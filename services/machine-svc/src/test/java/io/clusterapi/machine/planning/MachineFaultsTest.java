@@ -52,6 +52,16 @@ class MachineFaultsTest extends MachineFixture {
   }
 
   @Test
+  void aHostWithANodeHasNoFaultWhileItWaitsForItsLoadBalancer() {
+    running();
+    host(unmet("Ready", "WaitingForInstance", ""));
+    assertThat(reason(TYPE)).isEmpty();
+
+    host(unmet("Ready", "PoweredOff", ""));
+    assertThat(reason(TYPE)).isEqualTo("PoweredOff");
+  }
+
+  @Test
   void aSilentOrDeletedNodeIsAFaultAndAStartingNodeIsNone() {
     running();
     world.nodeReady("m", false);
