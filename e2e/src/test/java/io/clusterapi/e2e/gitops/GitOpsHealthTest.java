@@ -126,7 +126,14 @@ class GitOpsHealthTest {
         () -> patch("RolloutPolicy", "", "stages: [{name: all, clusterSelector: {}}]"));
     await(READY, List.of("RolloutPolicy"));
 
-    stop("failure", FAILED, kinds, () -> setMachineType("m9.huge"));
+    stop("finding", HELD, List.of(CLUSTER), () -> setMachineType("m9.huge"));
+    String operations = CurrentTopology.kind("RolloutPolicy").apiVersion();
+    await(FAILED, List.of("RolloutPolicy"));
+    stop(
+        "failure",
+        FAILED,
+        kinds,
+        () -> stack.api().delete(operations, "RolloutPolicy", cluster.namespace(), cluster.name()));
     assertThat(revisions.last(CLUSTER).orElseThrow().message()).contains("m9.huge");
   }
 
