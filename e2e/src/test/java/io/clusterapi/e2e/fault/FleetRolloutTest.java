@@ -62,7 +62,7 @@ class FleetRolloutTest {
 
   private final Random random = new Random(FaultSettings.seed());
   private final Instant start = Instant.now();
-  private final Map<String, String> lastApplied = new HashMap<>();
+  private final Map<String, Object> lastApplied = new HashMap<>();
   private final Map<String, Integer> kills = new TreeMap<>();
   private FleetRepository git;
   private Replicas replicas;
@@ -332,15 +332,15 @@ class FleetRolloutTest {
   /** A write would renew the manager's entry. */
   private void applyAgain(ObjectNode manifest) {
     JsonNode metadata = apply(manifest).path("metadata");
-    String state =
-        metadata.path("generation")
-            + " "
-            + metadata
+    Object state =
+        List.of(
+            metadata.path("generation"),
+            metadata
                 .path("managedFields")
                 .valueStream()
                 .filter(entry -> entry.path("operation").asText().equals("Apply"))
-                .toList();
-    String before = lastApplied.put(key(manifest), state);
+                .toList());
+    Object before = lastApplied.put(key(manifest), state);
     if (before != null) {
       assertThat(state).as(key(manifest)).isEqualTo(before);
       applies++;
