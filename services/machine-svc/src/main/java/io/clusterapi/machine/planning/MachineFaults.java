@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.events.NodeObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Referenced;
@@ -52,7 +53,11 @@ final class MachineFaults {
         .filter(MachineFaults::isFaultOfProvider)
         .findFirst()
         .or(() -> host.filter(sum -> machine.getStatus().nodeRef != null && !isWait(sum)))
-        .or(() -> unmet(machine, "NodeReady").filter(node -> OF_NODES.contains(node.getReason())))
+        .or(
+            () ->
+                unmet(machine, "NodeReady")
+                    .filter(node -> OF_NODES.contains(node.getReason()))
+                    .filter(any -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
         .or(() -> unmet(machine, "HealthCheckSucceeded"))
         .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
         .or(
@@ -83,6 +88,11 @@ final class MachineFaults {
             .flatMap(host -> host.getConditions().stream())
             .map(step -> MachineConditions.mirror(step.getType(), step))
             .filter(step -> !step.getStatus().equals(Conditions.TRUE)));
+  }
+
+  /** A new Node may lack the condition Ready. Kubernetes gives a silent one a reason. */
+  private static boolean isUnreported(NodeObserved node) {
+    return node.getReadyReason().isEmpty() && node.getReadyMessage().isEmpty();
   }
 
   /** A new Node may join before its host is behind the load balancer or in the DNS. */

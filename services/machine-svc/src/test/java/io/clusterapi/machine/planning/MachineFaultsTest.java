@@ -68,12 +68,16 @@ class MachineFaultsTest extends MachineFixture {
     world.cluster.reconcile();
     assertThat(reason(TYPE)).isEmpty();
 
-    world.publish(
+    NodeObserved.Builder node =
         NodeObserved.newBuilder()
             .setMeta(World.meta("Node", "node-m", "uid-node-m", null))
             .setProviderId("aws:///m")
-            .setReady(ConditionStatus.UNKNOWN)
-            .build());
+            .setReady(ConditionStatus.UNKNOWN);
+    world.publish(node.build());
+    world.cluster.reconcile();
+    assertThat(reason(TYPE)).as("before the Node's first report").isEmpty();
+
+    world.publish(node.setReadyReason("NodeStatusUnknown").build());
     world.cluster.reconcile();
     assertThat(reason(TYPE)).isEqualTo("NodeReadyUnknown");
 
