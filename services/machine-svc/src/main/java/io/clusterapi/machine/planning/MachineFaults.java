@@ -90,9 +90,9 @@ final class MachineFaults {
             .filter(step -> !step.getStatus().equals(Conditions.TRUE)));
   }
 
-  /** A new Node may lack the condition Ready. Kubernetes gives a silent one a reason. */
+  /** A new Node may lack the condition Ready. The workload client then gives it this reason. */
   private static boolean isUnreported(NodeObserved node) {
-    return node.getReadyReason().isEmpty() && node.getReadyMessage().isEmpty();
+    return node.getReadyReason().equals("NotReported");
   }
 
   /** A new Node may join before its host is behind the load balancer or in the DNS. */

@@ -73,7 +73,7 @@ class MachineFaultsTest extends MachineFixture {
             .setMeta(World.meta("Node", "node-m", "uid-node-m", null))
             .setProviderId("aws:///m")
             .setReady(ConditionStatus.UNKNOWN);
-    world.publish(node.build());
+    world.publish(node.setReadyReason("NotReported").build());
     world.cluster.reconcile();
     assertThat(reason(TYPE)).as("before the Node's first report").isEmpty();
 
