@@ -95,7 +95,8 @@ class FleetRolloutTest {
     }
     try (LocalStack stack = LocalStack.start(options.withReplicas(2))) {
       connect(stack);
-      Replicas.await("even shares", () -> replicas.haveEvenShares(6));
+      // The topics keep the three partitions of the first start.
+      Replicas.await("even shares", () -> replicas.haveEvenShares(3));
       nextKill = Instant.now();
       breakAndRevert(git::addWorkerCommand);
       breakAndFixForward();
