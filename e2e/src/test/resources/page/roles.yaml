@@ -3,6 +3,3 @@ grants:
 - groups: [page-viewers]
   namespaces: [page]
   role: view
-- groups: [retail-viewers]
-  namespaces: [retail]
-  role: view

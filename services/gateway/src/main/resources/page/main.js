@@ -8,7 +8,6 @@ import { CreateScreen } from "./views/create.js";
 import { FleetScreen } from "./views/fleet.js";
 import { handleKey } from "./views/keys.js";
 import { drawNow, redraw, setDrawing } from "./views/redraw.js";
-import { RolloutsScreen } from "./views/rollouts.js";
 import { shell } from "./views/shell.js";
 import { SignInScreen } from "./views/sign-in.js";
 
@@ -46,8 +45,7 @@ function screenFor({ view, namespace, name }) {
     if (view === "cluster") return new ClusterScreen(namespace, name, signal);
     if (view === "create") return new CreateScreen(signal);
     fleetUser = user;
-    const fleet = holdFleet(user, (lasting) => new LiveFleet(session.namespaces, lasting));
-    return view === "rollouts" ? new RolloutsScreen(fleet) : new FleetScreen(fleet, signal);
+    return new FleetScreen(holdFleet(user, (lasting) => new LiveFleet(session.namespaces, lasting)), signal);
   });
 }
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 final class Check implements Callable<Integer> {
   private static final String INDENT = " ".repeat(9);
 
-  enum Format {
+  private enum Format {
     JSON,
     YAML
   }

@@ -74,7 +74,7 @@ final class PlanTopology implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<ObjectNode> manifests = read(terminal, files);
+    List<ObjectNode> manifests = files.stream().flatMap(file -> read(file).stream()).toList();
     Optional<ApiClient> api =
         offline ? Optional.empty() : Optional.of(management.connect(terminal));
     StoredObjects stored = api.<StoredObjects>map(ApiObjects::new).orElse(StoredObjects.NONE);
@@ -126,11 +126,7 @@ final class PlanTopology implements Callable<Integer> {
     return report.hasFailures() ? Clusterctl.FAILED : 0;
   }
 
-  static List<ObjectNode> read(Terminal terminal, List<String> files) {
-    return files.stream().flatMap(file -> read(terminal, file).stream()).toList();
-  }
-
-  private static List<ObjectNode> read(Terminal terminal, String file) {
+  private List<ObjectNode> read(String file) {
     String text = InputText.read("-f", terminal.workingDirectory(), file, terminal.in());
     try {
       return Manifests.read(text, Limits.DEFAULT).stream().map(ManifestObject::tree).toList();

@@ -13,7 +13,6 @@ import picocli.CommandLine.Spec;
       UpgradeStack.Apply.class,
       UpgradeStack.Rollback.class,
       UpgradeStack.Level.class,
-      CheckUpgrade.class,
       UpgradeCluster.class
     },
     synopsisSubcommandLabel = "COMMAND")

@@ -14,21 +14,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster's protection, pending deletions, snapshots, running restore and hold, as {@code
- * describe} shows them below the tree. A cluster that has none of them gets no line.
+ * A cluster's protection, pending deletions, snapshots and running restore, as {@code describe}
+ * shows them below the tree. A cluster that has none of them gets no line.
  */
 public final class Safeguards {
   private static final List<String> KINDS =
-      List.of("DeletionRequest", "EtcdSnapshot", "EtcdRestore", "UpgradeCheck");
+      List.of("DeletionRequest", "EtcdSnapshot", "EtcdRestore");
 
   private final ClusterObjects objects;
   private final List<ObjectNode> related;
-  private final RolloutNotes rollout;
 
   private Safeguards(ClusterObjects objects, List<ObjectNode> related) {
     this.objects = objects;
     this.related = related;
-    this.rollout = new RolloutNotes(objects.cluster(), related);
   }
 
   public static Safeguards fetch(ApiClient api, ClusterObjects objects) {
@@ -47,10 +45,8 @@ public final class Safeguards {
                                   namespace,
                                   selector)))
               .toList();
-      List<ObjectNode> related =
-          new ArrayList<>(RolloutNotes.fetchPolicies(api, objects.cluster()));
-      lists.forEach(list -> related.addAll(Reads.result(list)));
-      return new Safeguards(objects, related);
+      return new Safeguards(
+          objects, lists.stream().flatMap(list -> Reads.result(list).stream()).toList());
     }
   }
 
@@ -87,13 +83,12 @@ public final class Safeguards {
     related.stream()
         .filter(OperationObjects::isRunningRestore)
         .forEach(restore -> fill(facts.withArray("/restores").addObject(), restore));
-    rollout.addTo(facts);
     return facts;
   }
 
   public List<String> lines(Instant now) {
     ObjectNode facts = document();
-    List<String> lines = new ArrayList<>(rollout.lines());
+    List<String> lines = new ArrayList<>();
     if (facts.has("protected")) {
       lines.add("Protection: the cluster cannot be deleted");
     }

@@ -36,7 +36,6 @@ public record Distribution(Path project, String version) {
           "deploy/kubernetes/services",
           "deploy/kubernetes/components",
           "deploy/kubernetes/overlays",
-          "deploy/kubernetes/gitops",
           "deploy/kubernetes/crds");
 
   /**

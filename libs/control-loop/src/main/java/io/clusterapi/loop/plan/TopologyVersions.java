@@ -10,15 +10,14 @@ public final class TopologyVersions {
 
   /**
    * The topology's version while no upgrade to it has begun. A Machine that is created meanwhile
-   * would soon be replaced. An upgrade that has begun needs new Machines at each of its steps, and
-   * a held one may wait for weeks.
+   * would soon be replaced. An upgrade that has begun needs new Machines at each of its steps.
    */
   public static Optional<String> findPending(ClusterSnapshot snapshot, String controlPlaneVersion) {
     return snapshot
         .view(ClusterDesired.class)
         .map(ClusterDesired::getTopologyVersion)
         .filter(version -> !version.isEmpty() && !version.equals(controlPlaneVersion))
-        .filter(version -> !isPlanned(snapshot, version) && !RolloutGate.isWaiting(snapshot));
+        .filter(version -> !isPlanned(snapshot, version));
   }
 
   private static boolean isPlanned(ClusterSnapshot snapshot, String version) {

@@ -29,8 +29,7 @@ final class Eventing {
    */
   private static final Pattern TROUBLE =
       Pattern.compile(
-          ".*(Failed|Warning|Broken|Vanished|Drifted|NotFound|DoesNotExist|NotHealthy|ConnectionDown).*"
-              + "|DeadlineExceeded|PolicyConflict");
+          ".*(Failed|Broken|Vanished|Drifted|NotFound|DoesNotExist|NotHealthy|ConnectionDown).*");
 
   private final EventLog log;
   private final String service;

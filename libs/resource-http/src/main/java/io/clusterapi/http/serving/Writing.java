@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Create, replace and patch of objects and of their status. */
 public final class Writing {
@@ -297,7 +296,7 @@ public final class Writing {
         .onFailure(ResourceStore.AlreadyExists.class)
         .transform(
             failure -> call.path().collection() ? ApiFailure.alreadyExists(kind, name) : failure)
-        .chain(stored -> answerInEffect(call, 201, stored, admitted));
+        .map(stored -> answer(call, 201, stored.object(), admitted.warnings()));
   }
 
   private Uni<Answer> update(Call call, StoredResource found, ObjectNode next, Note note) {
@@ -327,15 +326,7 @@ public final class Writing {
             .replaceWith(() -> answer(call, 200, admitted.object(), admitted.warnings()))
         : store
             .replace(found, admitted.object(), List.of(note))
-            .chain(stored -> answerInEffect(call, 200, stored, admitted));
-  }
-
-  private Uni<Answer> answerInEffect(
-      Call call, int code, StoredResource stored, Admitted admitted) {
-    return rules
-        .awaitEffect(stored)
-        .map(more -> Stream.concat(admitted.warnings().stream(), more.stream()).toList())
-        .map(warnings -> answer(call, code, stored.object(), warnings));
+            .map(stored -> answer(call, 200, stored.object(), admitted.warnings()));
   }
 
   private Uni<Answer> withinQuota(

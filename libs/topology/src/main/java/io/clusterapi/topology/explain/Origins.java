@@ -156,10 +156,7 @@ public final class Origins {
         return Optional.of(chain);
       }
     }
-    ObjectNode original = source.original();
-    if (inObject.startsWith("metadata.") && !contains(original, path, value)) {
-      return Optional.empty();
-    }
+    JsonNode original = source.original();
     return Optional.of(
         List.of(
             new Origin(
@@ -194,7 +191,7 @@ public final class Origins {
   }
 
   private static List<ObjectNode> replay(PatchedTemplate source) {
-    List<ObjectNode> versions = new ArrayList<>(List.of(source.start()));
+    List<ObjectNode> versions = new ArrayList<>(List.of(source.original()));
     source.steps().forEach(step -> versions.add(step.applyTo(versions.get(versions.size() - 1))));
     return versions;
   }

@@ -6,7 +6,6 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec.ControlPlaneClass;
 import io.clusterapi.model.core.ClusterTopology.ControlPlaneTopology;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
-import io.clusterapi.topology.patch.PatchStep;
 import io.clusterapi.topology.patch.TemplateUse;
 import java.util.List;
 import java.util.Map;
@@ -101,10 +100,7 @@ record ControlPlanePart(
   private ObjectNode computeObject(PatchedTemplate template) {
     ObjectNode object =
         ClusterObjects.fromTemplate(cluster, template.result(), cluster.getSpec().controlPlaneRef);
-    // A patch that writes a whole map must not drop an annotation such as skip-kube-proxy.
-    if (template.steps().stream().anyMatch(PatchStep::overwritesMetadata)) {
-      Metadata.add(object, topology.metadata, definition.metadata);
-    }
+    Metadata.add(object, topology.metadata, definition.metadata);
     Metadata.markClonedFrom(object, definition.templateRef);
     ObjectNode spec = object.withObjectProperty("spec");
     spec.put("version", step.version());

@@ -18,20 +18,15 @@ public final class GoTemplate {
   private final Map<String, List<Node>> defined = new HashMap<>();
   private final List<Node> nodes;
 
-  private GoTemplate(String text, boolean plain) {
-    this.nodes = Parser.parse(text, defined, plain);
+  private GoTemplate(String text) {
+    this.nodes = Parser.parse(text, defined);
   }
 
   /**
    * @throws TemplateFailure with the line, if the syntax is wrong or a function is unknown
    */
   public static GoTemplate parse(String text) {
-    return new GoTemplate(text, false);
-  }
-
-  /** Like {@link #parse}, with only the functions of Go itself. */
-  public static GoTemplate parsePlain(String text) {
-    return new GoTemplate(text, true);
+    return new GoTemplate(text);
   }
 
   /** An expression without a value that the template wrote as a placeholder. */

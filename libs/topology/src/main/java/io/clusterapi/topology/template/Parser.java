@@ -18,14 +18,12 @@ final class Parser {
   private static final int MAX_DEPTH = 200;
 
   private final List<Token> tokens;
-  private final boolean plain;
   private final Map<String, List<Node>> defined;
   private int at;
   private int depth;
   private int loops;
 
-  private Parser(List<Token> tokens, Map<String, List<Node>> defined, boolean plain) {
-    this.plain = plain;
+  private Parser(List<Token> tokens, Map<String, List<Node>> defined) {
     this.defined = defined;
     this.tokens = tokens;
   }
@@ -33,8 +31,8 @@ final class Parser {
   /**
    * @param defined receives the templates that the text names
    */
-  static List<Node> parse(String text, Map<String, List<Node>> defined, boolean plain) {
-    Parser parser = new Parser(Lexer.tokens(text), defined, plain);
+  static List<Node> parse(String text, Map<String, List<Node>> defined) {
+    Parser parser = new Parser(Lexer.tokens(text), defined);
     List<Node> nodes = parser.readNodes();
     if (parser.at < parser.tokens.size()) {
       throw new TemplateFailure(
@@ -224,8 +222,7 @@ final class Parser {
             case "true" -> new Value.Literal(true);
             case "false" -> new Value.Literal(false);
             case "nil" -> new Value.Literal(null);
-            default ->
-                new Value.Function(Functions.requireKnown(token.text(), token.line(), plain));
+            default -> new Value.Function(Functions.requireKnown(token.text(), token.line()));
           };
       case SIGN -> {
         if (!token.is("(")) {

@@ -13,11 +13,17 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
+import io.clusterapi.workload.api.WorkloadException;
+import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.apply.Apply;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.vertx.core.Vertx;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * Applies the contents of one ConfigMap or Secret to a workload cluster: keys in order, objects in
@@ -38,11 +45,18 @@ class ApplyResource implements OperationHandler {
   private static final int MAX_OBJECTS = 2000;
 
   private final ServiceClient secrets;
-  private final WorkloadAccess workloads;
+  private final WorkloadClients clients;
 
-  ApplyResource(ServiceClient secrets, WorkloadAccess workloads) {
+  ApplyResource(
+      ServiceClient secrets,
+      Vertx vertx,
+      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
     this.secrets = secrets;
-    this.workloads = workloads;
+    this.clients =
+        new WorkloadClients(
+            vertx,
+            Infrastructure.getDefaultWorkerPool(),
+            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
   }
 
   @Override
@@ -58,8 +72,10 @@ class ApplyResource implements OperationHandler {
     return contents(request)
         .flatMap(
             contents ->
-                workloads.visit(
-                    namespace, cluster, connection -> apply(request, contents, connection)));
+                secrets
+                    .secret(namespace, cluster + "-kubeconfig")
+                    .emitOn(Infrastructure.getDefaultWorkerPool())
+                    .map(kubeconfig -> apply(request, contents, kubeconfig)));
   }
 
   private Uni<Map<String, String>> contents(JsonNode request) {
@@ -72,28 +88,44 @@ class ApplyResource implements OperationHandler {
   }
 
   private OperationResult apply(
-      JsonNode request, Map<String, String> contents, WorkloadConnection connection) {
+      JsonNode request, Map<String, String> contents, Optional<Secret> kubeconfigSecret) {
     List<ObjectNode> objects = parseObjects(request, contents);
-    List<Apply.Outcome> outcomes = connection.apply().apply(objects, mode(request));
-    List<Apply.Outcome> failed =
-        outcomes.stream().filter(outcome -> outcome.action() == Apply.Action.FAILED).toList();
-    if (!failed.isEmpty()) {
-      throw OperationFailure.transientProblem(
-          "ApplyFailed",
-          failed.size()
-              + " of "
-              + outcomes.size()
-              + " objects of "
-              + request.path("kind").asText()
-              + " "
-              + request.path("name").asText()
-              + " were not applied; first: "
-              + failed.get(0).object()
-              + ": "
-              + failed.get(0).message(),
-          null);
+    String kubeconfig =
+        kubeconfigSecret
+            .map(secret -> decodeValues(secret.getData()).get("value"))
+            .orElseThrow(
+                () ->
+                    OperationFailure.transientProblem(
+                        "KubeconfigMissing",
+                        "the cluster's kubeconfig Secret does not exist",
+                        null));
+    try (WorkloadConnection connection =
+        clients.connect(
+            request.path("namespace").asText() + "/" + request.path("cluster").asText(),
+            kubeconfig)) {
+      List<Apply.Outcome> outcomes = connection.apply().apply(objects, mode(request));
+      List<Apply.Outcome> failed =
+          outcomes.stream().filter(outcome -> outcome.action() == Apply.Action.FAILED).toList();
+      if (!failed.isEmpty()) {
+        throw OperationFailure.transientProblem(
+            "ApplyFailed",
+            failed.size()
+                + " of "
+                + outcomes.size()
+                + " objects of "
+                + request.path("kind").asText()
+                + " "
+                + request.path("name").asText()
+                + " were not applied; first: "
+                + failed.get(0).object()
+                + ": "
+                + failed.get(0).message(),
+            null);
+      }
+      return OperationResult.of("{\"objects\":" + outcomes.size() + "}");
+    } catch (WorkloadException e) {
+      throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
     }
-    return OperationResult.of("{\"objects\":" + outcomes.size() + "}");
   }
 
   private static Apply.Mode mode(JsonNode request) {
@@ -176,11 +208,16 @@ class ApplyResource implements OperationHandler {
     return contents;
   }
 
-  static JsonNode read(String text) {
+  private static JsonNode read(String text) {
     try {
       return Mapper.json().readTree(text);
     } catch (IOException e) {
       throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
     }
+  }
+
+  @PreDestroy
+  void close() {
+    clients.close();
   }
 }

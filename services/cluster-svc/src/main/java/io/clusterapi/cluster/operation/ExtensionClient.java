@@ -40,13 +40,10 @@ class ExtensionClient {
   ExtensionClient(
       ResourceStore store,
       Vertx vertx,
-      @ConfigProperty(name = ServiceAddresses.SETTING) Optional<List<String>> addresses,
-      @ConfigProperty(name = ClientCertificate.CERTIFICATE) Optional<String> certificate,
-      @ConfigProperty(name = ClientCertificate.KEY) Optional<String> key) {
+      @ConfigProperty(name = ServiceAddresses.SETTING) Optional<List<String>> addresses) {
     this.addresses = new ServiceAddresses(addresses.orElse(List.of()));
     this.store = store;
-    this.calls =
-        new WebhookCalls(vertx, "capi-cluster-svc", ClientCertificate.read(certificate, key));
+    this.calls = new WebhookCalls(vertx, "capi-cluster-svc");
   }
 
   Uni<List<ExtensionConfig>> list() {
@@ -151,8 +148,7 @@ class ExtensionClient {
   private static ExtensionFailure describe(Throwable failure) {
     return new ExtensionFailure(
         failure instanceof SSLException
-            ? "the TLS handshake failed; check spec.clientConfig.caBundle, the names in the certificate, and "
-                + ClientCertificate.CERTIFICATE
+            ? "the TLS handshake failed; check spec.clientConfig.caBundle and the names in the certificate"
             : Answers.shorten(
                 Objects.requireNonNullElse(
                     failure.getMessage(), failure.getClass().getSimpleName())));

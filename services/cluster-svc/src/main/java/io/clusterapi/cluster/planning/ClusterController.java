@@ -48,7 +48,7 @@ public final class ClusterController implements Controller<Cluster> {
   @Override
   public boolean isAffectedBy(Cluster cluster, Object change) {
     if (change instanceof MachineDeploymentDesired || change instanceof MachinePoolDesired) {
-      return cluster.getSpec().topology != null || RolloutStep.stateOf(cluster).isPresent();
+      return cluster.getSpec().topology != null;
     }
     return !(change instanceof NodeObserved);
   }
@@ -62,10 +62,7 @@ public final class ClusterController implements Controller<Cluster> {
     boolean deleting = cluster.getMetadata().getDeletionTimestamp() != null;
     ClusterMemory memory =
         snapshot.memory(cluster, ClusterMemory.class).orElse(ClusterMemory.NOTHING);
-    RolloutStep rollout = new RolloutStep(cluster, snapshot, plan);
-    rollout.mark();
     if (!isPaused(cluster)) {
-      UpdaterMark.plan(cluster, snapshot, plan);
       memory = TopologyStep.plan(cluster, snapshot, memory, plan);
     }
     ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
@@ -94,8 +91,7 @@ public final class ClusterController implements Controller<Cluster> {
         && mayBeginDeletion(cluster, snapshot, plan)) {
       memory = ClusterDeletion.plan(cluster, summary, memory, plan);
     }
-    memory = rollout.plan(memory);
-    ClusterConditions.update(cluster, summary, deleting ? null : memory.topology(), plan);
+    ClusterConditions.update(cluster, summary, plan);
     plan.effect(new Effect.Remember(cluster, memory));
     return plan.build();
   }

@@ -5,7 +5,6 @@ import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -53,7 +52,7 @@ final class ControlPlaneConditions {
     this.scope = scope;
     this.controlPlane = scope.object();
     this.machines = scope.machines();
-    this.upToDate = scope.declared();
+    this.upToDate = scope.upToDate();
     this.initialized = scope.initialized();
     this.snapshot = scope.snapshot();
     this.status = controlPlane.getStatus();
@@ -102,16 +101,10 @@ final class ControlPlaneConditions {
     set(health.etcd());
     set(machinesReady());
     set(machinesUpToDate());
-    set(ControlPlaneHold.show(rollingOut(), scope));
+    set(rollingOut());
     set(scalingUp());
     set(scalingDown());
     set(remediating());
-    status.conditions =
-        Fault.set(
-            status.conditions,
-            Fault.ofMachines(sources(ControlPlaneConditions::conditions).stream()),
-            controlPlane.getMetadata().getGeneration(),
-            snapshot.now());
     setAddOnsUpToDate();
     setMachinesAdopted();
     setDefragmented();

@@ -16,7 +16,6 @@ public enum ControlPlaneReason implements Reason {
   IssuingKubeconfig,
   // machines
   Initializing,
-  HoldOverridden,
   Initialized,
   NotInitialized,
   ScalingUp,
@@ -25,7 +24,6 @@ public enum ControlPlaneReason implements Reason {
   NotScalingDown,
   RollingOut,
   NotRollingOut,
-  InPlaceUpdating,
   Remediating,
   NotRemediating,
   Restoring,

@@ -16,7 +16,6 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
-import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -91,20 +90,14 @@ final class PoolConfig {
     if (scope.cluster().deleting()) {
       return;
     }
-    Metadata.setAnnotation(config, PoolBootstrap.SPEC, ReplacingFields.fingerprint(config));
-    KubeadmConfigSpec declared = config.getSpec();
     try {
-      RenderedSpec.findHeld(pool, scope).ifPresent(config::setSpec);
-      ensureData(Certificates.read(scope.cluster().name(), scope.snapshot()), pool, scope);
+      ensureData(Certificates.read(scope.cluster().name(), scope.snapshot()), scope);
     } catch (PkiException e) {
       scope.conditions().setCertificatesUnreadable(e.getMessage());
-    } finally {
-      config.setSpec(declared);
     }
   }
 
-  private static void ensureData(
-      ClusterCertificates certificates, PoolInstancesDesired pool, BootstrapScope scope) {
+  private static void ensureData(ClusterCertificates certificates, BootstrapScope scope) {
     KubeadmConfig config = scope.object();
     Optional<Credentials> authority =
         certificates.get(CertificatePurpose.CLUSTER_CA).filter(Credentials::hasKey);
@@ -143,8 +136,7 @@ final class PoolConfig {
           PoolBootstrap.DIGEST,
           ChildNames.token(Metadata.name(config), spec, scope.version()));
       Metadata.setAnnotation(config, PoolBootstrap.VERSION, scope.version());
-      Metadata.setAnnotation(config, PoolBootstrap.RENDERED, ReplacingFields.fingerprint(config));
-      deleteOtherSecrets(name, RenderedSpec.keep(spec, pool, scope), scope);
+      deleteOtherSecrets(name, scope);
     }
   }
 
@@ -187,14 +179,12 @@ final class PoolConfig {
     return Optional.of(creation.describe("Creating a bootstrap token"));
   }
 
-  private static void deleteOtherSecrets(
-      String current, Optional<String> kept, BootstrapScope scope) {
+  private static void deleteOtherSecrets(String current, BootstrapScope scope) {
     scope.snapshot().all(Secret.class).stream()
         .filter(
             secret ->
                 Metadata.isControlledBy(secret, scope.object())
-                    && !Metadata.name(secret).equals(current)
-                    && !kept.equals(Optional.of(Metadata.name(secret))))
+                    && !Metadata.name(secret).equals(current))
         .forEach(
             secret ->
                 scope.effect(

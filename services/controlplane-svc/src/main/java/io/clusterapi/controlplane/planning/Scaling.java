@@ -22,11 +22,8 @@ public final class Scaling {
     int existing = scope.machines().size();
     boolean wanted =
         existing > 0
-            && (isOutdated(scope)
-                || existing != replicas(scope.object())
-                || held(scope) > 0
-                || InPlaceUpdates.isUnderWay(scope));
-    return wanted ? purpose(scope.object()) + InPlaceUpdates.describeEnded(scope) : "";
+            && (isOutdated(scope) || existing != replicas(scope.object()) || held(scope) > 0);
+    return wanted ? purpose(scope.object()) : "";
   }
 
   static String purpose(KubeadmControlPlane controlPlane) {
@@ -54,8 +51,6 @@ public final class Scaling {
       scope.block("waiting for the cluster's certificates");
     } else if (scope.machines().isEmpty()) {
       init(scope);
-    } else if (InPlaceUpdates.isUnderWay(scope)) {
-      scope.block("waiting for the update in place of a Machine");
     } else if (scope.initialized()) {
       scale(scope);
     }
@@ -73,10 +68,8 @@ public final class Scaling {
     boolean down = !up && (outdated || scope.machines().size() > replicas(scope.object()));
     if (!up && !down) {
       if (scope.connected()) {
-        if (!scope.gate().isHeld()) {
-          KubeProxySync.plan(scope);
-          CoreDnsSync.plan(scope);
-        }
+        KubeProxySync.plan(scope);
+        CoreDnsSync.plan(scope);
         CertificateExpiry.plan(scope);
       }
       return;
@@ -89,7 +82,7 @@ public final class Scaling {
     if (!blockers.isEmpty() && up && Remediation.isInProgress(scope)) {
       blockers = Preflight.blockersOfReplacement(etcd, scope);
     }
-    if (blockers.isEmpty() && !scope.gate().isHeld()) {
+    if (blockers.isEmpty()) {
       blockers = SnapshotSchedules.holdUpgrade(scope);
       scope.upgradeHolds().addAll(blockers);
     }
@@ -97,7 +90,7 @@ public final class Scaling {
       blockers.forEach(scope::block);
     } else if (up) {
       scaleUp(etcd, outdated, scope);
-    } else if (!outdated || !InPlaceUpdates.plan(victim.get(), etcd, scope)) {
+    } else {
       scaleDown(victim.get(), etcd, scope);
     }
   }
@@ -207,8 +200,7 @@ public final class Scaling {
   /** Chooses the Machine to delete, in upstream's order. */
   static ControlPlaneMachine chooseVictim(
       List<ControlPlaneMachine> machines, ControlPlaneScope scope) {
-    // A held control plane that only shrinks prefers the Machines that it will replace anyway.
-    UpToDate upToDate = isOutdated(scope) ? scope.upToDate() : scope.declared();
+    UpToDate upToDate = scope.upToDate();
     List<Predicate<ControlPlaneMachine>> preferences =
         List.of(
             machine -> !upToDate.test(machine) && machine.hasAnnotation(Labels.DELETE_MACHINE),

@@ -14,7 +14,6 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineReadinessGate;
 import io.clusterapi.model.core.MachineStatus;
-import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +44,6 @@ final class MachineConditions {
       Machine machine,
       Optional<ClusterSummary> cluster,
       MachineSummary summary,
-      Condition updating,
       ResourcePlan.Builder<Machine> plan) {
     Instant now = summary.now();
     setCondition(machine, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
@@ -54,9 +52,10 @@ final class MachineConditions {
     new NodeConditions(machine, summary, plan)
         .compute(cluster)
         .forEach(condition -> setCondition(machine, now, condition));
-    setCondition(machine, now, updating);
+    setCondition(
+        machine, now, Conditions.of("Updating", false, MachineReason.NotUpdating.name(), ""));
     if (!hasForeignController(machine)) {
-      setCondition(machine, now, upToDateCondition(machine, summary, updating));
+      setCondition(machine, now, upToDateCondition(machine, summary));
     }
     if (!Objects.isDeleting(machine)) {
       setCondition(
@@ -210,23 +209,13 @@ final class MachineConditions {
         .isPresent();
   }
 
-  private static Condition upToDateCondition(
-      Machine machine, MachineSummary summary, Condition updating) {
-    // A control plane reports an update from its order until it has seen the end.
-    boolean ordered = summary.outdated().equals(List.of(InPlaceMarks.MESSAGE));
-    if (!summary.outdated().isEmpty() && !ordered) {
+  private static Condition upToDateCondition(Machine machine, MachineSummary summary) {
+    if (!summary.outdated().isEmpty()) {
       return Conditions.of(
           "UpToDate",
           false,
           MachineReason.NotUpToDate.name(),
           "* " + String.join("\n* ", summary.outdated()));
-    }
-    if (ordered || MachineUpdate.isUnderWay(machine)) {
-      return Conditions.of(
-          "UpToDate",
-          false,
-          MachineReason.Updating.name(),
-          "* " + (updating.getMessage().isEmpty() ? InPlaceMarks.MESSAGE : updating.getMessage()));
     }
     String wanted = machine.getSpec().version;
     String running =
@@ -324,8 +313,6 @@ final class MachineConditions {
     MachineStatus status = machine.getStatus();
     if (Objects.isDeleting(machine)) {
       status.phase = "Deleting";
-    } else if (MachineUpdate.isUnderWay(machine)) {
-      status.phase = "Updating";
     } else if (status.nodeRef != null) {
       status.phase = "Running";
     } else if (machine.getSpec().providerID != null) {

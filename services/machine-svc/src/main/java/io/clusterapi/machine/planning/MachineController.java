@@ -31,7 +31,6 @@ import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.Topic;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Optional;
@@ -181,8 +180,7 @@ public final class MachineController implements Controller<Machine> {
       NodeSync.plan(scope);
     }
     ControlPlaneReports.apply(scope);
-    Condition updating = MachineUpdate.plan(scope);
-    MachineConditions.updateStatus(machine, cluster, scope.summary(), updating, scope.plan());
+    MachineConditions.updateStatus(machine, cluster, scope.summary(), scope.plan());
     return scope.build();
   }
 

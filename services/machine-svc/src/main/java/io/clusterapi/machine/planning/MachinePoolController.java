@@ -18,7 +18,6 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachinePoolSpec;
 import io.clusterapi.model.core.MachinePoolStatus;
-import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
@@ -95,17 +94,12 @@ public final class MachinePoolController implements Controller<MachinePool> {
    * @return why missing instances are not requested yet
    */
   private static List<String> maintain(List<Machine> machines, PoolScope scope) {
-    Optional<MachineSet> held = new PoolHold(scope, machines).findHeldVersion();
     List<String> failing =
-        PreflightChecks.failing(
-            held.orElseGet(() -> PoolMachines.asSet(scope.object())), scope.snapshot());
-    updateLaunch(failing.isEmpty() && held.isEmpty(), scope);
+        PreflightChecks.failing(PoolMachines.asSet(scope.object()), scope.snapshot());
+    updateLaunch(failing.isEmpty(), scope);
     followGroup(scope);
     List<Machine> listed = PoolMachines.followInstances(machines, scope);
-    PoolHold hold = new PoolHold(scope, machines);
-    hold.writeReport();
-    List<String> blocked =
-        new PoolScaling(scope, machines, listed, failing, hold.gate().isHeld()).plan();
+    List<String> blocked = new PoolScaling(scope, machines, listed, failing).plan();
     PoolRequests.publish(scope, machines, false);
     return blocked;
   }

@@ -3,16 +3,13 @@ package io.clusterapi.machine.planning;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
-import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.TopologyVersions;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
-import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
-import io.clusterapi.model.rollout.RolloutReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,8 +40,7 @@ final class PreflightChecks {
 
   /** Why a set may not create Machines yet; empty if it may. */
   static List<String> failing(MachineSet set, ClusterSnapshot snapshot) {
-    Optional<ControlPlaneDesired> controlPlane =
-        snapshot.view(ControlPlaneDesired.class).map(PreflightChecks::asItRuns);
+    Optional<ControlPlaneDesired> controlPlane = snapshot.view(ControlPlaneDesired.class);
     if (controlPlane.isEmpty() || controlPlane.get().getVersion().isEmpty()) {
       return List.of();
     }
@@ -62,17 +58,6 @@ final class PreflightChecks {
       }
     }
     return failing;
-  }
-
-  /** Workers join a held control plane at the version that it runs. */
-  private static ControlPlaneDesired asItRuns(ControlPlaneDesired controlPlane) {
-    return findHeldVersion(controlPlane)
-        .map(version -> ControlPlaneDesired.newBuilder(controlPlane).setVersion(version).build())
-        .orElse(controlPlane);
-  }
-
-  private static Optional<String> findHeldVersion(ControlPlaneDesired controlPlane) {
-    return RolloutReport.of(controlPlane.getMeta().getAnnotations()).map(RolloutReport::heldAt);
   }
 
   private static Optional<String> problem(
@@ -113,9 +98,8 @@ final class PreflightChecks {
     }
     return machines.stream()
         .filter(machine -> machine.getSpec().version != null)
-        .filter(machine -> !runningVersion(machine).equals(controlPlane.getVersion()))
+        .filter(machine -> !machine.getSpec().version.equals(controlPlane.getVersion()))
         .min(Comparator.comparing(machine -> machine.getMetadata().getName()))
-        .filter(any -> findHeldVersion(controlPlane).isEmpty())
         .map(
             machine ->
                 "%s is upgrading to %s, its Machine %s has %s"
@@ -123,18 +107,7 @@ final class PreflightChecks {
                         name,
                         controlPlane.getVersion(),
                         machine.getMetadata().getName(),
-                        runningVersion(machine)));
-  }
-
-  /** In an update in place, the spec is ahead of the host. */
-  private static String runningVersion(Machine machine) {
-    String declared = machine.getSpec().version;
-    return Optional.ofNullable(machine.getStatus())
-        .filter(status -> MachineUpdate.isUnderWay(machine))
-        .map(status -> status.nodeInfo)
-        .map(info -> info.getKubeletVersion())
-        .filter(running -> !KubeletVersions.matches(running, declared))
-        .orElse(declared);
+                        machine.getSpec().version));
   }
 
   /**
@@ -193,7 +166,6 @@ final class PreflightChecks {
         .filter(ClusterSummary::hasTopology)
         .map(cluster -> set.getSpec().template.spec.version)
         .filter(version -> !version.equals(controlPlane.getVersion()))
-        .filter(any -> !RolloutGate.isWaiting(snapshot))
         .map(
             version ->
                 "version %s differs from the control plane's version %s; the topology upgrades these workers first"

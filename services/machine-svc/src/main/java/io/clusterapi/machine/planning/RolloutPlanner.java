@@ -234,7 +234,7 @@ final class RolloutPlanner {
     }
   }
 
-  static void scale(
+  private static void scale(
       MachineSet set,
       int replicas,
       Map<String, Integer> wanted,

@@ -68,12 +68,6 @@ final class World {
   /** What somebody finds who looks at Nodes in the cluster itself. */
   boolean nodesAreSick = true;
 
-  /** The result of each question about an update in place. */
-  String verdict = "{\"obstacle\":\"\"}";
-
-  /** Types of operations that a test ends itself. */
-  final Set<String> stalled = new HashSet<>();
-
   /** Everything sent, begun and said, in order. */
   final List<String> story = new ArrayList<>();
 
@@ -302,9 +296,6 @@ final class World {
 
   private void begin(String operation) {
     story.add("begin " + operation.substring(operation.indexOf('/') + 1));
-    if (stalled.stream().anyMatch(type -> operation.contains("/" + type))) {
-      return;
-    }
     if (operation.contains("/" + NodeInspection.OPERATION + "/")) {
       Runnable look =
           () -> {
@@ -320,8 +311,7 @@ final class World {
     owed.add(
         () -> {
           if (isBegun(operation)) {
-            String usual = operation.contains(InPlaceRollout.ASK) ? verdict : "{}";
-            succeed(operation, operation.endsWith(NodeDrain.PODS) ? NodeDrain.DETACHED : usual);
+            succeed(operation, operation.endsWith(NodeDrain.PODS) ? NodeDrain.DETACHED : "{}");
           }
         });
   }

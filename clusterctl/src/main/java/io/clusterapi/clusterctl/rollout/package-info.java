@@ -1,2 +1,0 @@
-/** Shows, plans and steers the rollouts of a fleet. */
-package io.clusterapi.clusterctl.rollout;

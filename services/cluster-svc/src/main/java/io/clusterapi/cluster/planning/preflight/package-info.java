@@ -1,2 +1,0 @@
-/** Judges the facts that a pre-flight has read. */
-package io.clusterapi.cluster.planning.preflight;
