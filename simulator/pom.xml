@@ -13,7 +13,7 @@
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>com.hubspot.jinjava</groupId><artifactId>jinjava</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <!-- Machines sign a dozen certificates each; Java's own code costs a fifth of the simulator (ADR 0015). -->
+    <!-- Machines sign a dozen certificates each; Java's own code costs a fifth of the simulator. -->
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto-crypto.classifier}</classifier></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId></dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-grpc</artifactId>

@@ -9,6 +9,11 @@
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId></dependency>
+    <!-- Go's templates, for files. The rules of variables are not needed. -->
+    <dependency>
+      <groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId>
+      <exclusions><exclusion><groupId>dev.cel</groupId><artifactId>cel</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>

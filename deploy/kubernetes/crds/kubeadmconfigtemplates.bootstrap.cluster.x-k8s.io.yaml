@@ -861,7 +861,7 @@ spec:
                                 minLength: 1
                                 type: string
                               contentFormat:
-                                description: "Raw, or Template to replace {{ .controlPlane.version }} in the content."
+                                description: "Raw, or Template for a Go template with the variable .controlPlane.version."
                                 enum:
                                   - Raw
                                   - Template

@@ -41,7 +41,7 @@ rules:
   resources: [clusterresourcesets, clusterresourcesetbindings]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [operations.clusterapi.io]
-  resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, deletionrequests]
+  resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, deletionrequests, rolloutpolicies, maintenancewindows, upgradechecks]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [ipam.cluster.x-k8s.io]
   resources: [inclusterippools, ipaddressclaims, ipaddresses]

@@ -1,5 +1,5 @@
 // Cases for the page's pure modules. PageTest runs this text as the body of an async function in the browser.
-const names = ["changes", "faults", "filters", "objects", "parts", "route", "safeguards", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
+const names = ["changes", "faults", "filters", "objects", "parts", "rollouts", "route", "safeguards", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
 const model = Object.assign({}, ...(await Promise.all(names.map((name) => import(`/page/model/${name}.js`)))));
 
 const results = [];
@@ -305,6 +305,58 @@ test("a selector needs all its labels and expressions", () => {
   const by = (key) => ["In", "NotIn", "Exists", "DoesNotExist"].map((operator) => model.selects({ matchExpressions: [{ key, operator, values: ["prod"] }] }, labelled));
   same([by("tier"), by("constructor")], [[true, false, true, false], [false, true, false, true]]);
   same([{}, { matchLabels: { tier: "prod" } }, { matchLabels: { tier: "prod", a: "b" } }].map((selector) => model.selects(selector, labelled)), [true, true, false]);
+});
+
+const OPS = "operations.clusterapi.io";
+const held = (name, phase = "Held") => cluster(RUNNING, {}, { name, annotations: {
+  [`${OPS}/rollout-state`]: JSON.stringify({ change: { id: "c1", machines: 3 }, waiting: { message: "waits for stage canary" } }),
+  [`${OPS}/rollout-stage`]: JSON.stringify({ stages: { "team/fleet": "prod" }, phase }),
+} });
+const policy = (skip, status) => object("RolloutPolicy", "fleet", { stages: [{ name: "prod", clusterSelector: {} }] }, [], { annotations: { [`${OPS}/skip`]: skip } }, status);
+
+test("a held cluster is healthy, and says what it waits for", () => {
+  const { tone, text, detail } = wait(held("shop"));
+  same([tone, text, detail], ["idle", "A change of 3 machines is held", "waits for stage canary"]);
+  same(wait(held("shop", "Blocked")).tone, "warn");
+  same(model.summarize(held("shop"), NOW).health, "ready");
+  same(model.placeInRollout(cluster(RUNNING, {}, { annotations: { [`${OPS}/rollout-state`]: "{" } })).state, "UpToDate");
+});
+
+test("of thousands of clusters, a stage lists the failed first, and a skip ends with its change", () => {
+  const rows = [cluster(), ...Array.from({ length: 5000 }, (_, i) => held(`c${i}`))].map((found) => model.summarize(found, NOW));
+  const problems = [{ namespace: "team", name: "c4000", reason: "DeadlineExceeded" }];
+  const { rollouts, others } = model.arrangeRollouts([policy("c7=c1, team/c8=old", { problems })], rows);
+  same(rollouts[0].stages[0].members.slice(0, 3).map(({ row, state }) => `${row.name} ${state}`), ["c4000 Failed", "c7 Skipped", "c0 Held"]);
+  same(others.map(({ row }) => row.name), ["shop"]);
+  same(model.search(rows, { q: "stage:team/fleet/prod/" }).length, 5000);
+});
+
+const { RolloutsScreen } = await import("/page/views/rollouts.js");
+const { render } = await import("/page/lit/lit-html.js");
+
+test("a stage of thousands of clusters draws a few, and a search finds any other", () => {
+  const rows = Array.from({ length: 5000 }, (_, i) => model.summarize(held(`c${i}`), NOW));
+  const screen = new RolloutsScreen({ loaded: true, rows: () => rows, shared: (kind) => ({ loaded: true, items: kind === "RolloutPolicy" ? [policy("")] : [] }) });
+  const root = document.createElement("div");
+  const links = (query) => {
+    render(screen.view({ query }, NOW), root);
+    return [...root.querySelectorAll(".members a")].map((link) => link.textContent);
+  };
+  same(links({}).slice(7), ["c7", "4,992 more clusters"]);
+  same(links({ q: "c4321" }), ["c4321"]);
+});
+
+test("a skip keeps the others, and an approval covers only what the user saw", () => {
+  same(model.skipping("team/a", "c2", true)(policy("a=c1,ab")), { [`${OPS}/skip`]: "team/ab,team/a=c2" });
+  same(model.skipping("team/a", "c2", false)(policy("a")), { [`${OPS}/skip`]: null });
+  const approve = (changeToApprove) => {
+    try {
+      return Object.values(model.approving({ name: "prod", changeToApprove })(policy("", { stages: [{ name: "prod", changeToApprove: "new" }] })));
+    } catch {
+      return [];
+    }
+  };
+  same([approve("new"), approve("old")], [["new"], []]);
 });
 
 return results;

@@ -3,3 +3,6 @@ grants:
 - groups: [page-viewers]
   namespaces: [page]
   role: view
+- groups: [retail-viewers]
+  namespaces: [retail]
+  role: view

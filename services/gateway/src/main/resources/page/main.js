@@ -8,6 +8,7 @@ import { CreateScreen } from "./views/create.js";
 import { FleetScreen } from "./views/fleet.js";
 import { handleKey } from "./views/keys.js";
 import { drawNow, redraw, setDrawing } from "./views/redraw.js";
+import { RolloutsScreen } from "./views/rollouts.js";
 import { shell } from "./views/shell.js";
 import { SignInScreen } from "./views/sign-in.js";
 
@@ -45,7 +46,8 @@ function screenFor({ view, namespace, name }) {
     if (view === "cluster") return new ClusterScreen(namespace, name, signal);
     if (view === "create") return new CreateScreen(signal);
     fleetUser = user;
-    return new FleetScreen(holdFleet(user, (lasting) => new LiveFleet(session.namespaces, lasting)), signal);
+    const fleet = holdFleet(user, (lasting) => new LiveFleet(session.namespaces, lasting));
+    return view === "rollouts" ? new RolloutsScreen(fleet) : new FleetScreen(fleet, signal);
   });
 }
 

@@ -61,13 +61,20 @@ public final class OperationObjects {
         .max(OLDEST_FIRST);
   }
 
-  /** Whether a shared object, such as a schedule, selects a Cluster. */
+  public static String describeSelector(JsonNode object) {
+    LabelSelector selector = Mapper.value(object.at("/spec/clusterSelector"), LabelSelector.class);
+    return LabelSelectors.isEmpty(selector) ? "all" : LabelSelectors.format(selector);
+  }
+
+  /**
+   * Whether a shared object, such as a schedule, selects a Cluster. A policy does so by its stages.
+   */
   public static boolean selects(JsonNode object, JsonNode cluster) {
-    JsonNode selector = object.at("/spec/clusterSelector");
     Map<String, String> labels = new HashMap<>();
     cluster.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
-    return selector.isObject()
-        && LabelSelectors.matches(
-            Mapper.json().convertValue(selector, LabelSelector.class), labels);
+    return object.path("spec").findValues("clusterSelector").stream()
+        .anyMatch(
+            selector ->
+                LabelSelectors.matches(Mapper.value(selector, LabelSelector.class), labels));
   }
 }

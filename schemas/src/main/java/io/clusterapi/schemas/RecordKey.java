@@ -7,8 +7,10 @@ import org.apache.kafka.common.utils.Utils;
  * Kafka key of a record: {@code namespace/cluster/kind/name}.
  *
  * <p>The first two parts choose the partition, so all records of a cluster stay in order.
- * Compaction keeps the latest state of each object by the whole key (ADR 0003). The second part is
- * empty for an object without a cluster.
+ * Compaction keeps the latest state of each object by the whole key. The second part is empty for
+ * an object without a cluster.
+ *
+ * <p>A topic for each cluster would mean thousands of topics, which consumers would have to find.
  */
 public record RecordKey(String namespace, String cluster, String kind, String name) {
 

@@ -7,9 +7,9 @@ import { CLUSTER, discoverKinds, kindOf, sourceOf } from "./kinds.js";
 import { keepTrying } from "./retry.js";
 
 const LABELLED_KINDS = ["MachineDeployment", "MachineSet", "MachinePool", "Machine", "MachineHealthCheck"];
-const LABELLED_OPERATIONS = ["EtcdSnapshot", "EtcdRestore", "DeletionRequest"];
+const LABELLED_OPERATIONS = ["EtcdSnapshot", "EtcdRestore", "DeletionRequest", "UpgradeCheck"];
 /** Objects of these kinds serve many clusters of the namespace. */
-const SHARED_OPERATIONS = ["SnapshotStore", "EtcdSnapshotSchedule"];
+const SHARED_OPERATIONS = ["SnapshotStore", "EtcdSnapshotSchedule", "RolloutPolicy", "MaintenanceWindow"];
 
 export class LiveCluster {
   /** @type {Map<string, Collection>} */

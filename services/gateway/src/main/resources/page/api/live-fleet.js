@@ -1,5 +1,5 @@
 // Follows all Clusters that the user may list, and notices when a service behind them stops.
-import { CORE } from "../model/objects.js";
+import { byName, CORE, OPERATIONS } from "../model/objects.js";
 import { summarize } from "../model/summary.js";
 import { redraw } from "../views/redraw.js";
 import { Collection } from "./collection.js";
@@ -20,6 +20,7 @@ export class LiveFleet {
   #controlPlanes = [];
   #begun = new Set();
   #discovery;
+  #shared = new Map();
 
   /** @param {string[]} namespaces names, or "*" @param {AbortSignal} signal */
   constructor(namespaces, signal) {
@@ -40,6 +41,19 @@ export class LiveFleet {
     }
     this.#rows ??= this.#summarize(now);
     return this.#rows;
+  }
+
+  /** The objects of one of our own kinds, followed from the first call. The answer stays the same until one changes. */
+  shared(name) {
+    if (!this.#shared.has(name)) this.#shared.set(name, { items: [], loaded: false });
+    this.#once("follow", { apiGroup: OPERATIONS, kind: name }, (kind) => {
+      const all = this.#watch(kind, () => this.#shared.set(name, {
+        items: itemsOf(all).sort(byName),
+        loaded: all.every(({ loaded }) => loaded),
+        refusal: all.find(({ refusal }) => refusal)?.refusal,
+      }));
+    });
+    return this.#shared.get(name);
   }
 
   #summarize(now) {
@@ -68,9 +82,9 @@ export class LiveFleet {
     this.#once("follow", reference, (kind) => this.#controlPlanes.push(...this.#watch(kind)));
   }
 
-  #watch(kind) {
+  #watch(kind, changed = () => (this.#rows = undefined)) {
     return this.namespaces.map((namespace) => new Collection(sourceOf(kind, namespace), this.signal, () => {
-      this.#rows = undefined;
+      changed();
       redraw();
     }));
   }

@@ -7,6 +7,7 @@ import { compareText } from "./objects.js";
 export const STATES = new Map([
   ["trouble", (row) => row.health === "failing" || row.health === "degraded"],
   ["changing", (row) => row.activity !== "" || row.health === "creating" || row.health === "deleting"],
+  ["held", (row) => Boolean(row.rollout.waiting)],
   ["paused", (row) => row.health === "paused"],
   ["ready", (row) => row.health === "ready"],
 ]);

@@ -85,6 +85,8 @@ export function stateOf(object, objects) {
   const activity = ["Remediating", "RollingOut", "ScalingUp", "ScalingDown"].find((type) => isTrue(object, type));
   if (activity) return state("busy", spaced(activity), condition(object, activity));
   const main = ["Available", "Ready", "MachinesReady", "RemediationAllowed"].map((type) => condition(object, type)).find(Boolean);
+  const rollout = condition(object, "RollingOut");
+  if (main?.status === "True" && rollout?.reason === "RolloutHeld") return state("idle", "Held", rollout);
   if (main?.status === "True" || (!main && (object.status?.ready || object.status?.initialization?.provisioned))) {
     return state("good", main?.type === "RemediationAllowed" ? "Watching" : "Ready", main);
   }

@@ -1,6 +1,7 @@
 // Sums up a cluster for the fleet. It reads the Cluster, so the fleet needs no list of Machines.
 import { isFault, isOverdue } from "./faults.js";
 import { compareText, condition, isDeleting, isPaused, isTrue, unmet } from "./objects.js";
+import { placeInRollout } from "./rollouts.js";
 import { cause } from "./words.js";
 
 /** @typedef {"bad" | "warn" | "busy" | "idle" | "good"} Tone */
@@ -13,6 +14,7 @@ import { cause } from "./words.js";
  * @property {string} problem the cause of bad health, or the step of a creation
  * @property {string} activity what is changing; apart from health, as a healthy cluster may change
  * @property {Counts} machines
+ * @property {import("./rollouts.js").Place} rollout
  * @property {string} words all that a search looks at, in lower case
  */
 
@@ -96,8 +98,9 @@ export function summarize(cluster, now, controlPlaneVersion = "") {
   // Workers are upgraded last, so they have the oldest version of the cluster.
   const running = (workers?.versions ?? []).map((found) => releaseOf(found.version));
   const version = cluster.spec?.topology?.version ?? (controlPlaneVersion || (running.at(-1) ?? ""));
-  const leaving = isTrue(cluster, "RollingOut") ? running.find((found) => compareText(found, releaseOf(version)) < 0) : undefined;
-  const upgrading = Boolean(leaving) || unmet(cluster, "TopologyReconciled")?.reason === "ClusterUpgrading";
+  const rollout = placeInRollout(cluster);
+  const leaving = rollout.state !== "UpToDate" ? running.find((found) => compareText(found, releaseOf(version)) < 0) : undefined;
+  const upgrading = Boolean(leaving && !rollout.waiting) || unmet(cluster, "TopologyReconciled")?.reason === "ClusterUpgrading";
   const machines = countMachines(controlPlane, workers);
   const verdict = judge(cluster, now);
   const starting = verdict.health === "ready" && machines.ready < machines.desired;
@@ -112,10 +115,12 @@ export function summarize(cluster, now, controlPlaneVersion = "") {
     version,
     oldestVersion: leaving ?? version,
     machines,
+    rollout,
     ...verdict,
     activity: activityOf(cluster, upgrading) || (starting ? "Waiting for machines" : ""),
   };
   const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
-  const words = [summary.id, summary.provider, summary.className, version, summary.health, summary.activity, summary.problem, ...pairs];
+  const stage = rollout.policy ? `stage:${rollout.policy}/${rollout.stage}/` : "stage:none";
+  const words = [summary.id, summary.provider, summary.className, version, summary.health, summary.activity, summary.problem, stage, rollout.waiting?.message, ...pairs];
   return { ...summary, words: words.join("\n").toLowerCase() };
 }

@@ -1,6 +1,7 @@
 // Finds the one thing that a cluster waits for: the deepest cause, and of several the worst and oldest.
 import { adviceFor, isFault, isOverdue } from "./faults.js";
 import { compareText, condition, follow, isControlPlane, isDeleting, isPaused, keyOf, machineGroups, ofKind, unmet } from "./objects.js";
+import { idOf, judgeBy, rolloutObjects } from "./rollouts.js";
 import { runningRestore } from "./safeguards.js";
 import { stateOf, tellingCondition } from "./state.js";
 import { cause, count, isList } from "./words.js";
@@ -117,6 +118,15 @@ function starting({ machines }) {
   return waitForMachine(list, (name, state) => `${name} waits for ${state.awaited}`);
 }
 
+function hold({ cluster, objects }) {
+  const { place, policy } = rolloutObjects(cluster, objects);
+  if (!place.waiting) return undefined;
+  const { state, message } = judgeBy(policy)(idOf(cluster.metadata), place);
+  const change = place.version ? `The upgrade to ${place.version}` : `A change of ${count(place.machines, "machine")}`;
+  const text = `${change} is ${state === "Skipped" ? "skipped" : "held"}`;
+  return { tone: state === "Blocked" ? "warn" : "idle", text, detail: message, advice: "Repairs and scaling go on meanwhile." };
+}
+
 function groups({ cluster, objects }) {
   for (const group of machineGroups(cluster, objects)) {
     const state = stateOf(group, objects);
@@ -145,7 +155,7 @@ export function findWait(cluster, objects, now) {
     .map((machine) => ({ machine, state: stateOf(machine, objects) }))
     .sort((a, b) => compareText(a.state.since ?? "", b.state.since ?? ""));
   const facts = { cluster, objects, machines, infrastructure: follow(objects, cluster.spec?.infrastructureRef) };
-  for (const step of [paused, deletion, restore, topology, unserved, cloud, connection, broken, starting, leaving, groups, rest]) {
+  for (const step of [paused, deletion, restore, topology, unserved, cloud, connection, broken, starting, leaving, hold, groups, rest]) {
     const wait = step(facts);
     if (!wait) continue;
     const detail = wait.tone === "bad" && !isList(wait.detail) ? wait.detail : cause(wait.detail);

@@ -32,6 +32,9 @@ export const day = (time) => DAY.format(new Date(time));
 /** The time of day, with the date unless that is today. */
 export const moment = (time, now) => (day(time) === day(now) ? clock(time) : `${day(time)}, ${clock(time)}`);
 
+/** A message of the services as a sentence, with its times in the reader's zone. */
+export const readable = (message, now) => capitalized(message).replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => (Date.parse(time) ? moment(time, now) : time));
+
 /** The message without the name of its field in front. */
 export const withoutField = (message, field) => (field && message.startsWith(`${field}: `) ? message.slice(field.length + 2) : message);
 
@@ -43,4 +46,10 @@ export function cause(message = "") {
   const item = lines.find((line) => line && !line.endsWith(":")) ?? "";
   // An item begins with the type of the condition that it quotes.
   return item.replace(/^(?:[A-Z][a-z]+(?:[A-Z][a-z]+)+: )+/, "");
+}
+
+/** A label selector as kubectl writes it. */
+export function selectorText({ matchLabels = {}, matchExpressions = [] }) {
+  const term = ({ key, operator, values }) => ({ Exists: key, DoesNotExist: `!${key}` })[operator] ?? `${key} ${operator.toLowerCase()} (${values})`;
+  return [...Object.entries(matchLabels).map((pair) => pair.join("=")), ...matchExpressions.map(term)].join(", ");
 }

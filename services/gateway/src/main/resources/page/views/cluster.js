@@ -3,6 +3,7 @@ import { Moment } from "../api/history.js";
 import { LiveCluster } from "../api/live-cluster.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { condition, follow, isTrue } from "../model/objects.js";
+import { rolloutObjects } from "../model/rollouts.js";
 import { isProtected, newestSnapshot, pendingDeletions, snapshotProblem, timeOf } from "../model/safeguards.js";
 import { HEALTH, summarize } from "../model/summary.js";
 import { buildTree, rolloutProgress } from "../model/tree.js";
@@ -11,6 +12,7 @@ import { age, capitalized, moment } from "../model/words.js";
 import { Actions } from "./actions.js";
 import { details } from "./details.js";
 import { domains } from "./domains.js";
+import { holdCards } from "./holds.js";
 import { badge, blank, icon, meter } from "./marks.js";
 import { linkWith } from "./navigation.js";
 import { remember } from "./redraw.js";
@@ -80,7 +82,7 @@ export class ClusterScreen {
     const time = minute * 60_000;
     const summary = summarize(cluster, time, follow(objects, cluster.spec?.controlPlaneRef)?.spec?.version);
     const safeguards = { snapshot: newestSnapshot(cluster, objects), problem: snapshotProblem(cluster, objects), deletions: pendingDeletions(cluster, objects) };
-    return { ...safeguards, tree, summary, wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
+    return { ...safeguards, tree, summary, holds: rolloutObjects(cluster, objects), wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
   });
 
   #domains = remember(domains);
@@ -112,7 +114,7 @@ export class ClusterScreen {
       <div class="columns">
         <div class="column">
           ${analysis
-            ? html`${progress(analysis.rollouts, cluster)}${this.#tree.view(analysis.tree, objects, query.object, then)}
+            ? html`${progress(analysis.rollouts, cluster)}${holdCards(analysis.holds, then)}${this.#tree.view(analysis.tree, objects, query.object, then)}
                 ${snapshots}${this.#domains(cluster, objects, linkWith({}))}`
             : html`${this.#absence(past)}${snapshots}`}
         </div>

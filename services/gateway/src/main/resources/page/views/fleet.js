@@ -12,14 +12,17 @@ import { capitalized, count } from "../model/words.js";
 import { badge, blank, icon, meter, since } from "./marks.js";
 import { clusterLink, linkWith, setQuery } from "./navigation.js";
 import { redraw, remember } from "./redraw.js";
+import { rolloutsLink } from "./rollouts.js";
 
 const COLUMNS = [["name", "Cluster"], ["health", "Health"], ["", "What is happening"], ["provider", "Provider"], ["version", "Version"], ["machines", "Machines"], ["age", "Age"]];
-const TONES = { trouble: "bad", changing: "busy", paused: "idle", ready: "good" };
+const TONES = { trouble: "bad", changing: "busy", held: "idle", paused: "idle", ready: "good" };
 /** The page asks for the right to create in at most this many namespaces. */
 const MOST_REVIEWS = 10;
 
 function row(cluster, index, height, now) {
-  const { machines, version, oldestVersion, activity, problem } = cluster;
+  const { machines, version, oldestVersion, rollout: { waiting } } = cluster;
+  const held = waiting && !cluster.activity && !cluster.problem;
+  const { activity, problem } = held ? { activity: "Change held", problem: waiting.message } : cluster;
   return html`<div class="row" role="row" aria-rowindex=${index + 2} data-cluster=${cluster.id} .style=${`top: ${index * height}px`}>
     <span class="name" role="cell"><a data-step href=${clusterLink(cluster.namespace, cluster.name)}>${cluster.name}</a><small>${cluster.namespace}</small></span>
     <span class="health" role="cell">${badge(HEALTH[cluster.health])}</span>
@@ -81,7 +84,10 @@ export class FleetScreen {
       <div class="title">
         <h1>Fleet</h1>
         <span class="muted">${loaded ? `${count(all.length, "cluster")} with ${count(machines, "machine")}` : "Loading…"}</span>
-        ${mayCreate ? html`<div class="actions"><a class="button primary" href="#/new" data-key="n">New cluster</a></div>` : nothing}
+        <div class="actions">
+          ${rolloutsLink(loaded ? this.fleet.shared("RolloutPolicy").items : [])}
+          ${mayCreate ? html`<a class="button primary" href="#/new" data-key="n">New cluster</a>` : nothing}
+        </div>
       </div>
       <div class="filters">
         <nav class="tabs" aria-label="State">

@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.clusterupgrade;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.model.operations.UpgradeCheckSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +60,30 @@ public final class UpgradePlan {
 
   List<Stage> stages() {
     return stages;
+  }
+
+  /** The versions and images of the plan, for its pre-flight. */
+  public UpgradeCheckSpec toCheck() {
+    UpgradeCheckSpec spec = new UpgradeCheckSpec();
+    spec.version = request.to();
+    spec.via =
+        stages.stream()
+            .map(Stage::version)
+            .filter(version -> !version.equals(request.to()))
+            .toList();
+    spec.images = new ArrayList<>();
+    for (Stage stage : stages) {
+      for (Rollout rollout : stage.rollouts()) {
+        if (rollout.image().isPresent()) {
+          UpgradeCheckSpec.Image image = new UpgradeCheckSpec.Image();
+          image.group = rollout.group().name();
+          image.version = stage.version();
+          image.image = rollout.image().get().value();
+          spec.images.add(image);
+        }
+      }
+    }
+    return spec;
   }
 
   /** The plan for people. */

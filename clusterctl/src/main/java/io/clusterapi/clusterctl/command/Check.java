@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 final class Check implements Callable<Integer> {
   private static final String INDENT = " ".repeat(9);
 
-  private enum Format {
+  enum Format {
     JSON,
     YAML
   }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * The entry point. Exit codes: 0 done, 1 failed, 2 wrong usage, 3 the described cluster is not
- * available, a restore holds clusters, or a check could not tell.
+ * available, a restore holds clusters, or a check could not tell. {@link RolloutStatus} has codes
+ * of its own.
  */
 @Command(
     name = "clusterctl",
@@ -32,6 +33,7 @@ import picocli.CommandLine.Spec;
       Version.class,
       Completion.class,
       Config.class,
+      Convert.class,
       Init.class,
       MoveCommand.class,
       BackupCommand.class,

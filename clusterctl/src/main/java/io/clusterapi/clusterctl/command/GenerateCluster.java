@@ -11,11 +11,7 @@ import io.clusterapi.clusterctl.generate.ClusterRequest;
 import io.clusterapi.clusterctl.generate.YamlText;
 import io.clusterapi.clusterctl.template.EnvFile;
 import io.clusterapi.clusterctl.template.Variable;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,7 +141,7 @@ final class GenerateCluster implements Runnable {
       terminal.out().print(manifest);
       terminal.out().flush();
     } else {
-      write(manifest);
+      OutputFile.write("--write-to", terminal.workingDirectory(), writeTo, manifest);
     }
   }
 
@@ -212,24 +208,6 @@ final class GenerateCluster implements Runnable {
         Kubeconfig.find(
             Optional.ofNullable(kubeconfig), terminal.environment(), terminal.workingDirectory()),
         Optional.ofNullable(context));
-  }
-
-  private void write(String manifest) {
-    Path target = terminal.workingDirectory().resolve(writeTo);
-    try {
-      if (Files.notExists(target)) {
-        // Templates may contain passwords, such as that of a vCenter.
-        Files.createFile(
-            target,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      }
-      Files.writeString(
-          target, manifest, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-    } catch (IOException e) {
-      throw new Failure(
-          "The file " + writeTo + " cannot be written.",
-          "Name a file in an existing folder with --write-to.");
-    }
   }
 
   private void print(List<Variable> variables, Function<String, Optional<String>> values) {

@@ -74,7 +74,7 @@ final class PlanTopology implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<ObjectNode> manifests = files.stream().flatMap(file -> read(file).stream()).toList();
+    List<ObjectNode> manifests = read(terminal, files);
     Optional<ApiClient> api =
         offline ? Optional.empty() : Optional.of(management.connect(terminal));
     StoredObjects stored = api.<StoredObjects>map(ApiObjects::new).orElse(StoredObjects.NONE);
@@ -126,7 +126,11 @@ final class PlanTopology implements Callable<Integer> {
     return report.hasFailures() ? Clusterctl.FAILED : 0;
   }
 
-  private List<ObjectNode> read(String file) {
+  static List<ObjectNode> read(Terminal terminal, List<String> files) {
+    return files.stream().flatMap(file -> read(terminal, file).stream()).toList();
+  }
+
+  private static List<ObjectNode> read(Terminal terminal, String file) {
     String text = InputText.read("-f", terminal.workingDirectory(), file, terminal.in());
     try {
       return Manifests.read(text, Limits.DEFAULT).stream().map(ManifestObject::tree).toList();

@@ -22,7 +22,7 @@ class PlaneOptions {
   private String context;
 
   ApiClient connect(Terminal terminal) {
-    return ApiClient.of(read(terminal), warning -> terminal.err().println("Warning: " + warning));
+    return ApiClient.of(read(terminal), terminal::warn);
   }
 
   private Kubeconfig read(Terminal terminal) {

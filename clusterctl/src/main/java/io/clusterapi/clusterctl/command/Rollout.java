@@ -4,24 +4,35 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.ResourceType;
+import io.clusterapi.clusterctl.rollout.Standing;
+import io.clusterapi.clusterctl.rollout.Steering;
+import io.clusterapi.clusterctl.rollout.WindowList;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code rollout}: replacing the machines of a MachineDeployment, a MachinePool or a control plane.
+ * {@code rollout}: replacing the machines of a MachineDeployment, a MachinePool or a control plane,
+ * and the stages and windows of a fleet.
  */
 @Command(
     name = "rollout",
     description = "Replaces machines, or holds their replacement.",
+    subcommands = {RolloutStatus.class, PlanRollout.class},
     synopsisSubcommandLabel = "COMMAND")
 final class Rollout implements Runnable {
   private static final String PAUSED = "cluster.x-k8s.io/paused";
@@ -63,7 +74,14 @@ final class Rollout implements Runnable {
       patch.putObject("spec").putObject("rollout").put("after", now.toString());
     }
     target.patch(patch);
-    terminal.out().println(target.label() + " is being replaced.");
+    boolean governed = target.object().at("/metadata/annotations").has(RolloutAnnotations.REPORT);
+    terminal
+        .out()
+        .println(
+            target.label()
+                + (governed
+                    ? " is replaced when its stage and windows allow it. See: clusterctl rollout status"
+                    : " is being replaced."));
   }
 
   private static void requireReplaceable(Target target) {
@@ -82,8 +100,11 @@ final class Rollout implements Runnable {
       @Mixin Management management,
       @Parameters(
               paramLabel = "KIND/NAME",
-              description = "For example md/demo-md-0 or kcp/demo-control-plane.")
+              description = "For example md/demo-md-0, kcp/demo-control-plane or policy/fleet.")
           String resource) {
+    if (setPausedIfPolicy(management, resource, true)) {
+      return;
+    }
     Target target = target(management, resource);
     if (target.paused()) {
       throw new Failure(target.label() + " is already paused.", "");
@@ -97,14 +118,87 @@ final class Rollout implements Runnable {
       @Mixin Management management,
       @Parameters(
               paramLabel = "KIND/NAME",
-              description = "For example md/demo-md-0 or kcp/demo-control-plane.")
+              description = "For example md/demo-md-0, kcp/demo-control-plane or policy/fleet.")
           String resource) {
+    if (setPausedIfPolicy(management, resource, false)) {
+      return;
+    }
     Target target = target(management, resource);
     if (!target.paused()) {
       throw new Failure(target.label() + " is not paused.", "");
     }
     target.setPaused(false);
     terminal.out().println(target.label() + " is resumed.");
+  }
+
+  private boolean setPausedIfPolicy(Management management, String resource, boolean paused) {
+    Optional<String> policy = Steering.findPolicyName(resource);
+    policy.ifPresent(name -> terminal.out().println(steering(management).setPaused(name, paused)));
+    return policy.isPresent();
+  }
+
+  @Command(name = "approve", description = "Lets a stage take the changes that wait in it.")
+  void approve(
+      @Mixin Management management,
+      @Parameters(paramLabel = "POLICY", description = "Name of the RolloutPolicy.") String policy,
+      @Parameters(paramLabel = "STAGE", description = "Name of the stage.") String stage,
+      @Option(
+              names = "--change",
+              paramLabel = "ID",
+              defaultValue = "",
+              description = "Fails if the changes are no longer those that rollout status showed.")
+          String change) {
+    terminal
+        .out()
+        .println(
+            steering(management)
+                .approve(Steering.findPolicyName(policy).orElse(policy), stage, change));
+  }
+
+  @Command(name = "skip", description = "Lets the rollout go on without a cluster.")
+  void skip(
+      @Mixin Management management,
+      @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.") String name,
+      @Option(names = "--always", description = "Also skips its later changes.") boolean always,
+      @Option(names = "--undo", description = "Includes the cluster again.") boolean undo) {
+    if (always && undo) {
+      throw new Failure("--always and --undo contradict each other.", "Omit one of them.");
+    }
+    Steering steering = steering(management);
+    Standing cluster = standing(steering, name);
+    terminal.out().println(undo ? steering.include(cluster) : steering.skip(cluster, always));
+  }
+
+  @Command(name = "windows", description = "Lists the maintenance windows and freezes.")
+  void windows(@Mixin FleetOptions options) {
+    ApiClient api = options.management.connect(terminal);
+    WindowList list =
+        WindowList.of(
+            api.list(OperationObjects.API_VERSION, "MaintenanceWindow", options.namespace(api))
+                .items(),
+            terminal.clock().instant());
+    options.render(list, list.lines()).forEach(terminal.out()::println);
+  }
+
+  @Command(name = "release", description = "Lets a cluster take an urgent change out of turn.")
+  void release(
+      @Mixin Management management,
+      @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.") String name) {
+    Steering steering = steering(management);
+    terminal.out().println(steering.release(standing(steering, name)));
+  }
+
+  private static Standing standing(Steering steering, String name) {
+    return steering
+        .api()
+        .get(Kinds.of(Cluster.class).apiVersion(), "Cluster", steering.namespace(), name)
+        .map(Standing::of)
+        .orElseThrow(() -> Management.noCluster(steering.namespace(), name));
+  }
+
+  private Steering steering(Management management) {
+    ApiClient api = management.connect(terminal);
+    return new Steering(api, management.namespace(api));
   }
 
   private Target target(Management management, String resource) {

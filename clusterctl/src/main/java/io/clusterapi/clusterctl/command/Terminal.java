@@ -77,6 +77,10 @@ public record Terminal(
     return shown;
   }
 
+  void warn(String warning) {
+    err.println("Warning: " + warning);
+  }
+
   /** Asks the user, and returns the answer; empty text if there is none. */
   String ask(String question) {
     out.print(question);

@@ -13,6 +13,7 @@ import picocli.CommandLine.Spec;
       UpgradeStack.Apply.class,
       UpgradeStack.Rollback.class,
       UpgradeStack.Level.class,
+      CheckUpgrade.class,
       UpgradeCluster.class
     },
     synopsisSubcommandLabel = "COMMAND")

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.command;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.clusterupgrade.PreflightClient;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeFacts;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeRequest;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
     name = "cluster",
     description = {
       "Upgrades Kubernetes in a cluster, and so replaces its Machines.",
-      "Prints the plan first. Then it upgrades control plane, add-ons and workers, one minor version at a time. It changes the version of the topology, or of the control plane and each MachineDeployment and MachinePool, and copies machine templates that name an image. After an interruption the same command goes on."
+      "Prints the plan and the findings of upgrade check first. Then it upgrades control plane, add-ons and workers, one minor version at a time. It changes the version of the topology, or of the control plane and each MachineDeployment and MachinePool, and copies machine templates that name an image. After an interruption the same command goes on."
     },
     footer = {
       "",
@@ -97,6 +98,7 @@ final class UpgradeCluster implements Runnable {
     out.printf("Plan for cluster %s/%s:%n", namespace, name);
     plan.lines().forEach(out::println);
     out.println();
+    showPreflight(new PreflightClient(api, objects.cluster()), plan);
     if (dryRun) {
       out.println("This was a dry run: nothing has changed.");
       return;
@@ -115,6 +117,20 @@ final class UpgradeCluster implements Runnable {
           "A rollout that has begun continues. The same command goes on from there.");
     }
     out.printf("Cluster %s/%s runs %s.%n", namespace, name, request.to());
+  }
+
+  /** It only informs: neither a finding nor a missing right stops the command. */
+  private void showPreflight(PreflightClient client, UpgradePlan plan) {
+    try {
+      if (client.isServed()) {
+        Duration patience =
+            Duration.ofSeconds(Math.min(timeoutSeconds, CheckUpgrade.PATIENCE.toSeconds()));
+        PreflightReport.print(client.run(plan.toCheck(), patience), terminal);
+        terminal.out().println();
+      }
+    } catch (Failure failure) {
+      terminal.out().printf("No pre-flight: %s%n%n", failure.getMessage());
+    }
   }
 
   private boolean confirmed() {

@@ -10,6 +10,7 @@ import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.rollout.RolloutControls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +53,7 @@ final class Arrival {
     arrival.compare();
     arrival.checkFeatures();
     arrival.noteFolders();
+    arrival.noteSplitPolicies();
     Refusal.ifAny(arrival.problems);
     return arrival;
   }
@@ -165,6 +167,16 @@ final class Arrival {
     }
   }
 
+  private void noteSplitPolicies() {
+    plan.copied().stream()
+        .filter(entry -> entry.kind().equals("RolloutPolicy"))
+        .forEach(
+            entry ->
+                notes.add(
+                    "Warning: on each side, %s sees only the clusters there.\nAn empty stage holds all later ones, and a failure stops only its own side."
+                        .formatted(entry.key())));
+  }
+
   private static boolean mayBeInHost(MoveEntry entry) {
     return entry.type() == MoveEntry.Type.OBJECT
         && Set.of("Secret", "ConfigMap").contains(entry.kind());
@@ -206,6 +218,11 @@ final class Arrival {
               + (entry.uid().equals(found.uid())
                   ? " is in the target already, with the same UID.\nDo not delete it on either side: that deletes its machines."
                   : " exists in the target, and is another one.\nMove it out of the target first, or choose another target."));
+    } else if (entry.kind().equals("RolloutPolicy")
+        && !holds(source, entry).equals(holds(target, found))) {
+      problems.add(
+          "%s has another pause or other skips in the target.\nMake its annotations %s and %s equal on both sides."
+              .formatted(entry.key(), RolloutControls.PAUSED, RolloutControls.SKIP));
     } else if (declared(source, entry).equals(declared(target, found))) {
       notes.add("  " + entry.key() + ": the target has the same");
     } else {
@@ -239,6 +256,12 @@ final class Arrival {
   /** A plane may reach an account by keys of its own. Another class would replace machines. */
   private static boolean isCredential(MoveEntry entry) {
     return entry.kind().equals("Secret") || entry.kind().endsWith("Identity");
+  }
+
+  private static List<JsonNode> holds(Store store, MoveEntry policy) {
+    JsonNode annotations = content(store, policy).at("/metadata/annotations");
+    return List.of(
+        annotations.path(RolloutControls.PAUSED), annotations.path(RolloutControls.SKIP));
   }
 
   private static JsonNode declared(Store store, MoveEntry entry) {

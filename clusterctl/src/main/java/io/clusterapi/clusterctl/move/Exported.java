@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.move;
 import static io.clusterapi.model.move.MovingObjects.owners;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.rollout.Standing;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.OperationKinds;
@@ -12,9 +13,11 @@ import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
 import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Our objects as upstream's controllers would have stored them. Pure. */
 final class Exported {
@@ -56,10 +59,22 @@ final class Exported {
   /** Tells what the clusters lose, since upstream has nothing like it. */
   static List<String> warnings(Selection selection) {
     return selection.all().stream()
-        .flatMap(object -> findLoss(object).stream())
+        .flatMap(
+            object -> Stream.concat(findLoss(object).stream(), findHeldChange(object).stream()))
         .distinct()
         .map(loss -> "Warning: " + loss)
         .toList();
+  }
+
+  private static Optional<String> findHeldChange(ObjectNode object) {
+    return Optional.of(object)
+        .filter(Selection::isCluster)
+        .map(Standing::of)
+        .filter(standing -> !standing.message().isEmpty())
+        .map(
+            standing ->
+                "%s holds %s. Upstream starts it at once."
+                    .formatted(MovingObjects.key(object), standing.describeChange()));
   }
 
   private static Optional<String> findLoss(ObjectNode object) {
@@ -72,7 +87,7 @@ final class Exported {
           Optional.of(
               "the EtcdSnapshot objects are removed. Their files stay in the stores, and nothing prunes them.");
       case "DeletionRequest" -> Optional.of(key + " is called off.");
-      case "SnapshotStore", "EtcdRestore" -> Optional.empty();
+      case "SnapshotStore", "EtcdRestore", "UpgradeCheck" -> Optional.empty();
       default ->
           Optional.of(key + " ends for the moved clusters.")
               .filter(loss -> OperationKinds.contains(MovingObjects.kind(object)));
@@ -135,6 +150,7 @@ final class Exported {
   /** A restriction stays, in case the cluster comes back. */
   private static boolean isOwn(String annotation) {
     return OWN_ANNOTATIONS.contains(annotation)
+        || RolloutAnnotations.ALL.contains(annotation)
         || (annotation.startsWith("capi.clusterapi.io/")
             && !annotation.equals(UsedSecrets.RESTRICTED_BY));
   }

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
+import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,6 +141,9 @@ final class Fitness {
   }
 
   private static void checkMachine(ObjectNode machine, MovingObjects objects) {
+    if (machine.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)) {
+      objects.refuse(machine, "is being updated in place.\nWait until that has ended.");
+    }
     boolean hosted =
         objects
             .referredTo(machine, "/spec/infrastructureRef")
@@ -163,7 +169,7 @@ final class Fitness {
     }
   }
 
-  /** Upstream would go on with a rollout or a scaling. */
+  /** Upstream would go on with a rollout or a scaling. A held change only gets a warning. */
   static void checkCounts(MovingObjects objects) {
     for (String counted : List.of("KubeadmControlPlane", "MachineDeployment", "MachineSet")) {
       for (ObjectNode owner : objects.ofKind(counted)) {
@@ -171,7 +177,10 @@ final class Fitness {
         int existing = owner.at("/status/replicas").asInt();
         int current =
             counted.equals("MachineSet") ? existing : owner.at("/status/upToDateReplicas").asInt();
-        if (existing != wanted || current != wanted) {
+        boolean held =
+            RolloutWait.CONDITION_REASON.equals(
+                Conditions.reason(Conditions.read(owner), "RollingOut"));
+        if (existing != wanted || (current != wanted && !held)) {
           objects.refuse(
               owner,
               "wants %d Machines and has %d, %d of them up to date.\nWait until this change has ended."

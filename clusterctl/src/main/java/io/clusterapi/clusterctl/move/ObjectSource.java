@@ -25,7 +25,7 @@ interface ObjectSource {
 
   /** Whether objects of a kind may use, or be used by, those of another namespace. */
   static boolean mattersEverywhere(String kind) {
-    return Set.of("Cluster", "ClusterClass", "IPAddress").contains(kind)
+    return Set.of("Cluster", "ClusterClass", "IPAddress", "RolloutPolicy").contains(kind)
         || kind.endsWith("Template")
         || kind.endsWith("Identity");
   }

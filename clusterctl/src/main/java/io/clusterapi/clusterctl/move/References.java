@@ -1,14 +1,18 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
+import io.clusterapi.model.rollout.StageMember;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +38,11 @@ final class References {
         item.content().at(entry.kind().endsWith("Template") ? "/spec/template/spec" : "/spec");
     String secrets = identityNamespaces.getOrDefault(entry.service(), "");
     return switch (entry.kind()) {
-      case "Cluster" -> Set.of(named("ClusterClass", spec.at("/topology/classRef"), entry));
+      case "Cluster" ->
+          Stream.concat(
+                  Stream.of(named("ClusterClass", spec.at("/topology/classRef"), entry)),
+                  policiesOf(item.content()).stream())
+              .collect(Collectors.toSet());
       case "ClusterClass" ->
           spec.findValues("templateRef").stream()
               .map(template -> named(template.path("kind").asText(), template, entry))
@@ -45,6 +53,19 @@ final class References {
               .map(References::key)
               .collect(Collectors.toSet());
     };
+  }
+
+  /**
+   * The keys of the policies that govern a Cluster. Without them, its held change would start or
+   * never end.
+   */
+  static List<String> policiesOf(JsonNode cluster) {
+    return Optional.ofNullable(cluster.get("metadata"))
+        .flatMap(metadata -> StageMember.of(Mapper.value(metadata, ObjectMeta.class)))
+        .stream()
+        .flatMap(member -> member.stages.keySet().stream())
+        .map(path -> "RolloutPolicy " + path)
+        .toList();
   }
 
   private static List<UsedObject.Reader> readers(MoveEntry entry) {

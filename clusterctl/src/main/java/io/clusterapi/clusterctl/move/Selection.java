@@ -17,6 +17,7 @@ import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.UsedSecrets;
+import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import java.util.ArrayDeque;
@@ -155,7 +156,10 @@ final class Selection {
   Selection forUpstream() {
     return new Selection(
         source,
-        byKey.values().stream().filter(object -> !OperationKinds.contains(kind(object))).toList(),
+        byKey.values().stream()
+            .filter(object -> !OperationKinds.contains(kind(object)))
+            .filter(object -> !object.path("type").asText().equals(PoolBootstrap.KEPT_SPEC))
+            .toList(),
         chosen);
   }
 
@@ -336,6 +340,7 @@ final class Selection {
               classRef.path("name").asText()));
       used.addAll(byKind.getOrDefault("MachineDrainRule " + here, List.of()));
       used.addAll(findSelecting(object));
+      used.addAll(References.policiesOf(object));
     } else if (OperationKinds.contains(kind(object)) && spec.has("storeName")) {
       used.add(MoveEntry.key("SnapshotStore", here, spec.path("storeName").asText()));
     } else if (kind(object).equals("ClusterResourceSetBinding")) {

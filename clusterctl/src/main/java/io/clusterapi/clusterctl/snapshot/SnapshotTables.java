@@ -3,10 +3,8 @@ package io.clusterapi.clusterctl.snapshot;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.clusterctl.TextTable;
 import io.clusterapi.clusterctl.tree.Ages;
-import io.clusterapi.model.LabelSelectors;
-import io.clusterapi.model.Mapper;
-import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Snapshots, stores and schedules as tables. Each begins with the name and ends with the state. */
 public final class SnapshotTables {
@@ -43,7 +40,7 @@ public final class SnapshotTables {
   public static List<String> schedules(List<ObjectNode> schedules) {
     return table(
         schedules,
-        new Column("CLUSTERS", SnapshotTables::selector),
+        new Column("CLUSTERS", OperationObjects::describeSelector),
         Column.at("STORE", "/spec/storeName"),
         Column.at("EVERY", "/spec/every"),
         new Column("KEEPS", SnapshotTables::keeps));
@@ -55,12 +52,6 @@ public final class SnapshotTables {
     return bytes.isNumber()
         ? String.format(Locale.ROOT, "%.1f MiB", Math.max(0.1, bytes.asDouble() / (1 << 20)))
         : "";
-  }
-
-  private static String selector(JsonNode schedule) {
-    LabelSelector selector =
-        Mapper.json().convertValue(schedule.at("/spec/clusterSelector"), LabelSelector.class);
-    return LabelSelectors.isEmpty(selector) ? "all" : LabelSelectors.format(selector);
   }
 
   private static String keeps(JsonNode schedule) {
@@ -84,16 +75,9 @@ public final class SnapshotTables {
     List<Column> columns = new ArrayList<>(List.of(own));
     columns.add(0, Column.at("NAME", "/metadata/name"));
     columns.add(new Column("STATE", SnapshotTables::state));
-    List<StringBuilder> lines =
-        Stream.generate(StringBuilder::new).limit(objects.size() + 1L).toList();
-    for (Column column : columns) {
-      List<String> cells =
-          Stream.concat(Stream.of(column.title()), objects.stream().map(column.cell())).toList();
-      int width = cells.stream().mapToInt(String::length).max().orElseThrow() + 2;
-      for (int i = 0; i < cells.size(); i++) {
-        lines.get(i).append(cells.get(i)).append(" ".repeat(width - cells.get(i).length()));
-      }
-    }
-    return lines.stream().map(line -> line.toString().stripTrailing()).toList();
+    TextTable table = new TextTable(columns.stream().map(Column::title).toArray(String[]::new));
+    objects.forEach(
+        object -> table.add(columns.stream().map(column -> column.cell().apply(object)).toArray()));
+    return table.lines();
   }
 }

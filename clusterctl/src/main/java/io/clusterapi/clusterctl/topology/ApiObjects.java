@@ -13,10 +13,19 @@ import java.util.Optional;
 /** The objects behind an API. Each object is read once. */
 public final class ApiObjects implements StoredObjects {
   private final ApiClient api;
+  private final String scope;
   private final Map<String, Optional<ObjectNode>> read = new HashMap<>();
 
   public ApiObjects(ApiClient api) {
+    this(api, "");
+  }
+
+  /**
+   * @param scope the namespace that stands for all in a list; empty for all
+   */
+  public ApiObjects(ApiClient api, String scope) {
     this.api = api;
+    this.scope = scope;
   }
 
   @Override
@@ -28,7 +37,9 @@ public final class ApiObjects implements StoredObjects {
 
   @Override
   public List<ObjectNode> list(Kind kind, String namespace, String selector) {
-    return api.list(kind.apiVersion(), kind.kind(), namespace, selector).items();
+    return api.list(
+            kind.apiVersion(), kind.kind(), namespace.isEmpty() ? scope : namespace, selector)
+        .items();
   }
 
   @Override

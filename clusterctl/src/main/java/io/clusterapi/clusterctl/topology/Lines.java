@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Indented lines of 80 columns. */
-final class Lines {
+public final class Lines {
   private static final int WIDTH = 80;
   private static final int LONGEST_VALUE = 64;
   private static final int CONTEXT = 20;
@@ -14,7 +14,7 @@ final class Lines {
   private final List<String> lines = new ArrayList<>();
 
   /** Adds a text. It is broken at spaces, and goes on further to the right. */
-  void add(int indent, String text) {
+  public void add(int indent, String text) {
     String rest = " ".repeat(indent) + text;
     while (rest.length() > WIDTH) {
       int space = rest.lastIndexOf(' ', WIDTH);
@@ -25,7 +25,12 @@ final class Lines {
     lines.add(rest);
   }
 
-  List<String> all() {
+  /** Adds lines that must not be broken, such as a table or a command. */
+  public void addWhole(int indent, List<String> whole) {
+    whole.forEach(line -> lines.add(" ".repeat(indent) + line));
+  }
+
+  public List<String> all() {
     return List.copyOf(lines);
   }
 

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.topology;
 
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.UpgradeSteps;
 import io.clusterapi.topology.proposal.PlannedCluster;
@@ -18,6 +19,7 @@ public final class PlanReport {
   private int changed;
   private int failed;
   private int replaced;
+  private boolean governed;
 
   public PlanReport(StoredObjects stored) {
     this.stored = stored;
@@ -30,6 +32,7 @@ public final class PlanReport {
     if (changes.isEmpty() && !held && planned.plan().warnings().isEmpty()) {
       return;
     }
+    governed |= ClusterRollout.of(planned.cluster().getMetadata().getAnnotations()).isPresent();
     changed += changes.isEmpty() ? 0 : 1;
     heading(planned.cluster());
     planned.plan().warnings().forEach(warning -> lines.add(2, "warning: " + warning));
@@ -56,6 +59,9 @@ public final class PlanReport {
     all.add(
         "Clusters: %d to change, %d unchanged, %d failed. Machines to replace: %d."
             .formatted(changed, clusters - changed - failed, failed, replaced));
+    if (governed && replaced > 0) {
+      all.add("Stages or windows decide when. See: clusterctl rollout plan -f FILE");
+    }
     all.add("Nothing was applied.");
     return all;
   }

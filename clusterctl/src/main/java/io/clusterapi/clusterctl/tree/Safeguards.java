@@ -14,19 +14,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster's protection, pending deletions, snapshots and running restore, as {@code describe}
- * shows them below the tree. A cluster that has none of them gets no line.
+ * A cluster's protection, pending deletions, snapshots, running restore and hold, as {@code
+ * describe} shows them below the tree. A cluster that has none of them gets no line.
  */
 public final class Safeguards {
   private static final List<String> KINDS =
-      List.of("DeletionRequest", "EtcdSnapshot", "EtcdRestore");
+      List.of("DeletionRequest", "EtcdSnapshot", "EtcdRestore", "UpgradeCheck");
 
   private final ClusterObjects objects;
   private final List<ObjectNode> related;
+  private final RolloutNotes rollout;
 
   private Safeguards(ClusterObjects objects, List<ObjectNode> related) {
     this.objects = objects;
     this.related = related;
+    this.rollout = new RolloutNotes(objects.cluster(), related);
   }
 
   public static Safeguards fetch(ApiClient api, ClusterObjects objects) {
@@ -45,8 +47,10 @@ public final class Safeguards {
                                   namespace,
                                   selector)))
               .toList();
-      return new Safeguards(
-          objects, lists.stream().flatMap(list -> Reads.result(list).stream()).toList());
+      List<ObjectNode> related =
+          new ArrayList<>(RolloutNotes.fetchPolicies(api, objects.cluster()));
+      lists.forEach(list -> related.addAll(Reads.result(list)));
+      return new Safeguards(objects, related);
     }
   }
 
@@ -83,12 +87,13 @@ public final class Safeguards {
     related.stream()
         .filter(OperationObjects::isRunningRestore)
         .forEach(restore -> fill(facts.withArray("/restores").addObject(), restore));
+    rollout.addTo(facts);
     return facts;
   }
 
   public List<String> lines(Instant now) {
     ObjectNode facts = document();
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(rollout.lines());
     if (facts.has("protected")) {
       lines.add("Protection: the cluster cannot be deleted");
     }

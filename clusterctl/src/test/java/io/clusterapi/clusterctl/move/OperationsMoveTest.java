@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.clusterctl.rollout.Standing;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.model.rollout.StageMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +42,8 @@ class OperationsMoveTest {
           "Secret team/keys");
   private static final String STORE =
       "'spec':{'s3':{'secretName':'s3'},'encryption':{'secretName':'keys'}}";
+  private static final String POLICY =
+      "'spec':{'stages':[{'name':'prod','clusterSelector':{'matchLabels':{'tier':'prod'}}}]}";
   private static final String RUNNING =
       "'spec':{'clusterName':'shop'},'status':{'phase':'Booting'}";
 
@@ -166,6 +174,92 @@ class OperationsMoveTest {
             "EtcdSnapshotSchedule team/hourly ends",
             "DeletionRequest team/web is called off",
             "files stay in the stores");
+  }
+
+  @Test
+  void aHeldClusterTakesItsHoldItsPolicyAndItsWindow() {
+    hold();
+
+    move(WEB);
+
+    assertThat(target.keys())
+        .contains(
+            "RolloutPolicy team/fleet", "MaintenanceWindow team/nights", "UpgradeCheck team/web");
+    assertThat(Standing.of(find(target, "Cluster team/web")).state())
+        .isEqualTo(Standing.State.Held);
+    assertThat(warnings()).anyMatch(line -> line.contains("RolloutPolicy team/fleet sees only"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void thePolicyOfAnotherNamespaceIsCopied(boolean wholeNamespace) {
+    source.put(
+        "RolloutPolicy",
+        "ops//all",
+        "{'apiVersion':'%s','kind':'RolloutPolicy'}".formatted(OperationObjects.API_VERSION));
+    String key = "RolloutPolicy ops/all";
+    find(source, key)
+        .putObject("metadata")
+        .put("namespace", "ops")
+        .put("name", "all")
+        .put("uid", item(source, key).entry().uid());
+    MovingObjects.annotate(
+        find(source, "Cluster team/web"),
+        StageMember.ANNOTATION,
+        "{\"stages\":{\"ops/all\":\"prod\"}}");
+
+    move(wholeNamespace ? List.of() : WEB);
+
+    assertThat(target.keys()).contains(key);
+    assertThat(source.keys()).contains(key);
+  }
+
+  @Test
+  void aPauseMustNotGetLostToTheTargetsOwnPolicy() {
+    hold();
+    put(target, "RolloutPolicy", "", "fleet", POLICY);
+    MovingObjects.annotate(
+        find(source, "RolloutPolicy team/fleet"), RolloutControls.PAUSED, "true");
+
+    assertThatThrownBy(() -> move(WEB)).hasMessageContaining("another pause");
+  }
+
+  @Test
+  void upstreamStartsAHeldChangeAndTheUserIsWarned() throws IOException {
+    hold();
+    String workers =
+        source.keys().stream()
+            .filter(key -> key.startsWith("MachineDeployment "))
+            .findFirst()
+            .orElseThrow();
+    find(source, workers)
+        .withObject("/status")
+        .put("upToDateReplicas", 0)
+        .putArray("conditions")
+        .addObject()
+        .put("type", "RollingOut")
+        .put("status", "False")
+        .put("reason", RolloutWait.CONDITION_REASON);
+
+    assertThat(handOver().read(TEAM)).asString().doesNotContain(RolloutAnnotations.STATE);
+
+    assertThat(warnings())
+        .asString()
+        .contains(
+            "RolloutPolicy team/fleet ends",
+            "MaintenanceWindow team/nights ends",
+            "Cluster team/web holds a change of 2 machines. Upstream starts it at once")
+        .doesNotContain("UpgradeCheck");
+  }
+
+  private void hold() {
+    put(source, "RolloutPolicy", "", "fleet", POLICY);
+    put(source, "MaintenanceWindow", "", "nights", "'spec':{'clusterSelector':{}}");
+    put(source, "UpgradeCheck", "web", "web", "'spec':{'clusterName':'web'}");
+    MovingObjects.annotate(
+        find(source, "Cluster team/web"),
+        RolloutAnnotations.STATE,
+        "{'change':{'id':'c1','machines':2},'waiting':{'message':'waits'}}".replace('\'', '"'));
   }
 
   private void move(List<String> clusters) {

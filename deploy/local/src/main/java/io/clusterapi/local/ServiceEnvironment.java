@@ -36,17 +36,17 @@ final class ServiceEnvironment {
     keys.put("capi.http.port", Integer.toString(port(options, service)));
     keys.put("capi.internal.token-file", state.internalToken().toString());
     keys.put("capi.secrets.key-file", state.secretsKey().toString());
-    // The gateway serves the kinds of exactly those services whose addresses it has. cluster-svc
-    // applies topologies at every service, whether it runs or not. The others need addresses only
-    // to read Secrets, so a new provider does not require their restart.
+    // The gateway serves the kinds of exactly those services whose addresses it has. The core
+    // services apply topologies and updates in place at every service, whether it runs or not.
+    // The others only read Secrets. So a new provider does not require their restart.
     for (Component other : Component.services()) {
       boolean asked =
           service == Component.GATEWAY
               ? options.components().contains(other)
               : service == Component.CLUSTER
-                  || other == Component.CONTROL_PLANE
-                  // It asks the providers who uses a Secret that is deleted.
-                  || (service == Component.CONTROL_PLANE && other.descriptor().isPresent());
+                  || service == Component.MACHINE
+                  || service == Component.CONTROL_PLANE
+                  || other == Component.CONTROL_PLANE;
       // The address of the bridge makes cluster-svc admit foreign kinds.
       if (!asked || (other == Component.BRIDGE && !options.components().contains(other))) {
         continue;

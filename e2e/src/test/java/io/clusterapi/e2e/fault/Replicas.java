@@ -96,7 +96,7 @@ final class Replicas {
     return http.send(request, BodyHandlers.ofString()).body();
   }
 
-  private IntSummaryStatistics metric(Component service, String name)
+  IntSummaryStatistics metric(Component service, String name)
       throws IOException, InterruptedException {
     IntSummaryStatistics values = new IntSummaryStatistics();
     for (Replica replica : of(service)) {

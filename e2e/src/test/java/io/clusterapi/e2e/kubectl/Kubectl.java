@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /** The machine's own kubectl, in a folder of its own, against one API. */
-final class Kubectl {
+public final class Kubectl {
   private static final int SECONDS = 120;
 
   private final Path program;
@@ -28,7 +28,7 @@ final class Kubectl {
   }
 
   /** Skips the test, saying so, where there is no kubectl. */
-  static Kubectl orSkip(Path folder, Path kubeconfig) {
+  public static Kubectl orSkip(Path folder, Path kubeconfig) {
     var program = WorkloadCluster.kubectl();
     Assumptions.assumeTrue(program.isPresent(), "this machine has no kubectl");
     return new Kubectl(program.get(), folder, kubeconfig);
@@ -59,7 +59,7 @@ final class Kubectl {
   }
 
   /** Runs and must succeed. */
-  String ok(String... arguments) throws IOException, InterruptedException {
+  public String ok(String... arguments) throws IOException, InterruptedException {
     Run run = run(arguments);
     assertThat(run.code()).as("kubectl %s: %s", String.join(" ", arguments), run.output()).isZero();
     return run.output();

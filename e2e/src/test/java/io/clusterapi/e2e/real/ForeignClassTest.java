@@ -9,8 +9,11 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.Terminal;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.TestExtension;
+import io.clusterapi.e2e.stack.TestUpdater;
 import io.clusterapi.local.Component;
 import io.clusterapi.model.LeftVersions;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
@@ -121,6 +124,7 @@ class ForeignClassTest {
         create();
         changeTemplate();
         upgrade(controlPlane);
+        updateInPlace();
         checkCommands();
         delete();
         assertThat(infrastructure.servers).isEmpty();
@@ -210,6 +214,42 @@ class ForeignClassTest {
         .isEqualTo(OLD);
     controlPlane.upgrades = true;
     awaitWorker(NEW, "");
+  }
+
+  private void updateInPlace() throws Exception {
+    String worker = name(listWorkers().get(0));
+    try (TestExtension extension =
+        TestUpdater.covering("colour").on("UpdateMachine", (request, answer) -> {})) {
+      Path config =
+          Files.writeString(
+              folder.resolve("painter.json"),
+              TestUpdater.config("painter", extension, NAMESPACE).toString());
+      host.ok("apply", "--filename=" + config);
+      changeTopology(
+          "{'workers': {'machineDeployments': [{'class': 'worker', 'name': 'md', 'replicas': 1, 'rollout': {'strategy': {'type': 'RollingUpdate', 'rollingUpdate': {'maxUnavailable': 1}}}}]}}");
+      eventually(
+          () -> assertThat(provider.list("Cluster").toString()).contains(InPlaceMarks.UPDATER));
+      kubectl(
+          "patch",
+          "toyconfigtemplate/toys",
+          "--type=merge",
+          "-p",
+          quote("{'spec': {'template': {'spec': {'colour': 'green'}}}}"));
+      eventually(
+          () ->
+              assertThat(provider.list("ToyConfig"))
+                  .singleElement()
+                  .matches(
+                      clone ->
+                          clone.at("/spec/colour").asText().equals("green")
+                              && !clone.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)));
+
+      assertThat(extension.requests())
+          .anyMatch(
+              request ->
+                  request.at("/desired/bootstrapConfig/spec/colour").asText().equals("green"));
+      assertThat(listWorkers()).map(machine -> name(machine)).containsExactly(worker);
+    }
   }
 
   private void delete() throws Exception {

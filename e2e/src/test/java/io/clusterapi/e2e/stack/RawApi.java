@@ -25,7 +25,7 @@ public final class RawApi {
   private final URI address;
   private final HttpClient client;
 
-  RawApi(LocalStack local) {
+  public RawApi(LocalStack local) {
     this.address = local.address(Component.GATEWAY);
     this.client =
         HttpClient.newBuilder()

@@ -7,6 +7,12 @@ import java.time.Instant;
  * A request to another service that has no answer yet. Its command may be among the dead letters,
  * so it is sent again: after a minute, then each time after as long as it has waited so far.
  *
+ * <p>The answer is a state that is published anyway, so commands have no acknowledgement. The
+ * receiver does not retry for ever, since one command would block all later ones.
+ *
+ * <p>A repeated command keeps its id and is applied once. Only the deletion of a host gets a new id
+ * each time, since an unused host costs money.
+ *
  * @param firstAt epoch milliseconds when it was asked for first, 0 before
  * @param lastAt the same of the last time
  */

@@ -45,6 +45,8 @@ import org.eclipse.microprofile.config.Config;
  */
 @Singleton
 public class ServiceClient {
+  public static final String MERGE_PATCH = "application/merge-patch+json";
+
   private static final long TIMEOUT_MILLIS = 10_000;
   private static final String JSON = "application/json";
   private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
@@ -236,8 +238,20 @@ public class ServiceClient {
         .addAll(values);
     Target target =
         new Target(kind, metadata.path("namespace").asText(), metadata.path("name").asText());
-    return call(target, HttpMethod.PATCH, "", "application/merge-patch+json", patch, 200, 404)
-        .replaceWithVoid();
+    return call(target, HttpMethod.PATCH, "", MERGE_PATCH, patch, 200, 404).replaceWithVoid();
+  }
+
+  /** Applies a merge patch, and returns the whole object. A dry run stores nothing. */
+  public Uni<ObjectNode> patch(
+      Kind kind, String namespace, String name, ObjectNode patch, boolean dryRun) {
+    return call(
+            new Target(kind, namespace, name),
+            HttpMethod.PATCH,
+            dryRun ? "?dryRun=All" : "",
+            MERGE_PATCH,
+            patch,
+            200)
+        .map(Reply::body);
   }
 
   /** Requests the deletion of an object. An object that does not exist counts as deleted. */

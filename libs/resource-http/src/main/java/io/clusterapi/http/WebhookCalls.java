@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.URI;
@@ -18,6 +19,8 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.X509KeyManager;
 
 /**
  * Posts JSON to servers of others: admission webhooks and runtime extensions. An answer is bounded
@@ -32,11 +35,23 @@ public final class WebhookCalls {
 
   private final Vertx vertx;
   private final String userAgent;
+  private final Supplier<Optional<X509KeyManager>> identity;
+
+  /** A renewed certificate gets new connections. */
+  private record Ends(String caBundle, Optional<X509KeyManager> identity) {}
 
   /** A client for each {@code caBundle}, the least recently used first. */
-  private final Map<String, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Ends, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
   public WebhookCalls(Vertx vertx, String userAgent) {
+    this(vertx, userAgent, Optional::empty);
+  }
+
+  /**
+   * @param identity the current client certificate, for servers that ask for one
+   */
+  public WebhookCalls(Vertx vertx, String userAgent, Supplier<Optional<X509KeyManager>> identity) {
+    this.identity = identity;
     this.vertx = vertx;
     this.userAgent = userAgent;
   }
@@ -115,16 +130,18 @@ public final class WebhookCalls {
   }
 
   private synchronized HttpClient clientFor(String caBundle) {
-    HttpClient client = clients.get(caBundle);
+    Ends ends = new Ends(caBundle, identity.get());
+    HttpClient client = clients.get(ends);
     if (client == null) {
       HttpClientOptions options = new HttpClientOptions().setSsl(true).setKeepAliveTimeout(30);
+      ends.identity().ifPresent(keys -> options.setKeyCertOptions(KeyCertOptions.wrap(keys)));
       if (!caBundle.isEmpty()) {
         options.setTrustOptions(
             new PemTrustOptions()
                 .addCertValue(Buffer.buffer(Base64.getMimeDecoder().decode(caBundle))));
       }
       client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(64));
-      clients.put(caBundle, client);
+      clients.put(ends, client);
       if (clients.size() > MAX_CLIENTS) {
         clients.remove(clients.keySet().iterator().next()).close();
       }

@@ -14,6 +14,9 @@ public final class ForeignKinds {
    */
   public static final String CONTRACT_ANNOTATION = "capi.clusterapi.io/contract";
 
+  /** In place of a version: bridge-svc takes the newest that follows a contract. */
+  public static final String CONTRACT_VERSION = "contract";
+
   private static volatile boolean bridged;
 
   private ForeignKinds() {}

@@ -10,7 +10,10 @@ import io.clusterapi.model.operations.DeletionRequest;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
+import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.SnapshotStore;
+import io.clusterapi.model.operations.UpgradeCheck;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,7 +61,27 @@ public final class OperationKinds {
               "deletionrequests",
               Owner.CLUSTER,
               CLUSTER,
-              column("Delete at", "string", ".status.deleteAt")));
+              column("Delete at", "string", ".status.deleteAt")),
+          row(
+              RolloutPolicy.class,
+              "rolloutpolicies",
+              Owner.CLUSTER,
+              column("Stage", "string", ".status.currentStage")),
+          row(
+              MaintenanceWindow.class,
+              "maintenancewindows",
+              Owner.CLUSTER,
+              column("Open", "boolean", ".status.open"),
+              column("Opens", "string", ".status.opensAt"),
+              column("Closes", "string", ".status.closesAt"),
+              wide("Zone", "string", ".spec.timeZone")),
+          row(
+              UpgradeCheck.class,
+              "upgradechecks",
+              Owner.CLUSTER,
+              CLUSTER,
+              column("Version", "string", ".status.version"),
+              column("Checked", "date", ".status.checkedAt")));
 
   private OperationKinds() {}
 

@@ -4,9 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * CustomResourceDefinitions that stand in for our kinds in a host cluster (ADR 0055). Upstream's
- * libraries read a kind's API version from the labels of its definition, and dashboards detect
- * Cluster API by a definition. A stand-in serves no version, so the host stores no object for it.
+ * CustomResourceDefinitions that stand in for our kinds in a host cluster. Upstream's libraries
+ * read a kind's API version from the labels of its definition, and dashboards detect Cluster API by
+ * a definition. A stand-in serves no version, so the host stores no object for it.
+ *
+ * <p>The gateway only creates stand-ins, so it cannot harm a real definition. As manifests they
+ * would overwrite upstream's, and the garbage collector would delete its clusters' keys. They have
+ * no owner reference, which would stay on a real definition that is applied over them. They serve
+ * no version, or a host without the APIService would answer 404 for every owner.
  */
 public final class StandIns {
   public static final String LABEL = "capi.clusterapi.io/stand-in";

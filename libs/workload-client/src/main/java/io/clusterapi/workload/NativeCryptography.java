@@ -8,7 +8,9 @@ import java.security.Security;
  *
  * <p>Every cluster costs five RSA-2048 key pairs and dozens of TLS handshakes. In a young JVM,
  * Java's code takes 440 to 540 ms for a key pair, and 60 to 110 ms after some seconds of the second
- * compiler. The native code takes 60 ms from the start (docs/adr/0015-native-cryptography.md).
+ * compiler. The native code takes 60 ms from the start.
+ *
+ * <p>Elliptic keys would be cheaper, but users see these keys, and kubeadm makes RSA.
  */
 public final class NativeCryptography {
   private static final boolean AVAILABLE = install();

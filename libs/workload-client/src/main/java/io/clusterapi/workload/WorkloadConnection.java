@@ -19,6 +19,8 @@ import io.clusterapi.workload.node.Component;
 import io.clusterapi.workload.node.NodeWatch;
 import io.clusterapi.workload.node.Nodes;
 import io.clusterapi.workload.node.RestoredNodes;
+import io.clusterapi.workload.survey.Survey;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
@@ -131,6 +133,15 @@ public final class WorkloadConnection implements AutoCloseable {
   public ApiServerCertificate apiServerCertificate(int port) {
     return new ApiServerCertificate(
         new PodTunnels(api, Component.API_SERVER, port), api.settings().etcdDialTimeout());
+  }
+
+  /**
+   * The reads of a pre-flight.
+   *
+   * @param port the port on which the API servers listen
+   */
+  public Survey survey(int port, Duration timeLimit) {
+    return new Survey(api, new PodTunnels(api, Component.API_SERVER, port), timeLimit);
   }
 
   public Drain drain() {

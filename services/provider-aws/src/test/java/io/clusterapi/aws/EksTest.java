@@ -19,12 +19,14 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.Published;
+import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSManagedCluster;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -304,6 +306,23 @@ class EksTest extends OnSimulator<EksFixture> {
     }
     assertThat(run.snapshot().memories.toString() + Mapper.toTree(plane(run)))
         .doesNotContain("k8s-aws-v1");
+  }
+
+  @Test
+  void aHeldUpgradeWaitsForItsPermit() {
+    AWSManagedControlPlane old = EksFixture.controlPlane("demo", "");
+    old.getSpec().version = "1.34";
+    ProviderRun run = provisioned(old, AwsFixture.template());
+    run.snapshot().view("Cluster", "demo", Permits.record(run.snapshot(), ClusterRollout.IDLE));
+    edit(run, "", "v1.35.3");
+    run.during(Duration.ofMinutes(1));
+    assertThat(cloud.simulator().faults().calls()).doesNotContainKey("eks:UpdateClusterVersion");
+    assertThat(Permits.report(plane(run)).heldAt()).isEqualTo("v1.34.0");
+
+    run.snapshot()
+        .view("Cluster", "demo", Permits.record(run.snapshot(), Permits.open(plane(run))));
+    run.until("it is upgraded", () -> !Permits.report(plane(run)).pending());
+    assertThat(plane(run).getStatus().version).isEqualTo("v1.35.3");
   }
 
   @Test

@@ -2,9 +2,11 @@ package io.clusterapi.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.model.infrastructure.aws.AWSFargateProfile;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.provider.contract.PoolContract;
 import io.clusterapi.provider.contract.PoolRun;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -12,6 +14,8 @@ import io.clusterapi.simulator.cloud.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.eks.model.Nodegroup;
@@ -21,6 +25,46 @@ import software.amazon.awssdk.services.eks.model.Nodegroup;
 class NodeGroupTest extends PoolContract<NodeGroupFixture> {
   NodeGroupTest() {
     super(new NodeGroupFixture());
+  }
+
+  @Test
+  void aHeldGroupScalesAndRollsOnlyWhenItsSettingsAreReleased() {
+    ProviderRun run = cluster();
+    PoolRun pool = new PoolRun(run, fixture.declarePool("workers"));
+    Consumer<String> release =
+        settings ->
+            pool.change(
+                request ->
+                    request.setMeta(
+                        Meta.newBuilder(request.getMeta())
+                            .setAnnotations(Map.of(PoolSettings.RELEASED, settings))
+                            .build()));
+    Supplier<PoolSettings> reported =
+        () -> PoolSettings.of(pool.report().orElseThrow().getMeta().getAnnotations()).orElseThrow();
+    release.accept("");
+    pool.start(1);
+    pool.untilRunning(1);
+    assertThat(reported.get().waits()).isFalse();
+
+    pool.edit(
+        AWSManagedMachinePool.class,
+        next -> next.getSpec().awsLaunchTemplate.instanceType = "m5.xlarge");
+    pool.change(request -> request.setCapacity(2));
+    pool.untilRunning(2);
+    run.until("the release waits", () -> reported.get().waits() && reported.get().launch() != null);
+    assertThat(fixture.describe(run, "workers").launchTemplate().version()).isEqualTo("1");
+    assertThat(run.object(AWSManagedMachinePool.class, "workers").getStatus().launchTemplateVersion)
+        .isEqualTo("1");
+    List<String> old = pool.ids();
+
+    release.accept(reported.get().fingerprint());
+    run.until(
+        "it reports the end",
+        () ->
+            !reported.get().waits()
+                && reported.get().launch() != null
+                && pool.outdated().isEmpty());
+    assertThat(pool.ids()).isNotEmpty().doesNotContainAnyElementsOf(old);
   }
 
   @Test

@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +35,7 @@ import java.util.function.Function;
  */
 public record Bundle(List<ObjectNode> objects) {
   private static final int AT_ONCE = 4;
+  private static final Set<String> HOLDS = Set.of("RolloutPolicy", "MaintenanceWindow");
 
   private static final String CLUSTER_GROUP = "cluster.x-k8s.io/";
 
@@ -66,9 +69,23 @@ public record Bundle(List<ObjectNode> objects) {
    * @param line receives the result of each in the form of {@code kubectl apply}
    */
   public void apply(ApiClient api, Consumer<String> line) {
-    for (ObjectNode object : objects) {
+    for (ObjectNode object : holdsFirst()) {
       line.accept(api.apply(object).line());
     }
+  }
+
+  /** A change would begin before a policy or a window further down in the file could hold it. */
+  List<ObjectNode> holdsFirst() {
+    if (objects.stream().noneMatch(object -> HOLDS.contains(object.path("kind").asText()))) {
+      return objects;
+    }
+    return objects.stream()
+        .sorted(
+            Comparator.comparing(
+                object -> object.path("kind").asText(),
+                Comparator.comparing((String kind) -> !kind.equals("Namespace"))
+                    .thenComparing(kind -> !HOLDS.contains(kind))))
+        .toList();
   }
 
   /** Reports what {@link #apply} would do. The API checks every object without storing it. */

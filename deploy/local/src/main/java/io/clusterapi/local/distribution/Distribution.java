@@ -36,6 +36,7 @@ public record Distribution(Path project, String version) {
           "deploy/kubernetes/services",
           "deploy/kubernetes/components",
           "deploy/kubernetes/overlays",
+          "deploy/kubernetes/gitops",
           "deploy/kubernetes/crds");
 
   /**

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.template.TemplateError;
+import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -25,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,19 @@ class BundleTest {
     gone.countDown();
     server.stop(0);
     threads.shutdownNow();
+  }
+
+  @Test
+  void policiesAndWindowsAreAppliedBeforeTheChangesThatTheyHold() {
+    Bundle bundle =
+        new Bundle(
+            Stream.of("Secret", "Cluster", "RolloutPolicy", "Namespace", "MaintenanceWindow")
+                .map(kind -> Mapper.json().createObjectNode().put("kind", kind))
+                .toList());
+
+    assertThat(bundle.holdsFirst())
+        .map(object -> object.path("kind").asText())
+        .containsExactly("Namespace", "RolloutPolicy", "MaintenanceWindow", "Secret", "Cluster");
   }
 
   @Test

@@ -54,6 +54,7 @@ class DistributionTest {
           "deploy/kubernetes/components/d",
           "deploy/kubernetes/overlays/e",
           "deploy/kubernetes/crds/f",
+          "deploy/kubernetes/gitops/f",
           "deploy/kubernetes/pom.xml"
         }) {
       write(project.resolve(file), file);

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -85,6 +87,18 @@ public interface ClusterSnapshot {
    */
   default <T extends HasMetadata> List<T> sharedEverywhere(Class<T> type) {
     return shared(type);
+  }
+
+  /**
+   * An answer about the shared objects of some namespaces. Their changes wake this cluster only if
+   * they alter the answer, so thousands of clusters can wait on one busy object.
+   *
+   * @param question is kept and asked again on other threads, so it holds only small values that
+   *     never change. A cluster has one question for each type.
+   */
+  default <T extends HasMetadata, R> R sharedAnswer(
+      Class<T> type, Set<String> namespaces, Function<List<T>, R> question) {
+    return question.apply(namespaces.contains(namespace()) ? shared(type) : List.of());
   }
 
   /** An object of any namespace that belongs to no cluster, such as a Cluster's class. */

@@ -10,14 +10,15 @@ public final class TopologyVersions {
 
   /**
    * The topology's version while no upgrade to it has begun. A Machine that is created meanwhile
-   * would soon be replaced. An upgrade that has begun needs new Machines at each of its steps.
+   * would soon be replaced. An upgrade that has begun needs new Machines at each of its steps, and
+   * a held one may wait for weeks.
    */
   public static Optional<String> findPending(ClusterSnapshot snapshot, String controlPlaneVersion) {
     return snapshot
         .view(ClusterDesired.class)
         .map(ClusterDesired::getTopologyVersion)
         .filter(version -> !version.isEmpty() && !version.equals(controlPlaneVersion))
-        .filter(version -> !isPlanned(snapshot, version));
+        .filter(version -> !isPlanned(snapshot, version) && !RolloutGate.isWaiting(snapshot));
   }
 
   private static boolean isPlanned(ClusterSnapshot snapshot, String version) {

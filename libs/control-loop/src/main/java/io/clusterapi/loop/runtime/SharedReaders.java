@@ -2,8 +2,10 @@ package io.clusterapi.loop.runtime;
 
 import io.clusterapi.loop.plan.ClusterKey;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -15,9 +17,36 @@ import java.util.function.Predicate;
 @ApplicationScoped
 class SharedReaders {
   private static final String ANY = "*";
+  private static final String ASKED = "?";
 
   private final Map<String, Set<ClusterKey>> readers = new ConcurrentHashMap<>();
   private final Map<ClusterKey, Set<String>> looks = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Map<ClusterKey, Answered>> answers = new ConcurrentHashMap<>();
+
+  /**
+   * @param steady false if one reconciliation got different answers
+   */
+  private record Answered(
+      SharedQuestion<?, ?> question, Object answer, Instant round, boolean steady) {}
+
+  /**
+   * Answers a cluster's question, and keeps both. Until they are kept, every change wakes it.
+   *
+   * @param round the time of the reconciliation, which may ask several times
+   */
+  <R> R ask(ClusterKey reader, Instant round, SharedQuestion<?, R> question) {
+    Map<ClusterKey, Answered> kept =
+        answers.computeIfAbsent(question.type(), type -> new ConcurrentHashMap<>());
+    Answered before = kept.remove(reader);
+    question.namespaces().forEach(namespace -> add(reader, id(namespace, question.type(), ASKED)));
+    R answer = question.answer();
+    boolean steady =
+        before == null
+            || !before.round().equals(round)
+            || (before.steady() && Objects.equals(before.answer(), answer));
+    kept.put(reader, new Answered(question, answer, round, steady));
+    return answer;
+  }
 
   /** A cluster read one shared object, or looked for it and did not find it. */
   void named(ClusterKey reader, String namespace, Class<?> type, String name) {
@@ -49,6 +78,12 @@ class SharedReaders {
       woken.addAll(
           readers.getOrDefault(id(namespace, type, name.substring(0, end) + ANY), Set.of()));
     }
+    for (ClusterKey reader : readers.getOrDefault(id(namespace, type, ASKED), Set.of())) {
+      Answered kept = answers.get(type).get(reader);
+      if (kept == null || !kept.steady() || !kept.question().stillGives(kept.answer())) {
+        woken.add(reader);
+      }
+    }
     return woken;
   }
 
@@ -57,6 +92,7 @@ class SharedReaders {
    * usually named after their cluster, so each cluster leaves up to a dozen entries.
    */
   void forget(ClusterKey reader) {
+    answers.values().forEach(kept -> kept.remove(reader));
     Set<String> ids = looks.remove(reader);
     if (ids != null) {
       ids.forEach(

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
@@ -55,8 +56,8 @@ final class WorkingSnapshot implements ClusterSnapshot {
   private final Map<String, ObjectChange> touched = new LinkedHashMap<>();
   private final Map<String, Optional<LoadedView>> publishedOver = new LinkedHashMap<>();
   private final Map<String, OperationState> begun = new LinkedHashMap<>();
-  private final java.util.Set<String> forgotten = new java.util.LinkedHashSet<>();
-  private final java.util.Set<String> droppedRemains = new java.util.LinkedHashSet<>();
+  private final Set<String> forgotten = new java.util.LinkedHashSet<>();
+  private final Set<String> droppedRemains = new java.util.LinkedHashSet<>();
 
   WorkingSnapshot(
       ClusterState base,
@@ -69,7 +70,10 @@ final class WorkingSnapshot implements ClusterSnapshot {
         base,
         shared,
         clusterScoped,
-        namespace -> new ClusterState(ClusterKey.shared(namespace)),
+        namespace ->
+            namespace.equals(base.key().namespace())
+                ? shared
+                : new ClusterState(ClusterKey.shared(namespace)),
         () -> List.of(shared),
         readers,
         now,
@@ -220,6 +224,12 @@ final class WorkingSnapshot implements ClusterSnapshot {
         .filter(other -> !other.key().equals(shared.key()))
         .forEach(other -> all.addAll(other.objects(type).values()));
     return all.stream().map(held -> type.cast(held.typed())).toList();
+  }
+
+  @Override
+  public <T extends HasMetadata, R> R sharedAnswer(
+      Class<T> type, Set<String> namespaces, Function<List<T>, R> question) {
+    return readers.ask(key(), now, new SharedQuestion<>(type, namespaces, question, sharedOf));
   }
 
   @Override
@@ -472,11 +482,11 @@ final class WorkingSnapshot implements ClusterSnapshot {
     return begun;
   }
 
-  java.util.Set<String> droppedRemains() {
+  Set<String> droppedRemains() {
     return droppedRemains;
   }
 
-  java.util.Set<String> forgotten() {
+  Set<String> forgotten() {
     return forgotten;
   }
 

@@ -12,7 +12,9 @@ import io.clusterapi.model.ipam.IPAddress;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The shared objects of all namespaces, as the planners of one namespace see them. */
@@ -60,6 +62,26 @@ class SharedEverywhereTest {
     assertThat(snapshot.sharedEverywhere(IPAddress.class))
         .extracting(address -> address.getMetadata().getNamespace())
         .containsExactly("a", "b");
+  }
+
+  @Test
+  void aQuestionWakesItsClusterOnlyForAnotherAnswer() {
+    Supplier<Integer> ask = () -> snapshot.sharedAnswer(IPAddress.class, Set.of("b"), List::size);
+    assertThat(ask.get()).isZero();
+    assertThat(readers.of("b", IPAddress.class, "same")).isEmpty();
+
+    other.put(
+        new StoredResource(
+            Kinds.of(IPAddress.class), "uid", "b", "same", "", 1, Mapper.toTree(address("b"))),
+        null);
+    assertThat(readers.of("b", IPAddress.class, "same")).containsExactly(own.key());
+    assertThat(ask.get()).isOne();
+    assertThat(readers.of("b", IPAddress.class, "same"))
+        .as("after two answers in one plan")
+        .hasSize(1);
+
+    readers.forget(own.key());
+    assertThat(readers.size()).isZero();
   }
 
   @Test

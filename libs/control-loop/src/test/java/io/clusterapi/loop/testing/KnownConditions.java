@@ -39,7 +39,7 @@ public final class KnownConditions {
       """;
 
   private static final String ROLLING_OUT =
-      "RollingOut: True=RollingOut False=NotRollingOut Unknown=RollingOutUnknown\n";
+      "RollingOut: True=RollingOut False=NotRollingOut,RolloutHeld Unknown=RollingOutUnknown\n";
 
   private static final Map<String, Map<String, Set<String>>> TABLE =
       Map.of(
@@ -58,7 +58,7 @@ public final class KnownConditions {
               FaultFree: False=MachineHasFault,KindNotServed
               RemoteConnectionProbe: True=ProbeSucceeded False=ProbeFailed
               Deleting: False=NotDeleting True=WaitingForBeforeDeleteHook,WaitingForWorkersDeletion,WaitingForControlPlaneDeletion,WaitingForInfrastructureDeletion,DeletionCompleted
-              TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred
+              TopologyReconciled: True=ReconcileSucceeded False=ReconcileFailed,ClusterClassNotReconciled,ClusterCreating,ClusterUpgrading,MachineDeploymentsUpgradeDeferred,MachinePoolsUpgradeDeferred,RolloutHeld
               """
                   + ROLLING_OUT
                   + SCALING),
@@ -68,7 +68,7 @@ public final class KnownConditions {
               Available: True=Available False=NotReady,WaitingForMinReadySeconds
               Ready: True=Ready False=NotReady Unknown=ReadyUnknown
               UpToDate: True=UpToDate False=NotUpToDate,Updating
-              Updating: False=NotUpdating
+              Updating: True=InPlaceUpdating,InPlaceUpdateFailed False=NotUpdating
               FaultFree: False=*
               BootstrapConfigReady: True=* False=* Unknown=*
               InfrastructureReady: True=* False=* Unknown=*
@@ -92,6 +92,7 @@ public final class KnownConditions {
           rows(
               """
               Available: True=Available False=NotAvailable Unknown=WaitingForReplicasSet,WaitingForAvailableReplicasSet
+              FaultFree: False=MachineHasFault
               Deleting: True=Deleting False=NotDeleting
               """
                   + ROLLING_OUT
@@ -111,6 +112,7 @@ public final class KnownConditions {
               CertificatesAvailable: True=Available False=NotAvailable
               KubeconfigAvailable: True=Available False=NotAvailable
               AddOnsUpToDate: False=NotUpToDate
+              FaultFree: False=MachineHasFault
               EtcdSnapshotsCurrent: True=SnapshotVerified False=SnapshotLate,SnapshotFailed,NotSupported Unknown=WaitingForSnapshot
               MachinesAdopted: False=AdoptionFailed
               EtcdDefragmented: False=NotDefragmented

@@ -227,6 +227,21 @@ final class Objects {
               metadata: {name: o1, namespace: default}
               spec: {clusterName: c1, clusterUID: u1, gracePeriod: 24h}
               ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: MaintenanceWindow
+              metadata: {name: o1, namespace: default}
+              spec: {clusterSelector: {}, windows: [{start: "02:00", duration: 4h}]}
+              ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: RolloutPolicy
+              metadata: {name: o1, namespace: default}
+              spec: {stages: [{name: all, clusterSelector: {}}]}
+              ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: UpgradeCheck
+              metadata: {name: o1, namespace: default}
+              spec: {clusterName: c1}
+              ---
               apiVersion: runtime.cluster.x-k8s.io/v1beta2
               kind: ExtensionConfig
               metadata: {name: ext}

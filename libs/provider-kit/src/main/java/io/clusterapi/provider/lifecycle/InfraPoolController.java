@@ -10,6 +10,7 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolInstancesObserved;
+import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.events.ReportedCondition;
 import io.clusterapi.loop.messaging.Metas;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -18,6 +19,9 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.rollout.PoolSettings;
+import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.DesiredParts;
@@ -32,6 +36,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -96,6 +101,11 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   protected abstract Optional<Group> group(
       P object, Optional<PoolInstancesDesired> request, Parts parts);
 
+  /** Whether the provider keeps back an update by which the cloud would replace the instances. */
+  protected boolean holdsUpdate(P object, PoolContext<C> context, Parts parts) {
+    return false;
+  }
+
   /** The parts worth storing. A pool whose instances are parts forgets those that have ended. */
   protected Parts prune(Parts parts) {
     return parts;
@@ -151,12 +161,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                   + request.getMeta().getName(),
               false));
     }
-    PoolContext<C> context =
-        new PoolContext<>(
-            cluster.get(),
-            snapshot.memory(cluster.get(), Parts.class).orElse(Parts.NONE),
-            request,
-            snapshot.cluster());
+    PoolContext<C> context = context(cluster.get(), request, snapshot);
     Redeclaration start = Redeclaration.ofMember(object, finalizer(), snapshot, scope.plan());
     if (start.refusal().isPresent()) {
       return Optional.of(new Obstacle(Redeclaration.REASON, start.refusal().get(), true));
@@ -164,7 +169,19 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     if (start.parts().predecessor() != null) {
       scope.remember(start.parts());
     }
-    Optional<String> refusal = refusal(object, context, scope.memory(), snapshot);
+    // Until the group exists, its user may correct it at once.
+    Parts known = scope.memory();
+    if (known.settings() != null
+        || request.getMeta().getAnnotations().containsKey(PoolSettings.RELEASED)) {
+      scope.remember(
+          HeldSettings.follow(
+              object,
+              request,
+              group(object, Optional.of(request), known).isPresent()
+                  ? known
+                  : known.withSettings(null)));
+    }
+    Optional<String> refusal = refusal(permitted(scope), context, scope.memory(), snapshot);
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
     }
@@ -175,7 +192,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
               LifecycleReason.FinalizerAdded, "The provider takes charge of its cloud resources"));
     }
     PartGraph graph = graph(scope, cluster.get());
-    P marked = scope.memory().asMarked(object);
+    P marked = scope.memory().asMarked(permitted(scope));
     PartPlan plan = graph.plan(desired(marked, context, graph.parts()));
     carryOut(plan, scope);
     return plan.problems().stream()
@@ -231,7 +248,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   }
 
   private void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
-    scope.remember(plan.parts().with(prune(plan.parts()).parts()));
+    scope.remember(
+        plan.parts().with(prune(plan.parts()).parts()).withSettings(scope.memory().settings()));
     plan.effects().forEach(scope::effect);
     plan.wakeAt().ifPresent(scope::wakeAt);
   }
@@ -257,6 +275,14 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                 .setUid(owner.get().getUid())
                 .setController(true)
                 .build()));
+    request(object, scope.snapshot())
+        .filter(request -> request.getMeta().getAnnotations().containsKey(PoolSettings.RELEASED))
+        .ifPresent(
+            request ->
+                meta.setAnnotations(
+                    Map.of(
+                        PoolSettings.ANNOTATION,
+                        Mapper.valueToTree(settings(scope, request)).toString())));
     Limits limits =
         limits(
             object,
@@ -265,7 +291,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                 .view(MachinePoolDesired.class, OWNER, owner.get().getName())
                 .map(MachinePoolDesired::getReplicas)
                 .orElse(0));
-    Optional<Group> group = group(object, request(object, scope.snapshot()), scope.memory());
+    Optional<Group> group =
+        group(permitted(scope), request(object, scope.snapshot()), scope.memory());
     List<PoolInstance> instances = group.map(Group::instances).orElse(List.of());
     scope.effect(
         new Effect.Publish(
@@ -294,6 +321,48 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                         .setMessage(obstacle.map(Obstacle::message).orElse(""))
                         .build())
                 .build()));
+  }
+
+  private P permitted(PlanningScope<P, Parts> scope) {
+    return HeldSettings.apply(scope.object(), type(), scope.memory());
+  }
+
+  private PoolContext<C> context(
+      C cluster, PoolInstancesDesired request, ClusterSnapshot snapshot) {
+    return new PoolContext<>(
+        cluster,
+        snapshot.memory(cluster, Parts.class).orElse(Parts.NONE),
+        request,
+        snapshot.cluster());
+  }
+
+  private PoolSettings settings(PlanningScope<P, Parts> scope, PoolInstancesDesired request) {
+    Parts parts = scope.memory();
+    PoolLaunch launch = request.getLaunch();
+    boolean atRest =
+        launch != null
+            && parts.parts().values().stream()
+                .allMatch(
+                    part ->
+                        part.operation() == null
+                            && part.failures() == 0
+                            && (part.ready() || !part.exists()));
+    boolean kept =
+        !ReplacingFields.fingerprint(permitted(scope))
+            .equals(ReplacingFields.fingerprint(scope.object()));
+    return new PoolSettings(
+        ReplacingFields.fingerprint(parts.asMarked(scope.object())),
+        atRest ? PoolSettings.launchOf(launch.getVersion(), launch.getBootstrapRevision()) : null,
+        kept
+            || (launch != null
+                && infrastructure(scope.snapshot())
+                    .filter(
+                        cluster ->
+                            holdsUpdate(
+                                parts.asMarked(scope.object()),
+                                context(cluster, request, scope.snapshot()),
+                                parts))
+                    .isPresent()));
   }
 
   private static Optional<PoolInstancesDesired> request(

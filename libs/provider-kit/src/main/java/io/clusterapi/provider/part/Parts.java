@@ -17,10 +17,12 @@ import java.util.stream.Stream;
  *
  * @param parts by key
  * @param predecessor null unless the owner has adopted the parts of a removed object
+ * @param settings the fields of a pool that new instances get; null unless its rollouts may be held
  */
 public record Parts(
     Map<String, PartState> parts,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Predecessor predecessor) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Predecessor predecessor,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, JsonNode> settings) {
   public static final Parts NONE = new Parts(Map.of());
 
   public Parts {
@@ -29,12 +31,16 @@ public record Parts(
 
   /** The parts of an owner that has made them itself. */
   public Parts(Map<String, PartState> parts) {
-    this(parts, null);
+    this(parts, null, null);
   }
 
   /** Other states of the same owner's parts. */
   public Parts with(Map<String, PartState> states) {
-    return new Parts(states, predecessor);
+    return new Parts(states, predecessor, settings);
+  }
+
+  public Parts withSettings(Map<String, JsonNode> next) {
+    return new Parts(parts, predecessor, next);
   }
 
   /** These parts of a removed object, for its successor. */
@@ -43,7 +49,8 @@ public record Parts(
         ? this
         : new Parts(
             parts,
-            new Predecessor(removed.getMetadata().getUid(), removed.getMetadata().getName()));
+            new Predecessor(removed.getMetadata().getUid(), removed.getMetadata().getName()),
+            settings);
   }
 
   /** The same parts, each of which is applied once more. */

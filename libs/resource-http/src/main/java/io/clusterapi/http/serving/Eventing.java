@@ -29,7 +29,8 @@ final class Eventing {
    */
   private static final Pattern TROUBLE =
       Pattern.compile(
-          ".*(Failed|Broken|Vanished|Drifted|NotFound|DoesNotExist|NotHealthy|ConnectionDown).*");
+          ".*(Failed|Warning|Broken|Vanished|Drifted|NotFound|DoesNotExist|NotHealthy|ConnectionDown).*"
+              + "|DeadlineExceeded|PolicyConflict");
 
   private final EventLog log;
   private final String service;

@@ -6,6 +6,7 @@ import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiFailure.Cause;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +109,9 @@ final class Metadata {
     ObjectNode metadata = of(object);
     metadata.remove(SERVER_SET);
     metadata.remove("resourceVersion");
+    if (metadata.get("annotations") instanceof ObjectNode annotations) {
+      annotations.remove(RolloutAnnotations.ALL);
+    }
   }
 
   /** Whether resource version and UID that a change names, if any, are those of the live object. */
@@ -153,6 +157,15 @@ final class Metadata {
     keep(from, to, "resourceVersion");
     keep(from, to, "name");
     keep(from, to, "namespace");
+    for (String annotation : RolloutAnnotations.ALL) {
+      JsonNode stored = from.path("annotations").get(annotation);
+      if (stored != null && !to.hasNonNull("annotations")) {
+        to.putObject("annotations");
+      }
+      if (to.get("annotations") instanceof ObjectNode sent) {
+        keep(from.path("annotations"), sent, annotation);
+      }
+    }
   }
 
   /** An object that is being deleted takes no new finalizers. */
@@ -189,7 +202,7 @@ final class Metadata {
     }
   }
 
-  private static void keep(ObjectNode from, ObjectNode to, String field) {
+  private static void keep(JsonNode from, ObjectNode to, String field) {
     JsonNode value = from.get(field);
     if (value == null) {
       to.remove(field);

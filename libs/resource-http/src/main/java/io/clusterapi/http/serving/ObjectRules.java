@@ -2,11 +2,13 @@ package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.apply.TypeShape;
+import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.admission.Admitted;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.schema.FieldValidation;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Optional;
 
 /** What is done to an object between the wire and the store. */
@@ -26,6 +28,11 @@ public interface ObjectRules {
    */
   default Uni<ObjectNode> completed(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     return Uni.createFrom().item(object);
+  }
+
+  /** Delays the answer to a write until the client's next write can rely on it. Gives warnings. */
+  default Uni<List<String>> awaitEffect(StoredResource written) {
+    return Uni.createFrom().item(List.of());
   }
 
   /** The quota that a write of this admitted object must fit into, if any. */

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Create, replace and patch of objects and of their status. */
 public final class Writing {
@@ -296,7 +297,7 @@ public final class Writing {
         .onFailure(ResourceStore.AlreadyExists.class)
         .transform(
             failure -> call.path().collection() ? ApiFailure.alreadyExists(kind, name) : failure)
-        .map(stored -> answer(call, 201, stored.object(), admitted.warnings()));
+        .chain(stored -> answerInEffect(call, 201, stored, admitted));
   }
 
   private Uni<Answer> update(Call call, StoredResource found, ObjectNode next, Note note) {
@@ -326,7 +327,15 @@ public final class Writing {
             .replaceWith(() -> answer(call, 200, admitted.object(), admitted.warnings()))
         : store
             .replace(found, admitted.object(), List.of(note))
-            .map(stored -> answer(call, 200, stored.object(), admitted.warnings()));
+            .chain(stored -> answerInEffect(call, 200, stored, admitted));
+  }
+
+  private Uni<Answer> answerInEffect(
+      Call call, int code, StoredResource stored, Admitted admitted) {
+    return rules
+        .awaitEffect(stored)
+        .map(more -> Stream.concat(admitted.warnings().stream(), more.stream()).toList())
+        .map(warnings -> answer(call, code, stored.object(), warnings));
   }
 
   private Uni<Answer> withinQuota(

@@ -3,6 +3,7 @@ package io.clusterapi.http.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
@@ -13,6 +14,8 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.feature.Feature;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.smallrye.mutiny.Uni;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -61,6 +64,26 @@ class WritingTest {
     assertThat(created.path("metadata").has("namespace")).isFalse();
     assertThat(applied.path("metadata").has("namespace")).isFalse();
     assertThat(replaced.path("metadata").has("namespace")).isFalse();
+  }
+
+  @Test
+  void aClientNeitherSetsNorRemovesTheStateOfARollout() {
+    String copied = ",\"annotations\":{\"%s\":\"copied\"}".formatted(RolloutAnnotations.STATE);
+    assertThat(create(CONFIG_MAPS, "one", configMap("1", copied)).toString())
+        .doesNotContain("copied");
+    StoredResource stored =
+        store.find(Kinds.of(ConfigMap.class), "default", "a").await().indefinitely().orElseThrow();
+    ObjectNode planned = stored.object().deepCopy();
+    JsonNode state =
+        planned.withObject("/metadata/annotations").put(RolloutAnnotations.STATE, "{}");
+    store.replace(stored, planned, List.of()).await().indefinitely();
+
+    for (String sent : List.of("", copied)) {
+      assertThat(replace(CONFIG_MAPS + "/a", configMap("1", sent)).at("/metadata/annotations"))
+          .isEqualTo(state);
+      assertThat(apply(CONFIG_MAPS + "/a", "one", configMap("1", sent)).at("/metadata/annotations"))
+          .isEqualTo(state);
+    }
   }
 
   @Test

@@ -53,6 +53,9 @@ public final class Admission {
           Map.entry("EtcdSnapshot", new EtcdSnapshotRules()),
           Map.entry("EtcdRestore", new EtcdRestoreRules()),
           Map.entry("DeletionRequest", new DeletionRequestRules()),
+          Map.entry("MaintenanceWindow", new MaintenanceWindowRules()),
+          Map.entry("RolloutPolicy", new RolloutPolicyRules()),
+          Map.entry("UpgradeCheck", new UpgradeCheckRules()),
           Map.entry("Secret", new SecretRules()),
           Map.entry("ConfigMap", new ConfigMapRules()));
 

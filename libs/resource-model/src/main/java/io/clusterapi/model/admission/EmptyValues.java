@@ -13,6 +13,8 @@ import java.util.Set;
  * field gets its default, and planners only test for null. The sets hold the exceptions, each as
  * the last steps of a path that begins with the kind.
  *
+ * <p>Templates keep empty values for patches and hashes, and stored objects for their revisions.
+ *
  * @param meaningful fields, with all below them, in which empty differs from unset
  * @param tolerated fields that upstream takes empty, while the schema here lacks or restricts them
  */

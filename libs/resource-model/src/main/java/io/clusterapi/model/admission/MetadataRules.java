@@ -35,6 +35,7 @@ public final class MetadataRules {
     labels(metadata.path("labels"), "metadata.labels", problems);
     annotations(metadata.path("annotations"), "metadata.annotations", problems);
     protection(kind, object, existing, problems);
+    UpgradeCheckRules.checkWaiver(kind, object, existing, problems);
     finalizers(metadata.path("finalizers"), problems);
     owners(metadata.path("ownerReferences"), problems);
     existing.ifPresent(old -> unchanged(metadata, old.path("metadata"), problems));

@@ -35,7 +35,10 @@ final class OperationFields {
   }
 
   static void checkDuration(ObjectNode object, String path, Duration least, Problems problems) {
-    String text = Trees.text(object, path);
+    checkDuration(Trees.text(object, path), path, least, problems);
+  }
+
+  static void checkDuration(String text, String path, Duration least, Problems problems) {
     if (!text.isEmpty()
         && Durations.parse(text).filter(seconds -> seconds >= least.toSeconds()).isEmpty()) {
       problems.invalid(

@@ -113,7 +113,7 @@ public class KubeadmConfigSpec {
     public FileSource contentFrom;
 
     @JsonPropertyDescription(
-        "Raw, or Template to replace {{ .controlPlane.version }} in the content.")
+        "Raw, or Template for a Go template with the variable .controlPlane.version.")
     @OneOf({"Raw", "Template"})
     public String contentFormat;
   }

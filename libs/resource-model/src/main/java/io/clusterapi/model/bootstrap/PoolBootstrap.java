@@ -1,5 +1,7 @@
 package io.clusterapi.model.bootstrap;
 
+import io.clusterapi.model.Groups;
+
 /** The annotations in which the bootstrap configuration of a pool describes its current data. */
 public final class PoolBootstrap {
   /** Changes when the data changes in more than its join token. */
@@ -13,6 +15,15 @@ public final class PoolBootstrap {
 
   /** The Kubernetes version that the data was rendered for. */
   public static final String VERSION = "capi.clusterapi.io/bootstrap-version";
+
+  /** The fingerprint of the spec that the data was rendered from. It leaves out the version. */
+  public static final String RENDERED = "capi.clusterapi.io/bootstrap-rendered";
+
+  /** The type of the Secret that keeps that spec while rollouts may be held. */
+  public static final String KEPT_SPEC = Groups.OPERATIONS + "/rendered-spec";
+
+  /** The fingerprint of the declared spec. */
+  public static final String SPEC = "capi.clusterapi.io/bootstrap-spec";
 
   private PoolBootstrap() {}
 }

@@ -19,6 +19,9 @@ public record Finding(
     String found,
     String remedy) {
 
+  /** The remedy of an unknown result that a later check may settle. */
+  public static final String AGAIN = "Run the check again";
+
   /** The results, from the best to the worst. */
   public enum Result {
     PASSED,

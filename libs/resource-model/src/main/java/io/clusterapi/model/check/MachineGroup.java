@@ -67,6 +67,19 @@ public record MachineGroup(
     };
   }
 
+  /** The group with another template or infrastructure pool, and other new machines. */
+  public MachineGroup with(String otherInfrastructure, int machines) {
+    return new MachineGroup(
+        kind,
+        name,
+        controlPlane,
+        infrastructureKind,
+        otherInfrastructure,
+        version,
+        failureDomains,
+        machines);
+  }
+
   public FieldRef infrastructureField() {
     return new FieldRef(kind, name, machinePath(kind) + ".infrastructureRef");
   }

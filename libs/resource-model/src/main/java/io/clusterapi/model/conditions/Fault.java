@@ -2,8 +2,11 @@ package io.clusterapi.model.conditions;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The condition FaultFree. Upstream's reasons, such as NotReady, are the same for a broken object
@@ -12,7 +15,9 @@ import java.util.Optional;
 public final class Fault {
   public static final String TYPE = "FaultFree";
 
-  /** The reason on a Cluster. The Machine's own condition has the reason of its fault. */
+  /**
+   * The reason on a Cluster or an owner. The Machine's own condition has the reason of its fault.
+   */
   public static final String MACHINE_HAS_FAULT = "MachineHasFault";
 
   /** No provider serves the kind of a referenced object. */
@@ -30,5 +35,34 @@ public final class Fault {
     return fault
         .map(found -> Conditions.set(conditions, found, generation, now))
         .orElseGet(() -> Conditions.remove(conditions, TYPE));
+  }
+
+  /**
+   * The fault of a Cluster or an owner, which names its first broken Machine. An unserved kind does
+   * not count: each new Machine of a foreign provider has that reason until bridge-svc reports.
+   */
+  public static Optional<Condition> ofMachines(Stream<Source> machines) {
+    List<Source> broken =
+        machines
+            .filter(
+                machine ->
+                    Conditions.has(machine.conditions(), TYPE)
+                        && !Conditions.reason(machine.conditions(), TYPE).equals(KIND_NOT_SERVED))
+            .sorted(Comparator.comparing(Source::name))
+            .toList();
+    if (broken.isEmpty()) {
+      return Optional.empty();
+    }
+    Source first = broken.get(0);
+    String others = broken.size() == 1 ? "" : " (and " + (broken.size() - 1) + " more)";
+    String cause =
+        Conditions.message(first.conditions(), TYPE)
+            .lines()
+            .map(line -> line.strip().replaceFirst("^\\* ", ""))
+            .collect(Collectors.joining(" "));
+    return Optional.of(
+        of(
+            MACHINE_HAS_FAULT,
+            "Machine " + first.name() + others + (cause.isEmpty() ? "" : ": " + cause)));
   }
 }

@@ -29,17 +29,24 @@ public record Features(List<Feature> all) {
   public static final Feature HELD_CREDENTIALS =
       Feature.metadata(2, "the finalizer of credentials in use");
 
+  /** Release 0.3 takes a Machine that is being updated for available, and never ends its update. */
+  public static final Feature IN_PLACE_UPDATES = Feature.metadata(2, "updates in place");
+
   /** The features of this build. Those of a released level never change. */
   public static final Features BUILT_IN =
       new Features(
           List.of(
               WORKER_METADATA,
+              IN_PLACE_UPDATES,
               HELD_CREDENTIALS,
               Feature.kind(2, "DeletionRequest"),
               Feature.kind(2, "EtcdRestore"),
               Feature.kind(2, "EtcdSnapshot"),
               Feature.kind(2, "EtcdSnapshotSchedule"),
               Feature.kind(2, "SnapshotStore"),
+              Feature.kind(2, "MaintenanceWindow"),
+              Feature.kind(2, "RolloutPolicy"),
+              Feature.kind(2, "UpgradeCheck"),
               Feature.field(2, "AWSCluster", "spec.controlPlaneLoadBalancer.additionalListeners"),
               Feature.field(2, "AWSCluster", "spec.controlPlaneLoadBalancer.subnets"),
               Feature.field(2, "AWSCluster", "spec.secondaryControlPlaneLoadBalancer.name"),

@@ -13,6 +13,10 @@ import java.util.regex.Pattern;
 /**
  * A structural schema of Kubernetes in a form for fast checks: patterns are compiled, and absent
  * properties are null.
+ *
+ * <p>JSON Schema libraries neither prune nor default, and Jackson reports only the first error. So
+ * our own code walks the schemas. It knows only the keywords of our CRDs: add a new one here and in
+ * {@link Validation}.
  */
 final class Schema {
   enum Type {

@@ -156,7 +156,10 @@ public final class Origins {
         return Optional.of(chain);
       }
     }
-    JsonNode original = source.original();
+    ObjectNode original = source.original();
+    if (inObject.startsWith("metadata.") && !contains(original, path, value)) {
+      return Optional.empty();
+    }
     return Optional.of(
         List.of(
             new Origin(
@@ -191,7 +194,7 @@ public final class Origins {
   }
 
   private static List<ObjectNode> replay(PatchedTemplate source) {
-    List<ObjectNode> versions = new ArrayList<>(List.of(source.original()));
+    List<ObjectNode> versions = new ArrayList<>(List.of(source.start()));
     source.steps().forEach(step -> versions.add(step.applyTo(versions.get(versions.size() - 1))));
     return versions;
   }

@@ -21,13 +21,21 @@ public enum Hook {
   GenerateUpgradePlan,
   DiscoverVariables,
   GeneratePatches,
-  ValidateTopology;
+  ValidateTopology,
+  CanUpdateMachine,
+  CanUpdateMachineSet,
+  UpdateMachine;
 
   public static final String API_VERSION = "hooks.runtime.cluster.x-k8s.io/v1alpha1";
 
   /** Empty for a hook that is never called here. */
   public static Optional<Hook> find(String name) {
     return Stream.of(values()).filter(hook -> hook.name().equals(name)).findFirst();
+  }
+
+  /** Whether the hook belongs to updates in place. */
+  public boolean isOfUpdates() {
+    return this == CanUpdateMachine || this == CanUpdateMachineSet || this == UpdateMachine;
   }
 
   /** A request with its type and without other fields. */

@@ -2,6 +2,7 @@ package io.clusterapi.topology.extension;
 
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +14,7 @@ import java.util.TreeSet;
  * A hook that comes after a step is entered before that step begins.
  */
 public final class PendingHooks {
-  public static final String ANNOTATION = Groups.RUNTIME + "/pending-hooks";
+  public static final String ANNOTATION = InPlaceMarks.PENDING_HOOKS;
 
   /** The version that the hooks have let the control plane take. */
   public static final String STEP = "topology.internal.cluster.x-k8s.io/upgrade-step";

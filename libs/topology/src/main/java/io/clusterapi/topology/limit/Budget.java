@@ -12,6 +12,11 @@ import java.util.Optional;
  * <p>The budget counts and reads no clock, so an input gets the same answer on every machine. A
  * unit of work is about the time to copy one character. A size counts each character as one byte
  * and each value as {@link #NODE} bytes.
+ *
+ * <p>A limit on steps would not do, since one step can double a large text. Nor would a deadline,
+ * which bounds no memory, or a process for each evaluation, which costs a JVM. A function whose
+ * cost grows faster than its input must charge the rest itself, before it runs. The weights are
+ * estimates, checked against the inputs of {@code BudgetTest}.
  */
 public final class Budget {
   /** The size of a value without its characters. */
@@ -28,19 +33,34 @@ public final class Budget {
 
   private long work;
   private long memory;
+  private final long maxWork;
+  private final String holder;
+
+  public Budget() {
+    this(MAX_WORK, "one Cluster or class");
+  }
+
+  /**
+   * @param maxWork whole millions
+   * @param holder what shares the budget, for the message
+   */
+  public Budget(long maxWork, String holder) {
+    this.maxWork = maxWork;
+    this.holder = holder;
+  }
 
   /** Counts work. After the limit is exceeded, every further call fails too. */
   public void spend(long units) {
-    work += Math.min(Math.max(0, units), MAX_WORK + 1);
+    work += Math.min(Math.max(0, units), maxWork + 1);
     if (isSpent()) {
       throw new LimitExceeded(
-          "exceeds the limit of %d million units of work for one Cluster or class; use fewer or shorter loops"
-              .formatted(MAX_WORK / 1_000_000));
+          "exceeds the limit of %d million units of work for %s; use fewer or shorter loops"
+              .formatted(maxWork / 1_000_000, holder));
     }
   }
 
   public boolean isSpent() {
-    return work > MAX_WORK;
+    return work > maxWork;
   }
 
   /** Counts a new value. */

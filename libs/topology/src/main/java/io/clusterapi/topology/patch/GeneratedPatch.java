@@ -11,10 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads one item of an extension's answer to GeneratePatches. Only {@code /spec} can change. */
+/**
+ * Reads one item of an extension's answer to GeneratePatches. Only the spec, the labels and the
+ * annotations can change.
+ */
 final class GeneratedPatch {
   static final String FIELD = "external.generatePatchesExtension";
   private static final int MAX_PATH = 512;
+  private static final List<String> OPEN =
+      List.of("/spec", "/metadata/labels", "/metadata/annotations");
 
   private GeneratedPatch() {}
 
@@ -30,11 +35,18 @@ final class GeneratedPatch {
       return List.of();
     }
     if (type.equals("JSONMergePatch") && content.isObject()) {
-      JsonNode spec =
-          content.has("spec")
-              ? merge(template.path("spec").deepCopy(), content.get("spec"))
-              : template.path("spec");
-      return List.of(new PatchStep(patch.name, field, "replace", "/spec", spec, Set.of()));
+      return OPEN.stream()
+          .filter(path -> !content.at(path).isMissingNode())
+          .map(
+              path ->
+                  new PatchStep(
+                      patch.name,
+                      field,
+                      "add",
+                      path,
+                      merge(template.at(path).deepCopy(), content.at(path)),
+                      Set.of()))
+          .toList();
     }
     if (!type.equals("JSONPatch") || !content.isArray()) {
       throw new PatchFailure(
@@ -58,7 +70,7 @@ final class GeneratedPatch {
                 + " characters",
             null);
       }
-      if (path.equals("/spec") || path.startsWith("/spec/")) {
+      if (OPEN.stream().anyMatch(open -> path.equals(open) || path.startsWith(open + "/"))) {
         steps.add(new PatchStep(patch.name, field, op, path, operation.path("value"), Set.of()));
       }
     }

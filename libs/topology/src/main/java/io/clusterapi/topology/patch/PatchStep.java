@@ -50,4 +50,12 @@ public record PatchStep(
           null);
     }
   }
+
+  /** Whether it writes all labels or all annotations below {@code spec.template} at once. */
+  public boolean overwritesMetadata() {
+    // An extension's merge patch arrives as a whole spec, which has the earlier values.
+    return path.equals("/spec")
+        ? !field.startsWith(GeneratedPatch.FIELD)
+        : path.matches("/spec/template(/metadata(/labels|/annotations)?)?");
+  }
 }

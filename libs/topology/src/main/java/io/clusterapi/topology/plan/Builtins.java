@@ -10,6 +10,7 @@ import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.Overrides;
 import io.clusterapi.model.core.ClusterTopology.VariableValue;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.topology.extension.PendingHooks;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,7 @@ final class Builtins {
     }
     Map<String, String> visible = new TreeMap<>(annotations == null ? Map.of() : annotations);
     visible.keySet().removeAll(BOOKKEEPING);
+    RolloutAnnotations.ALL.forEach(visible::remove);
     if (!visible.isEmpty()) {
       metadata.set("annotations", Mapper.json().valueToTree(visible));
     }

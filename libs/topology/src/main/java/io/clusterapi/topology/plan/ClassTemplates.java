@@ -84,15 +84,18 @@ final class ClassTemplates {
     String source = "ClusterClass " + cluster.getSpec().topology.classRef.name + ", ";
     try {
       budget.spendOnResult(template.path("spec"));
+      ObjectNode start = withPlannedMetadata(template, reference, use, variables);
       ClassPatches.Result patched =
           patches.apply(
               new ExternalPatches.Item(
-                  findHolder(reference, use, variables), template, global, variables),
+                  findHolder(reference, use, variables), start, global, variables),
               use);
+      keepOwnAnnotations(template, patched.template());
       ObjectNode result = normalize(patched.template());
       return new PatchedTemplate(
           Builtins.workersKey(variables),
           template,
+          start,
           patched.steps(),
           result,
           patched.warnings().stream().map(warning -> source + warning).toList());
@@ -104,6 +107,47 @@ final class ClassTemplates {
       throw new TopologyFailure(
           source + reference.kind + " " + reference.name + ": " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Patches see the labels and annotations that the Cluster's object would get without them. Those
+   * of a copy are the template's own. Those of any other object are below {@code spec.template}.
+   */
+  private ObjectNode withPlannedMetadata(
+      ObjectNode template, TemplateRef reference, TemplateUse use, ObjectNode variables) {
+    boolean controlPlane = TemplateKey.of(reference).equals(controlPlaneTemplate);
+    boolean copied =
+        use.role() == TemplateUse.Role.WORKERS
+            || (use.role() == TemplateUse.Role.CONTROL_PLANE && !controlPlane);
+    ObjectNode start = template.deepCopy();
+    ObjectNode holder = copied ? start : start.withObject("/spec/template");
+    if (controlPlane) {
+      Metadata.add(holder, variables.at("/builtin/controlPlane/metadata"));
+    }
+    ObjectNode labels = holder.withObject("/metadata/labels");
+    labels.put(Groups.CLUSTER_NAME_LABEL, cluster.getMetadata().getName());
+    labels.put(TopologyLabels.OWNED, "");
+    for (WorkerKind workers : WorkerKind.values()) {
+      JsonNode entry = variables.path("builtin").path(workers.field()).path("topologyName");
+      if (entry.isTextual()) {
+        labels.set(workers.label(), entry);
+      }
+    }
+    Metadata.markClonedFrom(holder, reference);
+    return start;
+  }
+
+  /** No patch changes the annotations of the services: one holds fields that v1beta1 lacks. */
+  private static void keepOwnAnnotations(ObjectNode original, ObjectNode patched) {
+    ObjectNode annotations = patched.objectNode();
+    patched.at("/metadata/annotations").forEachEntry(annotations::set);
+    annotations.properties().removeIf(entry -> !TopologyLabels.reachesCopies(entry.getKey()));
+    original
+        .at("/metadata/annotations")
+        .propertyStream()
+        .filter(entry -> !TopologyLabels.reachesCopies(entry.getKey()))
+        .forEach(entry -> annotations.set(entry.getKey(), entry.getValue()));
+    patched.withObjectProperty("metadata").set("annotations", annotations);
   }
 
   /** A foreign template keeps its version, and its empty lists, whose meaning is unknown. */

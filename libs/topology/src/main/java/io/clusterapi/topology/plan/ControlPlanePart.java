@@ -6,6 +6,7 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClassSpec.ControlPlaneClass;
 import io.clusterapi.model.core.ClusterTopology.ControlPlaneTopology;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
+import io.clusterapi.topology.patch.PatchStep;
 import io.clusterapi.topology.patch.TemplateUse;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,10 @@ record ControlPlanePart(
   private ObjectNode computeObject(PatchedTemplate template) {
     ObjectNode object =
         ClusterObjects.fromTemplate(cluster, template.result(), cluster.getSpec().controlPlaneRef);
-    Metadata.add(object, topology.metadata, definition.metadata);
+    // A patch that writes a whole map must not drop an annotation such as skip-kube-proxy.
+    if (template.steps().stream().anyMatch(PatchStep::overwritesMetadata)) {
+      Metadata.add(object, topology.metadata, definition.metadata);
+    }
     Metadata.markClonedFrom(object, definition.templateRef);
     ObjectNode spec = object.withObjectProperty("spec");
     spec.put("version", step.version());

@@ -18,6 +18,7 @@ import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.WorkerKind;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,8 +157,16 @@ public record CurrentTopology(
         .filter(set -> set.getStatus() != null && set.getStatus().replicas != null)
         .anyMatch(
             set ->
-                set.getStatus().replicas > 0
+                (set.getStatus().replicas > 0 || awaitsUpdates(set))
                     && !version.equals(set.getSpec().template.spec.version));
+  }
+
+  /** Its former Machines belong to a newer set, and may still run the old version. */
+  private static boolean awaitsUpdates(MachineSet set) {
+    Map<String, String> annotations = set.getMetadata().getAnnotations();
+    return annotations != null
+        && annotations.containsKey(InPlaceMarks.HANDED_OVER)
+        && set.getMetadata().getDeletionTimestamp() == null;
   }
 
   /** The names of the templates that a MachineDeployment, MachineSet or MachinePool refers to. */

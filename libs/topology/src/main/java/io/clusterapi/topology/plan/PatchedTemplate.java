@@ -9,11 +9,14 @@ import java.util.List;
  *
  * @param workers the key of the topology's entry that uses it; empty for other parts
  * @param original in the API version in which the class refers to it
+ * @param start the original with the labels and annotations of the Cluster's object; the steps
+ *     apply to it
  * @param result in the stored API version
  */
 public record PatchedTemplate(
     String workers,
     ObjectNode original,
+    ObjectNode start,
     List<PatchStep> steps,
     ObjectNode result,
     List<String> warnings) {}

@@ -59,13 +59,24 @@ public final class TopologyPlanner {
       ClusterClassSpec spec,
       Map<TemplateKey, ObjectNode> templates,
       CurrentTopology current) {
+    return planFinalState(
+        cluster, spec, templates, current, new ExternalPatches(new ClusterClass()));
+  }
+
+  /** The same for any class. */
+  public static TopologyPlan planFinalState(
+      Cluster cluster,
+      ClusterClassSpec spec,
+      Map<TemplateKey, ObjectNode> templates,
+      CurrentTopology current,
+      ExternalPatches external) {
     return plan(
         cluster,
         spec,
         templates,
         current,
         false,
-        new ExternalPatches(new ClusterClass()),
+        external,
         steps -> steps.atTheEnd(cluster.getSpec().topology.version));
   }
 

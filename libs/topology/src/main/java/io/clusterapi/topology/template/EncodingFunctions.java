@@ -12,22 +12,29 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Locale;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.zip.Adler32;
 
-/** JSON, base64 and checksums. */
+/** JSON, base64, escapes and checksums. */
 final class EncodingFunctions {
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Z}]");
+
   private EncodingFunctions() {}
 
   static void define(Functions.Definitions functions) {
     functions.add("toJson mustToJson", 1, 1, args -> escapeHtml(toJson(args, false)));
     functions.add("toRawJson mustToRawJson", 1, 1, args -> toJson(args, false));
     functions.add("toPrettyJson mustToPrettyJson", 1, 1, args -> escapeHtml(toJson(args, true)));
+    functions.add("html", 0, -1, args -> escape(args, EncodingFunctions::forHtml));
+    functions.add("js", 0, -1, args -> escape(args, EncodingFunctions::forJavaScript));
     functions.add(
         "urlquery",
-        1,
-        1,
+        0,
+        -1,
         args ->
-            URLEncoder.encode(Values.text(args.any(0)), StandardCharsets.UTF_8)
+            URLEncoder.encode(TextFunctions.print(args.values()), StandardCharsets.UTF_8)
                 .replace("*", "%2A")
                 .replace("%7E", "~"));
     functions.add("fromJson mustFromJson", 1, 1, EncodingFunctions::fromJson);
@@ -45,6 +52,39 @@ final class EncodingFunctions {
           sum.update(bytes(args));
           return Long.toString(sum.getValue());
         });
+  }
+
+  private static String escape(Arguments args, IntFunction<String> character) {
+    StringBuilder escaped = new StringBuilder();
+    TextFunctions.print(args.values())
+        .codePoints()
+        .forEach(code -> Budget.requireSize(escaped.append(character.apply(code)).length()));
+    return escaped.toString();
+  }
+
+  private static String forHtml(int code) {
+    return switch (code) {
+      case 0 -> "\uFFFD";
+      case '"', '\'' -> "&#" + code + ";";
+      case '&' -> "&amp;";
+      case '<' -> "&lt;";
+      case '>' -> "&gt;";
+      default -> Character.toString(code);
+    };
+  }
+
+  private static String forJavaScript(int code) {
+    String text = Character.toString(code);
+    if ("\\'\"".contains(text)) {
+      return "\\" + text;
+    }
+    if (code < ' '
+        || "<>&=".contains(text)
+        || (code > 127 && UNPRINTABLE.matcher(text).matches())) {
+      String digits = Integer.toHexString(code).toUpperCase(Locale.ROOT);
+      return "\\u" + "0".repeat(Math.max(0, 4 - digits.length())) + digits;
+    }
+    return text;
   }
 
   private static byte[] bytes(Arguments args) {

@@ -15,8 +15,6 @@ final class Functions {
           "fromYaml",
           "toToml",
           "include",
-          "html",
-          "js",
           "call",
           "tpl",
           "lookup",
@@ -34,6 +32,12 @@ final class Functions {
           "genSignedCert",
           "genPrivateKey",
           "htpasswd");
+
+  /** Go's own functions, except {@code call}: no variable holds a function. */
+  private static final List<String> OF_GO =
+      List.of(
+          "and eq ge gt html index js le len lt ne not or print printf println slice urlquery"
+              .split(" "));
 
   @FunctionalInterface
   interface Body {
@@ -88,7 +92,11 @@ final class Functions {
   private Functions() {}
 
   /** Returns the name, or fails if no function has it. */
-  static String requireKnown(String name, int line) {
+  static String requireKnown(String name, int line, boolean plain) {
+    if (plain && !OF_GO.contains(name)) {
+      throw new TemplateFailure(
+          line, "there is no function " + name + "; use one of " + String.join(", ", OF_GO));
+    }
     if (ALL.containsKey(name) || name.equals("and") || name.equals("or")) {
       return name;
     }

@@ -18,15 +18,20 @@ public final class GoTemplate {
   private final Map<String, List<Node>> defined = new HashMap<>();
   private final List<Node> nodes;
 
-  private GoTemplate(String text) {
-    this.nodes = Parser.parse(text, defined);
+  private GoTemplate(String text, boolean plain) {
+    this.nodes = Parser.parse(text, defined, plain);
   }
 
   /**
    * @throws TemplateFailure with the line, if the syntax is wrong or a function is unknown
    */
   public static GoTemplate parse(String text) {
-    return new GoTemplate(text);
+    return new GoTemplate(text, false);
+  }
+
+  /** Like {@link #parse}, with only the functions of Go itself. */
+  public static GoTemplate parsePlain(String text) {
+    return new GoTemplate(text, true);
   }
 
   /** An expression without a value that the template wrote as a placeholder. */

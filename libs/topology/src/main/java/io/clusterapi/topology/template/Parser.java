@@ -18,12 +18,14 @@ final class Parser {
   private static final int MAX_DEPTH = 200;
 
   private final List<Token> tokens;
+  private final boolean plain;
   private final Map<String, List<Node>> defined;
   private int at;
   private int depth;
   private int loops;
 
-  private Parser(List<Token> tokens, Map<String, List<Node>> defined) {
+  private Parser(List<Token> tokens, Map<String, List<Node>> defined, boolean plain) {
+    this.plain = plain;
     this.defined = defined;
     this.tokens = tokens;
   }
@@ -31,8 +33,8 @@ final class Parser {
   /**
    * @param defined receives the templates that the text names
    */
-  static List<Node> parse(String text, Map<String, List<Node>> defined) {
-    Parser parser = new Parser(Lexer.tokens(text), defined);
+  static List<Node> parse(String text, Map<String, List<Node>> defined, boolean plain) {
+    Parser parser = new Parser(Lexer.tokens(text), defined, plain);
     List<Node> nodes = parser.readNodes();
     if (parser.at < parser.tokens.size()) {
       throw new TemplateFailure(
@@ -222,7 +224,8 @@ final class Parser {
             case "true" -> new Value.Literal(true);
             case "false" -> new Value.Literal(false);
             case "nil" -> new Value.Literal(null);
-            default -> new Value.Function(Functions.requireKnown(token.text(), token.line()));
+            default ->
+                new Value.Function(Functions.requireKnown(token.text(), token.line(), plain));
           };
       case SIGN -> {
         if (!token.is("(")) {

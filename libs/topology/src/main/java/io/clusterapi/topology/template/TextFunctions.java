@@ -84,7 +84,7 @@ final class TextFunctions {
   }
 
   /** Go puts a space between two values if neither is a text. */
-  private static String print(List<Object> values) {
+  static String print(List<Object> values) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < values.size(); i++) {
       if (i > 0 && !(values.get(i) instanceof String) && !(values.get(i - 1) instanceof String)) {

@@ -13,6 +13,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.TopologyCheck;
@@ -141,7 +142,32 @@ final class ExampleClass {
 
   /** Plans, and stores what is applied and deleted. Answers the names of what is new or changed. */
   List<String> apply() {
-    TopologyPlan plan = plan();
+    return apply(plan());
+  }
+
+  /** The same under a hold. */
+  List<PartRollout> apply(ClusterRollout state) {
+    TopologyHold hold = hold(state);
+    apply(hold.plan());
+    return hold.report(List.copyOf(stored.values()));
+  }
+
+  TopologyHold hold(ClusterRollout state) {
+    List<ObjectNode> before = List.copyOf(stored.values());
+    TopologyPlan last =
+        TopologyPlanner.planFinalState(
+            cluster, clusterClass.getSpec(), templates, CurrentTopology.of(before));
+    return new TopologyHold(
+        plan(),
+        last,
+        before,
+        TopologyHold.findUncertain(last, before).stream()
+            .map(object -> admitted(object, Optional.empty()))
+            .toList(),
+        state);
+  }
+
+  private List<String> apply(TopologyPlan plan) {
     List<String> changed = new ArrayList<>();
     for (ObjectNode object : plan.apply()) {
       String id = id(object.path("kind").asText(), object.at("/metadata/name").asText());

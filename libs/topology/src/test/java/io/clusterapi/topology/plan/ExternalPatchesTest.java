@@ -118,7 +118,35 @@ class ExternalPatchesTest {
     JsonNode items = calls.get(0).request().path("items");
     assertThat(items.at("/0/object/metadata/annotations"))
         .isEqualTo(Manifests.value("{example.com/tier: gold}", Limits.DEFAULT));
-    assertThat(items.at("/1/object/metadata").has("annotations")).isFalse();
+    assertThat(items.at("/1/object/metadata/annotations").fieldNames())
+        .toIterable()
+        .containsExactly(TopologyLabels.CLONED_FROM_NAME, TopologyLabels.CLONED_FROM_KIND);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "JSONPatch | [{op: replace, path: /metadata/labels, value: {a: b}}, {op: add, path: /metadata/annotations/c, value: d}, {op: replace, path: /metadata/name, value: x}]",
+        "JSONMergePatch | {metadata: {name: x, labels: {a: b, cluster.x-k8s.io/cluster-name: other}, annotations: {c: d}}}"
+      })
+  void anAnswerLabelsACopyWithoutReplacingIt(String type, String patch) {
+    List<String> names = plan("JSONPatch", "[]").apply().stream().map(Metadata::name).toList();
+    world.external = new ExternalPatches(world.clusterClass);
+
+    List<ObjectNode> planned = plan(type, patch).apply();
+
+    assertThat(planned).map(Metadata::name).isEqualTo(names);
+    assertThat(planned)
+        .filteredOn(object -> object.path("kind").asText().equals("AWSMachineTemplate"))
+        .hasSize(2)
+        .allSatisfy(
+            copy -> {
+              assertThat(copy.at("/metadata/labels/a").asText()).isEqualTo("b");
+              assertThat(copy.at("/metadata/annotations/c").asText()).isEqualTo("d");
+              assertThat(copy.at("/metadata/labels/cluster.x-k8s.io~1cluster-name").asText())
+                  .isEqualTo("shop");
+            });
   }
 
   @Test

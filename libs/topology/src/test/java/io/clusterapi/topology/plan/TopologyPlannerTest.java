@@ -12,6 +12,7 @@ import io.clusterapi.model.core.ClusterTopology.MachineDeploymentTopology;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.TemplateMetadata;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.topology.ClassCheck;
 import io.clusterapi.topology.TopologyCheck;
@@ -30,6 +31,19 @@ class TopologyPlannerTest {
 
   TopologyPlannerTest() throws IOException {
     world = new ExampleClass();
+  }
+
+  @Test
+  void workersUpgradeUntilTheMachinesThatAnOldSetHandedOverAreUpdated() {
+    world.apply();
+    MachineDeployment workers = world.all(MachineDeployment.class).get(0);
+    world.machineSet(workers, "v1.30.0");
+    ObjectNode emptied = world.stored("MachineSet", workers.getMetadata().getName() + "-x");
+    emptied.putObject("status").put("replicas", 0);
+    assertThat(CurrentTopology.of(List.of(emptied)).isUpgrading(workers)).isFalse();
+
+    emptied.withObject("/metadata/annotations").put(InPlaceMarks.HANDED_OVER, "");
+    assertThat(CurrentTopology.of(List.of(emptied)).isUpgrading(workers)).isTrue();
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The Kubernetes client of one workload cluster. It runs calls and classifies their failures. */
@@ -112,6 +113,29 @@ public final class ApiConnection implements AutoCloseable {
 
   /** Opens a connection of its own, which the headers switch to another protocol. */
   public Future<NetSocket> upgrade(String path, Map<String, String> headers) {
+    return endpoint.upgrade(request(path, headers));
+  }
+
+  /** Reads from the endpoint, and waits. */
+  public void read(BoundedRead read) {
+    send(read, request -> endpoint.read(request, read));
+  }
+
+  /** Reads from the API server to which a tunnel leads, and waits. */
+  public void readThrough(int localPort, BoundedRead read) {
+    send(read, request -> endpoint.readThrough(localPort, request, read));
+  }
+
+  private void send(BoundedRead read, Consumer<RequestOptions> sender) {
+    call(
+        read.describe(),
+        () -> {
+          sender.accept(request(read.path(), Map.of()));
+          return null;
+        });
+  }
+
+  private RequestOptions request(String path, Map<String, String> headers) {
     Config config = client.getConfiguration();
     RequestOptions request =
         new RequestOptions()
@@ -121,7 +145,7 @@ public final class ApiConnection implements AutoCloseable {
     if (config.getOauthToken() != null) {
       request.putHeader("Authorization", "Bearer " + config.getOauthToken());
     }
-    return endpoint.upgrade(request);
+    return request;
   }
 
   /** Requests {@code /}. If no answer comes in time, the next request gets a new connection. */

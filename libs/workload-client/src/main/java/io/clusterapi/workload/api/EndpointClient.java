@@ -21,6 +21,7 @@ import io.vertx.core.net.impl.ConnectionBase;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
@@ -110,6 +111,29 @@ final class EndpointClient {
     }
   }
 
+  void read(RequestOptions request, BoundedRead read) {
+    read.await(openRequest(() -> client, request));
+  }
+
+  /** The server behind the local port must have a certificate for the endpoint too. */
+  void readThrough(int localPort, RequestOptions request, BoundedRead read) {
+    HttpClient tunnelled = createHttp1Client();
+    try {
+      read.await(
+          tunnelled.request(
+              request.setServer(
+                  SocketAddress.inetSocketAddress(
+                      localPort, InetAddress.getLoopbackAddress().getHostAddress()))));
+    } finally {
+      tunnelled.close();
+    }
+  }
+
+  private synchronized HttpClient createHttp1Client() {
+    return vertx.createHttpClient(
+        new HttpClientOptions(options).setProtocolVersion(HttpVersion.HTTP_1_1).setUseAlpn(false));
+  }
+
   /** Nothing is sent before the future completes, so a write never reaches two servers. */
   private Future<HttpClientRequest> openRequest(
       Supplier<HttpClient> sender, RequestOptions request) {
@@ -146,11 +170,7 @@ final class EndpointClient {
       return Future.failedFuture("the connection is closed");
     }
     if (upgrades == null) {
-      upgrades =
-          vertx.createHttpClient(
-              new HttpClientOptions(options)
-                  .setProtocolVersion(HttpVersion.HTTP_1_1)
-                  .setUseAlpn(false));
+      upgrades = createHttp1Client();
     }
     return openRequest(() -> upgrades, request)
         .compose(opened -> opened.exceptionHandler(reportedByTheFuture -> {}).connect())

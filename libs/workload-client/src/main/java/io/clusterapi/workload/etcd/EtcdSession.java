@@ -25,7 +25,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A connection to one etcd member, through its tunnel. */
+/**
+ * A connection to one etcd member, through its tunnel.
+ *
+ * <p>It uses etcd's gRPC stubs, without retries or load balancing. Running etcdctl in the Pod would
+ * need the program in the image, and more rights than a port-forward.
+ */
 final class EtcdSession implements AutoCloseable {
   /** The most bytes that etcd may send ahead. It allows 40 MB/s at a round trip of 25 ms. */
   private static final int WINDOW = 2 << 20;

@@ -7,6 +7,7 @@ import io.clusterapi.bridge.host.HostCalls.Reply;
 import io.clusterapi.bridge.planning.Contract;
 import io.clusterapi.bridge.planning.Definition;
 import io.clusterapi.bridge.planning.ObjectName;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
@@ -28,7 +29,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Passes a topology's reads, applies and deletions of foreign objects on to the host. It serves
+ * Passes the services' reads, patches and deletions of foreign objects on to the host. It serves
  * only kinds that follow a contract. Its paths have the kind in place of the plural.
  */
 @ApplicationScoped
@@ -69,9 +70,15 @@ class ForeignObjects implements ExtraResource {
         cache
             .definition(name.group(), name.kind())
             .orElseThrow(() -> unavailable(cache.find(name).message()));
+    String version =
+        path.version().equals(ForeignKinds.CONTRACT_VERSION) ? kind.version() : path.version();
+    String patchType =
+        ServiceClient.MERGE_PATCH.equals(http.getHeader("Content-Type"))
+            ? ServiceClient.MERGE_PATCH
+            : APPLY_PATCH;
     Contract contract =
         cache
-            .findContract(name, path.version())
+            .findContract(name, version)
             .orElseThrow(
                 () ->
                     unavailable(
@@ -80,13 +87,13 @@ class ForeignObjects implements ExtraResource {
     String target =
         "/apis/%s/namespaces/%s/%s%s%s"
             .formatted(
-                path.apiVersion(),
+                path.group() + "/" + version,
                 encode(name.namespace()),
                 kind.plural(),
                 path.collection() ? "" : "/" + encode(name.name()),
                 http.query() == null ? "" : "?" + http.query());
     Context context = vertx.getOrCreateContext();
-    readBody(http)
+    readBody(http, patchType)
         .compose(
             body ->
                 Future.fromCompletionStage(
@@ -94,7 +101,7 @@ class ForeignObjects implements ExtraResource {
                         .send(
                             method,
                             target,
-                            method.equals("PATCH") ? APPLY_PATCH : HostCalls.JSON,
+                            method.equals("PATCH") ? patchType : HostCalls.JSON,
                             body)
                         .onFailure()
                         .transform(failure -> unavailable("the host cluster does not answer"))
@@ -112,9 +119,15 @@ class ForeignObjects implements ExtraResource {
   }
 
   /** The host's client sends a method other than GET only with a body. */
-  private static Future<ObjectNode> readBody(HttpServerRequest http) {
+  private static Future<ObjectNode> readBody(HttpServerRequest http, String patchType) {
     return switch (http.method().name()) {
-      case "PATCH" -> RequestBody.read(http, MAX_BODY).map(Bodies::single);
+      case "PATCH" ->
+          RequestBody.read(http, MAX_BODY)
+              .map(
+                  body ->
+                      patchType.equals(APPLY_PATCH)
+                          ? Bodies.single(body)
+                          : (ObjectNode) Bodies.json(body));
       case "DELETE" ->
           Future.succeededFuture(
               Mapper.json()

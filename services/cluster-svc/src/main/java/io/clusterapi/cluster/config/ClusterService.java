@@ -5,7 +5,11 @@ import io.clusterapi.cluster.planning.ClusterClassController;
 import io.clusterapi.cluster.planning.ClusterController;
 import io.clusterapi.cluster.planning.DeletionRequestController;
 import io.clusterapi.cluster.planning.ExtensionConfigController;
+import io.clusterapi.cluster.planning.MaintenanceWindowController;
 import io.clusterapi.cluster.planning.ResourceSetPlanner;
+import io.clusterapi.cluster.planning.RolloutPolicyController;
+import io.clusterapi.cluster.planning.UpgradeCheckController;
+import io.clusterapi.cluster.planning.UpgradeWarnings;
 import io.clusterapi.cluster.planning.WorkloadPublisher;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.Controller;
@@ -37,13 +41,16 @@ public class ClusterService implements ServiceDefinition {
     return List.of(
         new ClusterController(),
         new ClusterClassController(),
+        new UpgradeCheckController(),
         new ExtensionConfigController(),
+        new RolloutPolicyController(),
+        new MaintenanceWindowController(),
         new DeletionRequestController());
   }
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
-    return List.of(new WorkloadPublisher(), new ResourceSetPlanner());
+    return List.of(new WorkloadPublisher(), new ResourceSetPlanner(), new UpgradeWarnings());
   }
 
   @Override

@@ -18,6 +18,8 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
@@ -40,6 +42,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @ApplicationScoped
 class TopologyAdmission extends ModelRules {
   private static final String QUOTA = "capi.quota.clusters-per-namespace";
+  private static final String POLICY_QUOTA = "capi.quota.rollout-policies-per-namespace";
+  private static final Kind POLICY = Kinds.of(RolloutPolicy.class);
   private static final Kind CLUSTER = Kinds.of(Cluster.class);
   private static final Kind CLASS = Kinds.of(ClusterClass.class);
 
@@ -49,17 +53,32 @@ class TopologyAdmission extends ModelRules {
   private final TopologyThreads threads;
   private final Optional<NamespaceQuota> clusterQuota;
 
+  /**
+   * Each policy watches Clusters. It only bounds that work, so it need not be exact among replicas.
+   */
+  private final NamespaceQuota policyQuota;
+
   TopologyAdmission(
       ResourceStore store,
       ServiceClient objects,
       TopologyThreads threads,
-      @ConfigProperty(name = QUOTA) Optional<Integer> maxClusters) {
+      @ConfigProperty(name = QUOTA) Optional<Integer> maxClusters,
+      @ConfigProperty(name = POLICY_QUOTA, defaultValue = "20") int maxPolicies) {
+    this.policyQuota =
+        new NamespaceQuota(store, POLICY_QUOTA, maxPolicies, List.of(POLICY), List::size);
     this.clusterQuota =
         maxClusters.map(
             limit -> new NamespaceQuota(store, QUOTA, limit, List.of(CLUSTER), List::size));
     this.store = store;
     this.objects = objects;
     this.threads = threads;
+  }
+
+  @Override
+  public Uni<List<String>> awaitEffect(StoredResource written) {
+    return written.kind().type() == MaintenanceWindow.class
+        ? WindowInForce.await(store, written)
+        : PolicyInForce.await(store, written);
   }
 
   @Override
@@ -70,6 +89,9 @@ class TopologyAdmission extends ModelRules {
   @Override
   public Optional<NamespaceQuota> quota(
       Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    if (kind.equals(POLICY) && existing.isEmpty()) {
+      return Optional.of(policyQuota);
+    }
     return clusterQuota.filter(quota -> kind.equals(CLUSTER) && existing.isEmpty());
   }
 

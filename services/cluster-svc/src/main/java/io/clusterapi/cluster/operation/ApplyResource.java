@@ -13,17 +13,11 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
-import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
-import io.clusterapi.workload.api.WorkloadException;
-import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.apply.Apply;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
-import io.vertx.core.Vertx;
-import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * Applies the contents of one ConfigMap or Secret to a workload cluster: keys in order, objects in
@@ -45,18 +38,11 @@ class ApplyResource implements OperationHandler {
   private static final int MAX_OBJECTS = 2000;
 
   private final ServiceClient secrets;
-  private final WorkloadClients clients;
+  private final WorkloadAccess workloads;
 
-  ApplyResource(
-      ServiceClient secrets,
-      Vertx vertx,
-      @ConfigProperty(name = "capi.workload.dns-servers") Optional<List<String>> dnsServers) {
+  ApplyResource(ServiceClient secrets, WorkloadAccess workloads) {
     this.secrets = secrets;
-    this.clients =
-        new WorkloadClients(
-            vertx,
-            Infrastructure.getDefaultWorkerPool(),
-            WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
+    this.workloads = workloads;
   }
 
   @Override
@@ -72,10 +58,8 @@ class ApplyResource implements OperationHandler {
     return contents(request)
         .flatMap(
             contents ->
-                secrets
-                    .secret(namespace, cluster + "-kubeconfig")
-                    .emitOn(Infrastructure.getDefaultWorkerPool())
-                    .map(kubeconfig -> apply(request, contents, kubeconfig)));
+                workloads.visit(
+                    namespace, cluster, connection -> apply(request, contents, connection)));
   }
 
   private Uni<Map<String, String>> contents(JsonNode request) {
@@ -88,44 +72,28 @@ class ApplyResource implements OperationHandler {
   }
 
   private OperationResult apply(
-      JsonNode request, Map<String, String> contents, Optional<Secret> kubeconfigSecret) {
+      JsonNode request, Map<String, String> contents, WorkloadConnection connection) {
     List<ObjectNode> objects = parseObjects(request, contents);
-    String kubeconfig =
-        kubeconfigSecret
-            .map(secret -> decodeValues(secret.getData()).get("value"))
-            .orElseThrow(
-                () ->
-                    OperationFailure.transientProblem(
-                        "KubeconfigMissing",
-                        "the cluster's kubeconfig Secret does not exist",
-                        null));
-    try (WorkloadConnection connection =
-        clients.connect(
-            request.path("namespace").asText() + "/" + request.path("cluster").asText(),
-            kubeconfig)) {
-      List<Apply.Outcome> outcomes = connection.apply().apply(objects, mode(request));
-      List<Apply.Outcome> failed =
-          outcomes.stream().filter(outcome -> outcome.action() == Apply.Action.FAILED).toList();
-      if (!failed.isEmpty()) {
-        throw OperationFailure.transientProblem(
-            "ApplyFailed",
-            failed.size()
-                + " of "
-                + outcomes.size()
-                + " objects of "
-                + request.path("kind").asText()
-                + " "
-                + request.path("name").asText()
-                + " were not applied; first: "
-                + failed.get(0).object()
-                + ": "
-                + failed.get(0).message(),
-            null);
-      }
-      return OperationResult.of("{\"objects\":" + outcomes.size() + "}");
-    } catch (WorkloadException e) {
-      throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
+    List<Apply.Outcome> outcomes = connection.apply().apply(objects, mode(request));
+    List<Apply.Outcome> failed =
+        outcomes.stream().filter(outcome -> outcome.action() == Apply.Action.FAILED).toList();
+    if (!failed.isEmpty()) {
+      throw OperationFailure.transientProblem(
+          "ApplyFailed",
+          failed.size()
+              + " of "
+              + outcomes.size()
+              + " objects of "
+              + request.path("kind").asText()
+              + " "
+              + request.path("name").asText()
+              + " were not applied; first: "
+              + failed.get(0).object()
+              + ": "
+              + failed.get(0).message(),
+          null);
     }
+    return OperationResult.of("{\"objects\":" + outcomes.size() + "}");
   }
 
   private static Apply.Mode mode(JsonNode request) {
@@ -208,16 +176,11 @@ class ApplyResource implements OperationHandler {
     return contents;
   }
 
-  private static JsonNode read(String text) {
+  static JsonNode read(String text) {
     try {
       return Mapper.json().readTree(text);
     } catch (IOException e) {
       throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
     }
-  }
-
-  @PreDestroy
-  void close() {
-    clients.close();
   }
 }

@@ -23,14 +23,18 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
 import io.clusterapi.model.core.TopologyFinalizer;
+import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.PartRollout;
 import io.clusterapi.topology.plan.SecretRestriction;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
+import io.clusterapi.topology.plan.TopologyHold;
 import io.clusterapi.topology.plan.TopologyLabels;
 import io.clusterapi.topology.plan.TopologyPlan;
+import io.clusterapi.topology.proposal.PlannedCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -42,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,29 +95,58 @@ class ApplyTopology implements OperationHandler {
                   || cluster.get().getMetadata().getDeletionTimestamp() != null
                   || cluster.get().getSpec().controlPlaneRef == null) {
                 return Uni.createFrom()
-                    .item(result(request, Optional.empty(), List.of(), List.of()));
+                    .item(result(request, Optional.empty(), List.of(), List.of(), null));
               }
-              return findOwn(
-                      ClusterClass.class,
-                      ClassInUse.namespace(cluster.get()),
-                      cluster.get().getSpec().topology.classRef.name)
-                  .map(
-                      found ->
-                          found
-                              .filter(
-                                  clusterClass ->
-                                      ClassInUse.isOpenTo(
-                                          clusterClass.getMetadata(), request.namespace()))
-                              .orElseThrow(
-                                  () ->
-                                      OperationFailure.terminal(
-                                          "ClusterClassMissing", "the ClusterClass is gone")))
-                  .chain(found -> apply(request, cluster.get(), found));
+              return readClass(cluster.get()).chain(found -> apply(request, cluster.get(), found));
             });
   }
 
-  private <T extends HasMetadata> Uni<Optional<T>> findOwn(
-      Class<T> type, String namespace, String name) {
+  /**
+   * Plans the Cluster as it would be at a version, and applies nothing.
+   *
+   * @param via the way there, for a class that lists no versions
+   */
+  Uni<PlannedCluster> planAt(Cluster stored, String version, List<String> via) {
+    Cluster cluster = Mapper.copy(stored, Cluster.class);
+    cluster.getSpec().topology.version = version;
+    return readClass(cluster)
+        .chain(
+            found -> {
+              ClusterClassSpec spec = found.getSpec();
+              if (spec.kubernetesVersions == null) {
+                spec.kubernetesVersions = via;
+              }
+              return Uni.combine()
+                  .all()
+                  .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
+                  .withUni(
+                      (templates, before) ->
+                          planning
+                              .planFinalState(cluster, found, templates, before)
+                              .map(
+                                  plan ->
+                                      new PlannedCluster(
+                                          cluster, spec, plan, before, Optional.empty())));
+            });
+  }
+
+  private Uni<ClusterClass> readClass(Cluster cluster) {
+    String namespace = cluster.getMetadata().getNamespace();
+    return findOwn(
+            ClusterClass.class,
+            ClassInUse.namespace(cluster),
+            cluster.getSpec().topology.classRef.name)
+        .map(
+            found ->
+                found
+                    .filter(one -> ClassInUse.isOpenTo(one.getMetadata(), namespace))
+                    .orElseThrow(
+                        () ->
+                            OperationFailure.terminal(
+                                "ClusterClassMissing", "the ClusterClass is gone")));
+  }
+
+  <T extends HasMetadata> Uni<Optional<T>> findOwn(Class<T> type, String namespace, String name) {
     return store
         .find(Kinds.of(type), namespace, name)
         .map(found -> found.map(stored -> Mapper.fromTree(stored.object(), type)));
@@ -151,9 +185,38 @@ class ApplyTopology implements OperationHandler {
         .call(plan -> checkSecrets(plan, inputs, before))
         .call(this::checkForeignObjects)
         .chain(
-            plan ->
-                applyPlan(plan, request.namespace(), before)
-                    .chain(after -> summarize(request, plan, before, after)));
+            plan -> {
+              Optional<ClusterRollout> state =
+                  ClusterRollout.of(cluster.getMetadata().getAnnotations());
+              if (state.isEmpty()) {
+                return applyAndSummarize(request, plan, before, after -> null);
+              }
+              Uni<TopologyPlan> last =
+                  plan.upgrade().reason().isEmpty()
+                      ? Uni.createFrom().item(plan)
+                      : planning.planFinalState(cluster, clusterClass, templates, before);
+              return last.chain(
+                  found -> applyHeld(request, plan, found, inputs, before, state.get()));
+            });
+  }
+
+  private Uni<OperationResult> applyHeld(
+      TopologyRequest request,
+      TopologyPlan next,
+      TopologyPlan last,
+      List<ObjectNode> inputs,
+      List<ObjectNode> before,
+      ClusterRollout state) {
+    return threads
+        .run(request.namespace(), () -> TopologyHold.findUncertain(last, before))
+        .chain(this::preview)
+        .chain(
+            previews ->
+                threads.run(
+                    request.namespace(),
+                    () -> new TopologyHold(next, last, before, previews, state)))
+        .call(hold -> checkSecrets(hold.plan(), inputs, before))
+        .chain(hold -> applyAndSummarize(request, hold.plan(), before, hold::report));
   }
 
   /** Fails before any object is applied, if the plan uses a Secret beyond its writers' rights. */
@@ -176,24 +239,35 @@ class ApplyTopology implements OperationHandler {
 
   /** Fails before any object is applied, if the host would refuse a foreign object. */
   private Uni<Void> checkForeignObjects(TopologyPlan plan) {
-    return joinAll(
-            plan.apply().stream()
-                .filter(ForeignKinds::isForeign)
-                .map(
-                    object ->
-                        objects.previewApply(
-                            CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER))
-                .toList())
+    return preview(plan.apply().stream().filter(ForeignKinds::isForeign).toList())
         .replaceWithVoid();
+  }
+
+  private Uni<List<ObjectNode>> preview(List<ObjectNode> desired) {
+    return joinAll(
+        desired.stream()
+            .map(
+                object ->
+                    objects.previewApply(
+                        CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER))
+            .toList());
   }
 
   /**
    * Comparing all objects is work in proportion to the plan, so it stays off the event loop too.
    */
-  private Uni<OperationResult> summarize(
-      TopologyRequest request, TopologyPlan plan, List<ObjectNode> before, List<ObjectNode> after) {
-    return threads.run(
-        request.namespace(), () -> result(request, Optional.of(plan), before, after));
+  private Uni<OperationResult> applyAndSummarize(
+      TopologyRequest request,
+      TopologyPlan plan,
+      List<ObjectNode> before,
+      Function<List<ObjectNode>, List<PartRollout>> rollouts) {
+    return applyPlan(plan, request.namespace(), before)
+        .chain(
+            after ->
+                threads.run(
+                    request.namespace(),
+                    () ->
+                        result(request, Optional.of(plan), before, after, rollouts.apply(after))));
   }
 
   /**
@@ -340,7 +414,8 @@ class ApplyTopology implements OperationHandler {
       TopologyRequest request,
       Optional<TopologyPlan> plan,
       List<ObjectNode> before,
-      List<ObjectNode> after) {
+      List<ObjectNode> after,
+      List<PartRollout> rollouts) {
     Map<String, Long> generations = new TreeMap<>();
     for (ObjectNode object : after) {
       String kind = object.path("kind").asText();
@@ -367,7 +442,8 @@ class ApplyTopology implements OperationHandler {
             plan.map(applied -> applied.upgrade().plans().controlPlane()).orElse(List.of()),
             plan.map(applied -> applied.upgrade().plans().workers()).orElse(List.of()),
             changes,
-            plan.flatMap(applied -> applied.upgrade().hook()).orElse(null));
+            plan.flatMap(applied -> applied.upgrade().hook()).orElse(null),
+            rollouts);
     try {
       return OperationResult.of(Mapper.json().writeValueAsString(outcome));
     } catch (JsonProcessingException e) {

@@ -74,6 +74,27 @@ class ExtendedPlanning {
   }
 
   /**
+   * Plans the state after the upgrade. Extensions are asked again, since they see other versions.
+   */
+  Uni<TopologyPlan> planFinalState(
+      Cluster cluster,
+      ClusterClass clusterClass,
+      Map<TemplateKey, ObjectNode> templates,
+      List<ObjectNode> stored) {
+    ExternalPatches external = new ExternalPatches(clusterClass);
+    return planUntilAnswered(
+        cluster.getMetadata().getNamespace(),
+        external,
+        () ->
+            TopologyPlanner.planFinalState(
+                cluster,
+                ClassVariables.completeSpec(clusterClass),
+                templates,
+                CurrentTopology.of(stored),
+                external));
+  }
+
+  /**
    * Each round answers the route of the upgrade, or a patch for at least one template, so the
    * rounds end.
    */

@@ -40,10 +40,13 @@ class ExtensionClient {
   ExtensionClient(
       ResourceStore store,
       Vertx vertx,
-      @ConfigProperty(name = ServiceAddresses.SETTING) Optional<List<String>> addresses) {
+      @ConfigProperty(name = ServiceAddresses.SETTING) Optional<List<String>> addresses,
+      @ConfigProperty(name = ClientCertificate.CERTIFICATE) Optional<String> certificate,
+      @ConfigProperty(name = ClientCertificate.KEY) Optional<String> key) {
     this.addresses = new ServiceAddresses(addresses.orElse(List.of()));
     this.store = store;
-    this.calls = new WebhookCalls(vertx, "capi-cluster-svc");
+    this.calls =
+        new WebhookCalls(vertx, "capi-cluster-svc", ClientCertificate.read(certificate, key));
   }
 
   Uni<List<ExtensionConfig>> list() {
@@ -148,7 +151,8 @@ class ExtensionClient {
   private static ExtensionFailure describe(Throwable failure) {
     return new ExtensionFailure(
         failure instanceof SSLException
-            ? "the TLS handshake failed; check spec.clientConfig.caBundle and the names in the certificate"
+            ? "the TLS handshake failed; check spec.clientConfig.caBundle, the names in the certificate, and "
+                + ClientCertificate.CERTIFICATE
             : Answers.shorten(
                 Objects.requireNonNullElse(
                     failure.getMessage(), failure.getClass().getSimpleName())));

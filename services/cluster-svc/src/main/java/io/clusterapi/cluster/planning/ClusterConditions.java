@@ -38,6 +38,8 @@ final class ClusterConditions {
   static void setPaused(Cluster cluster, Instant now) {
     set(cluster, now, Conditions.of("Paused", true, ClusterReason.Paused.name(), ""));
     setPhase(cluster);
+    // spec.paused raises the generation, and Flux asks no rule until that is observed.
+    cluster.getStatus().observedGeneration = cluster.getMetadata().getGeneration();
   }
 
   /** Sets the few conditions that a Cluster has while its class does not exist. */
@@ -52,7 +54,11 @@ final class ClusterConditions {
     set(cluster, now, Conditions.of("Deleting", true, reason.name(), message));
   }
 
-  static void update(Cluster cluster, ClusterSummary summary, ResourcePlan.Builder<Cluster> plan) {
+  static void update(
+      Cluster cluster,
+      ClusterSummary summary,
+      TopologyOutcome applied,
+      ResourcePlan.Builder<Cluster> plan) {
     Instant now = summary.now();
     set(cluster, now, Conditions.of("Paused", false, ClusterReason.NotPaused.name(), ""));
     set(cluster, now, infrastructureReady(cluster, summary));
@@ -67,7 +73,10 @@ final class ClusterConditions {
       set(cluster, now, workersCondition(summary, type));
     }
     set(cluster, now, controlPlaneMachinesCondition(summary, "ControlPlaneMachinesUpToDate"));
-    for (String type : List.of("RollingOut", "ScalingUp", "ScalingDown", "Remediating")) {
+    Condition rolling =
+        RolloutStep.show(cluster, activityCondition(cluster, summary, "RollingOut"));
+    set(cluster, now, PendingReports.qualify(rolling, applied, summary));
+    for (String type : List.of("ScalingUp", "ScalingDown", "Remediating")) {
       set(cluster, now, activityCondition(cluster, summary, type));
     }
     set(cluster, now, probeCondition(summary, plan));

@@ -48,7 +48,7 @@ public final class ClusterController implements Controller<Cluster> {
   @Override
   public boolean isAffectedBy(Cluster cluster, Object change) {
     if (change instanceof MachineDeploymentDesired || change instanceof MachinePoolDesired) {
-      return cluster.getSpec().topology != null;
+      return cluster.getSpec().topology != null || RolloutStep.stateOf(cluster).isPresent();
     }
     return !(change instanceof NodeObserved);
   }
@@ -62,7 +62,10 @@ public final class ClusterController implements Controller<Cluster> {
     boolean deleting = cluster.getMetadata().getDeletionTimestamp() != null;
     ClusterMemory memory =
         snapshot.memory(cluster, ClusterMemory.class).orElse(ClusterMemory.NOTHING);
+    RolloutStep rollout = new RolloutStep(cluster, snapshot, plan);
+    rollout.mark();
     if (!isPaused(cluster)) {
+      UpdaterMark.plan(cluster, snapshot, plan);
       memory = TopologyStep.plan(cluster, snapshot, memory, plan);
     }
     ClusterSummary summary = ClusterSummary.of(cluster, snapshot);
@@ -91,7 +94,8 @@ public final class ClusterController implements Controller<Cluster> {
         && mayBeginDeletion(cluster, snapshot, plan)) {
       memory = ClusterDeletion.plan(cluster, summary, memory, plan);
     }
-    ClusterConditions.update(cluster, summary, plan);
+    memory = rollout.plan(memory);
+    ClusterConditions.update(cluster, summary, deleting ? null : memory.topology(), plan);
     plan.effect(new Effect.Remember(cluster, memory));
     return plan.build();
   }

@@ -1,5 +1,7 @@
 package io.clusterapi.cluster.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
 /**
  * The Cluster planner's stored memory.
  *
@@ -8,27 +10,34 @@ package io.clusterapi.cluster.planning;
  * @param stageSince epoch milliseconds when the current stage of deletion began, 0 before
  * @param topology the outcome of applying the topology; null without a topology or before the first
  *     apply
+ * @param rollout null unless a policy or a window selects the Cluster
  */
 public record ClusterMemory(
     boolean controlPlaneSeen,
     boolean infrastructureSeen,
     long stageSince,
-    TopologyOutcome topology) {
-  static final ClusterMemory NOTHING = new ClusterMemory(false, false, 0, null);
+    TopologyOutcome topology,
+    @JsonInclude(JsonInclude.Include.NON_NULL) RolloutMemory rollout) {
+  static final ClusterMemory NOTHING = new ClusterMemory(false, false, 0, null, null);
 
   ClusterMemory withSeen(boolean controlPlane, boolean infrastructure) {
     return new ClusterMemory(
         controlPlaneSeen || controlPlane,
         infrastructureSeen || infrastructure,
         stageSince,
-        topology);
+        topology,
+        rollout);
   }
 
   ClusterMemory withStageSince(long at) {
-    return new ClusterMemory(controlPlaneSeen, infrastructureSeen, at, topology);
+    return new ClusterMemory(controlPlaneSeen, infrastructureSeen, at, topology, rollout);
   }
 
   ClusterMemory topology(TopologyOutcome outcome) {
-    return new ClusterMemory(controlPlaneSeen, infrastructureSeen, stageSince, outcome);
+    return new ClusterMemory(controlPlaneSeen, infrastructureSeen, stageSince, outcome, rollout);
+  }
+
+  ClusterMemory withRollout(RolloutMemory next) {
+    return new ClusterMemory(controlPlaneSeen, infrastructureSeen, stageSince, topology, next);
   }
 }

@@ -7,6 +7,7 @@ import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
+import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
 import io.clusterapi.topology.extension.UpgradeRoute;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,7 +50,17 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
     return new ExtensionRegistry(serving, unknown.stream().findFirst());
   }
 
-  private static Optional<Boolean> selects(LabelSelector selector, ClusterSnapshot snapshot) {
+  /** The names of an extension's handlers of some hooks. */
+  public static List<String> findHandlers(ExtensionConfig extension, Predicate<Hook> hooks) {
+    return Stream.ofNullable(extension.getStatus())
+        .flatMap(status -> Stream.ofNullable(status.handlers))
+        .flatMap(List::stream)
+        .filter(handler -> Hook.find(handler.requestHook.hook).filter(hooks).isPresent())
+        .map(handler -> handler.name)
+        .toList();
+  }
+
+  static Optional<Boolean> selects(LabelSelector selector, ClusterSnapshot snapshot) {
     if (LabelSelectors.isEmpty(selector)) {
       return Optional.of(true);
     }
@@ -109,15 +121,13 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
   List<ExtensionCall> findCalls(HookCall call, HasMetadata subject) {
     List<ExtensionCall> calls = new ArrayList<>();
     for (ExtensionConfig extension : extensions) {
-      Stream.ofNullable(extension.getStatus().handlers)
-          .flatMap(List::stream)
-          .filter(handler -> handler.requestHook.hook.equals(call.hook().name()))
+      findHandlers(extension, call.hook()::equals)
           .forEach(
               handler ->
                   calls.add(
                       new ExtensionCall(
                           extension.getMetadata().getName(),
-                          handler.name,
+                          handler,
                           call,
                           "",
                           subject.getMetadata().getNamespace(),

@@ -2,6 +2,7 @@ package io.clusterapi.cluster.planning;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.clusterapi.topology.extension.HookCall;
+import io.clusterapi.topology.plan.PartRollout;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,7 @@ import java.util.Map;
  * @param workersPlan the versions that are still to come
  * @param changes one sentence for each created, changed or deleted object
  * @param hook the life-cycle hook that the upgrade waits for; null if none
+ * @param rollouts the owners of Machines; null unless a policy or a window selects the Cluster
  */
 public record TopologyOutcome(
     TopologyState state,
@@ -30,7 +32,8 @@ public record TopologyOutcome(
     List<String> controlPlanePlan,
     List<String> workersPlan,
     List<String> changes,
-    @JsonInclude(JsonInclude.Include.NON_NULL) HookCall hook) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) HookCall hook,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<PartRollout> rollouts) {
 
   /**
    * The outcome to remember: without the changes, and with the objects that this service knows by
@@ -47,6 +50,7 @@ public record TopologyOutcome(
         controlPlanePlan,
         workersPlan,
         List.of(),
-        hook);
+        hook,
+        rollouts);
   }
 }

@@ -19,10 +19,13 @@ import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.TopologyFinalizer;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
 import io.clusterapi.topology.plan.ClassInUse;
+import io.clusterapi.topology.plan.PartRollout;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyLabels;
 import java.util.ArrayList;
@@ -33,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -52,6 +56,8 @@ public record TopologyState(
     String surroundings,
     Map<String, Long> objects,
     @JsonInclude(JsonInclude.Include.NON_NULL) String finalizing) {
+  private static final String PERMIT = "the permit";
+
   private static final List<Class<? extends SpecificRecord>> RECORDS =
       List.of(
           InfraClusterDesired.class,
@@ -84,6 +90,15 @@ public record TopologyState(
             .orElse(null));
   }
 
+  /** Whether both have the same Cluster, class and templates, whatever their permits are. */
+  boolean declaresTheSameAs(TopologyState other) {
+    return Stream.concat(declared.keySet().stream(), other.declared.keySet().stream())
+        .allMatch(
+            part ->
+                part.equals(PERMIT)
+                    || Objects.equals(declared.get(part), other.declared.get(part)));
+  }
+
   /** The reason to apply the topology again; empty if there is no need. */
   Optional<String> reasonToApply(TopologyOutcome last) {
     Set<String> changed = new TreeSet<>(declared.keySet());
@@ -95,6 +110,7 @@ public record TopologyState(
       changed.removeIf(
           part ->
               !part.startsWith("spec.")
+                  && !part.equals(PERMIT)
                   && !(declared.containsKey(part) && last.state().declared.containsKey(part)));
       return Optional.of(String.join(", ", changed) + " changed");
     }
@@ -121,7 +137,7 @@ public record TopologyState(
         .map(key -> withoutUid(key) + " is gone");
   }
 
-  private static String withoutUid(String key) {
+  static String withoutUid(String key) {
     return key.substring(0, key.indexOf('/'));
   }
 
@@ -131,6 +147,8 @@ public record TopologyState(
     Map<String, String> annotations = sorted(cluster.getMetadata().getAnnotations());
     annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
     annotations.remove(TopologyLabels.REVISION);
+    ClusterRollout.of(annotations).ifPresent(state -> parts.put(PERMIT, permitOf(state)));
+    RolloutAnnotations.ALL.forEach(annotations::remove);
     parts.put("metadata", hash(List.of(sorted(cluster.getMetadata().getLabels()), annotations)));
     parts.put("spec.clusterNetwork", hash(cluster.getSpec().clusterNetwork));
     Mapper.valueToTree(cluster.getSpec().topology)
@@ -165,6 +183,12 @@ public record TopologyState(
               .orElse("none"));
     }
     return parts;
+  }
+
+  private static String permitOf(ClusterRollout state) {
+    List<String> tokens =
+        state.admitted().stream().filter(token -> token.startsWith(PartRollout.PREFIX)).toList();
+    return tokens.isEmpty() ? "none" : hash(List.of(tokens, state.closed()));
   }
 
   /** Empty for none, so that the hashes of release 0.3 stay valid. */

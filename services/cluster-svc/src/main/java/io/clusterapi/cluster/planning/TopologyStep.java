@@ -15,6 +15,8 @@ import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.ClusterStatus;
 import io.clusterapi.model.core.ClusterTopology;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.topology.extension.ClassVariables;
@@ -57,13 +59,17 @@ public final class TopologyStep {
     this.snapshot = snapshot;
     this.plan = plan;
     this.lastOutcome = memory.topology();
-    this.clusterClass =
-        snapshot
-            .sharedIn(
-                ClassInUse.namespace(cluster),
-                ClusterClass.class,
-                cluster.getSpec().topology.classRef.name)
-            .filter(found -> ClassInUse.isOpenTo(found.getMetadata(), snapshot.namespace()));
+    this.clusterClass = findClass(cluster, snapshot);
+  }
+
+  /** The class of a Cluster, if it has one that its namespace may use. */
+  static Optional<ClusterClass> findClass(Cluster cluster, ClusterSnapshot snapshot) {
+    return Optional.ofNullable(cluster.getSpec().topology)
+        .flatMap(
+            topology ->
+                snapshot.sharedIn(
+                    ClassInUse.namespace(cluster), ClusterClass.class, topology.classRef.name))
+        .filter(found -> ClassInUse.isOpenTo(found.getMetadata(), snapshot.namespace()));
   }
 
   /** Returns the new memory of the Cluster. */
@@ -86,6 +92,23 @@ public final class TopologyStep {
    */
   static boolean isBusy(Cluster cluster, ClusterSnapshot snapshot) {
     return operations(cluster, snapshot).stream().anyMatch(OperationState::inFlight);
+  }
+
+  /**
+   * Whether the outcome was planned under a hold, from the present Cluster, class and templates.
+   */
+  static boolean isAssessed(Cluster cluster, ClusterSnapshot snapshot, ClusterMemory memory) {
+    if (cluster.getSpec().topology == null) {
+      return true;
+    }
+    TopologyOutcome last = memory.topology();
+    return last != null
+        && last.rollouts() != null
+        && findClass(cluster, snapshot)
+            .filter(found -> ClassVariables.findObstacle(found).isEmpty())
+            .filter(
+                found -> TopologyState.of(cluster, found, snapshot).declaresTheSameAs(last.state()))
+            .isPresent();
   }
 
   private static List<OperationState> operations(Cluster cluster, ClusterSnapshot snapshot) {
@@ -283,9 +306,17 @@ public final class TopologyStep {
       setCondition(
           reconciled,
           reconciled ? ClusterReason.ReconcileSucceeded.name() : lastOutcome.reason(),
-          lastOutcome.message(),
+          describeOutcome(),
           isCurrent ? cluster.getMetadata().getGeneration() : lastOutcome.generation());
     }
+  }
+
+  private String describeOutcome() {
+    return ClusterRollout.of(cluster.getMetadata().getAnnotations())
+        .filter(any -> lastOutcome.reason().equals(RolloutWait.CONDITION_REASON))
+        .flatMap(ClusterRollout::describeWait)
+        .map(wait -> (wait + "\n" + lastOutcome.message()).strip())
+        .orElse(lastOutcome.message());
   }
 
   /**

@@ -10,11 +10,17 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.runtime.ExtensionConfig;
+import io.clusterapi.topology.extension.ExtensionFailure;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -22,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,6 +53,34 @@ class ExtensionClientTest {
   void theCertificateMustStillNameTheService() {
     assertThatThrownBy(() -> discoverAtServerOf("127.0.0.1"))
         .hasMessageContaining("the TLS handshake failed");
+  }
+
+  @Test
+  void anExtensionThatDemandsAClientCertificateGetsIt(@TempDir Path folder) throws IOException {
+    CertificateAuthority.Issued issued =
+        AUTHORITY.issue(
+            "CN=capi",
+            CertificateAuthority.Use.CLIENT,
+            List.of(),
+            Duration.ofDays(1),
+            Instant.now());
+    Files.writeString(folder.resolve("tls.crt"), issued.certificate());
+    Files.writeString(folder.resolve("tls.key"), issued.key());
+
+    assertThat(
+            discoverAtServerOf("backup.tools.svc", ClientAuth.REQUIRED, Optional.of(folder))
+                .path("status")
+                .asText())
+        .isEqualTo("Success");
+    assertThatThrownBy(
+            () -> discoverAtServerOf("backup.tools.svc", ClientAuth.REQUIRED, Optional.empty()))
+        .isInstanceOf(ExtensionFailure.class);
+  }
+
+  @Test
+  void aClientCertificateNeedsItsKey() {
+    assertThatThrownBy(() -> ClientCertificate.read(Optional.of("tls.crt"), Optional.empty()))
+        .hasMessageStartingWith(ClientCertificate.KEY + " is not set");
   }
 
   @ParameterizedTest
@@ -83,6 +118,14 @@ class ExtensionClientTest {
 
   /** The server answers with the host that the request names. */
   private static JsonNode discoverAtServerOf(String certifiedName) {
+    return discoverAtServerOf(certifiedName, ClientAuth.NONE, Optional.empty());
+  }
+
+  /**
+   * @param client the folder of the client certificate
+   */
+  private static JsonNode discoverAtServerOf(
+      String certifiedName, ClientAuth demand, Optional<Path> client) {
     CertificateAuthority.Issued issued =
         AUTHORITY.issue(
             "CN=extension",
@@ -96,7 +139,14 @@ class ExtensionClientTest {
             .setKeyValue(Buffer.buffer(issued.key()));
     int port =
         VERTX
-            .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(identity))
+            .createHttpServer(
+                new HttpServerOptions()
+                    .setSsl(true)
+                    .setKeyCertOptions(identity)
+                    .setClientAuth(demand)
+                    .setTrustOptions(
+                        new PemTrustOptions()
+                            .addCertValue(Buffer.buffer(AUTHORITY.certificatePem()))))
             .requestHandler(
                 request ->
                     request
@@ -119,7 +169,12 @@ class ExtensionClientTest {
             .formatted(
                 Base64.getEncoder()
                     .encodeToString(AUTHORITY.certificatePem().getBytes(StandardCharsets.UTF_8)));
-    return new ExtensionClient(null, VERTX, Optional.of(List.of("tools/backup=127.0.0.1:" + port)))
+    return new ExtensionClient(
+            null,
+            VERTX,
+            Optional.of(List.of("tools/backup=127.0.0.1:" + port)),
+            client.map(folder -> folder + "/tls.crt"),
+            client.map(folder -> folder + "/tls.key"))
         .discover(
             Mapper.fromTree(
                 (ObjectNode) Manifests.value(yaml, Limits.DEFAULT), ExtensionConfig.class))

@@ -28,7 +28,15 @@ import java.util.List;
 
 /** cluster-svc's planners, with words to play what others say. */
 final class ClusterWorld {
-  final TestCluster cluster = new TestCluster(new ClusterService(), "default", "c1");
+  final TestCluster cluster;
+
+  ClusterWorld() {
+    this("c1");
+  }
+
+  ClusterWorld(String name) {
+    cluster = new TestCluster(new ClusterService(), "default", name);
+  }
 
   Cluster create() {
     return cluster.put(
@@ -39,12 +47,13 @@ final class ClusterWorld {
              "spec":{
                "controlPlaneRef":{"apiGroup":"controlplane.cluster.x-k8s.io","kind":"KubeadmControlPlane","name":"kcp"},
                "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"aws"}}}
-            """,
+            """
+                .replace("c1", cluster.cluster()),
             Cluster.class));
   }
 
   Cluster cluster() {
-    return cluster.get(Cluster.class, "c1");
+    return cluster.get(Cluster.class, cluster.cluster());
   }
 
   void infrastructure(boolean provisioned, String host) {
@@ -104,7 +113,7 @@ final class ClusterWorld {
   void workers(DeletionStage seen, int remaining, String... controlPlaneMachines) {
     cluster.publish(
         WorkersObserved.newBuilder()
-            .setMeta(meta("Cluster", "c1"))
+            .setMeta(meta("Cluster", cluster.cluster()))
             .setSeenStage(seen)
             .setWorkers(counts(remaining))
             .setRemainingWorkers(
@@ -119,7 +128,8 @@ final class ClusterWorld {
 
   void link(boolean connected, Instant lastSuccess) {
     cluster.notice(
-        "uid-c1", new LinkObservation(connected, connected ? "" : "refused", lastSuccess, true));
+        "uid-" + cluster.cluster(),
+        new LinkObservation(connected, connected ? "" : "refused", lastSuccess, true));
   }
 
   /** A shared ConfigMap or Secret of controlplane-svc, as it is announced. */

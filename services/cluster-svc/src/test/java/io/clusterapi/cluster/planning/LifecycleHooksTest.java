@@ -14,6 +14,7 @@ import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.runtime.ExtensionConfig;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.topology.extension.Answers;
 import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
@@ -136,6 +137,24 @@ class LifecycleHooksTest {
         .isEmpty();
 
     assertThat(world.reason("TopologyReconciled")).isEqualTo("ClusterClassNotReconciled");
+  }
+
+  @Test
+  void aClusterIsMarkedOnlyWhileItHasAnUpdaterAndTheLevelAllowsIt() {
+    register("a", "{}", "BeforeClusterDelete");
+    create("");
+    assertThat(world.cluster().getMetadata().getAnnotations())
+        .doesNotContainKey(InPlaceMarks.UPDATER);
+
+    register("b", "{}", "CanUpdateMachine");
+    world.reconcile();
+    assertThat(world.cluster().getMetadata().getAnnotations().get(InPlaceMarks.UPDATER))
+        .startsWith("b/");
+
+    world.cluster.setLevel(1);
+    world.reconcile();
+    assertThat(world.cluster().getMetadata().getAnnotations())
+        .doesNotContainKey(InPlaceMarks.UPDATER);
   }
 
   @ParameterizedTest

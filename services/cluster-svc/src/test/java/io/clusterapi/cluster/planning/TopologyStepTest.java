@@ -12,6 +12,8 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.Owner;
 import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.events.WorkersObserved;
+import io.clusterapi.loop.messaging.Metas;
+import io.clusterapi.loop.plan.CountedGenerations;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.runtime.TestCluster;
 import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 class TopologyStepTest {
   private final ClusterWorld world = new ClusterWorld();
+  private Map<String, Long> appliedGenerations = Map.of();
 
   @AfterEach
   void noPlannerFailed() {
@@ -69,6 +72,31 @@ class TopologyStepTest {
     assertThat(world.reconcile().begun()).isEmpty();
     world.workers(DeletionStage.NONE, 2);
     assertThat(world.reconcile().begun()).hasSize(1);
+  }
+
+  @Test
+  void aRolloutIsUnknownUntilTheWorkersHaveReportedOnWhatWasApplied() {
+    appliedGenerations = Map.of("MachineDeployment md/uid-md", 2L);
+    world.workers(DeletionStage.NONE, 1);
+    applied(false);
+    assertThat(world.reason("RollingOut"))
+        .as("with an older machine-svc")
+        .isEqualTo("NotRollingOut");
+
+    assertThat(rollingOutAfter(Map.of())).isEqualTo("RollingOutUnknown");
+    assertThat(rollingOutAfter(Map.of("uid-md", 1L))).isEqualTo("RollingOutUnknown");
+    assertThat(world.message("RollingOut")).contains("MachineDeployment md to report");
+    assertThat(rollingOutAfter(Map.of("uid-md", 2L, "uid-other", 7L))).isEqualTo("NotRollingOut");
+  }
+
+  private String rollingOutAfter(Map<String, Long> counted) {
+    world.cluster.publish(
+        WorkersObserved.newBuilder(world.cluster.view(WorkersObserved.class).orElseThrow())
+            .setConditions(
+                Metas.conditions(CountedGenerations.set(List.of(), counted, Instant.EPOCH)))
+            .build());
+    world.reconcile();
+    return world.reason("RollingOut");
   }
 
   @Test
@@ -244,10 +272,11 @@ class TopologyStepTest {
                       waits,
                       waits ? "ClusterUpgrading" : "",
                       waits ? "Cluster is upgrading to v1.35.3" : "",
-                      Map.of(),
+                      appliedGenerations,
                       List.of(),
                       List.of(),
                       List.of("created AWSCluster c1"),
+                      null,
                       null)));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);

@@ -1,18 +1,25 @@
 package io.clusterapi.controlplane.bootstrap;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec.File;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec.SecretFileSource;
+import io.clusterapi.topology.limit.Budget;
+import io.clusterapi.topology.limit.LimitExceeded;
+import io.clusterapi.topology.template.GoTemplate;
+import io.clusterapi.topology.template.TemplateFailure;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The files of the user's spec with their content resolved. */
 final class UserFiles {
-  private static final Pattern ACTION = Pattern.compile("\\{\\{(.*?)\\}\\}", Pattern.DOTALL);
-  private static final String CONTROL_PLANE_VERSION = ".controlPlane.version";
+  /** Planners render the files, so they get far less than the patches of a class. */
+  private static final long MAX_WORK = 3_000_000;
+
+  private static final int MAX_RENDERED_BYTES = 1 << 20;
 
   private UserFiles() {}
 
@@ -25,12 +32,13 @@ final class UserFiles {
       Function<SecretFileSource, Optional<String>> secrets,
       String controlPlaneVersion) {
     List<BootstrapFile> resolved = new ArrayList<>();
+    Budget budget = new Budget(MAX_WORK, "the files of one Machine");
     for (int i = 0; files != null && i < files.size(); i++) {
       File file = files.get(i);
       String field = "files[" + i + "]";
       String content = content(file, field, secrets);
       if ("Template".equals(file.contentFormat)) {
-        content = render(content, field, controlPlaneVersion);
+        content = render(content, field, file.contentFrom != null, controlPlaneVersion, budget);
       }
       String encoding = text(file.encoding);
       resolved.add(
@@ -64,25 +72,35 @@ final class UserFiles {
                         + " does not exist; create it in the namespace of the config"));
   }
 
-  // Upstream runs Go's text/template with one variable. Only that variable is supported here. Other
-  // actions are refused, so that no half-rendered file reaches a machine.
-  private static String render(String content, String field, String controlPlaneVersion) {
-    Matcher action = ACTION.matcher(content);
-    StringBuilder rendered = new StringBuilder();
-    while (action.find()) {
-      if (!action.group(1).strip().equals(CONTROL_PLANE_VERSION)) {
-        throw new BootstrapException(
-            field
-                + ".content: contentFormat Template supports only {{ .controlPlane.version "
-                + "}}; use contentFormat Raw for other templates");
-      }
-      if (controlPlaneVersion.isEmpty()) {
-        throw new BootstrapException(
-            field + ".content: uses .controlPlane.version, but the control plane has no version");
-      }
-      action.appendReplacement(rendered, Matcher.quoteReplacement(controlPlaneVersion));
+  /** Go would write a placeholder for an absent value. No such file reaches a machine. */
+  private static String render(
+      String content, String field, boolean secret, String controlPlaneVersion, Budget budget) {
+    ObjectNode variables = Mapper.json().createObjectNode();
+    if (!controlPlaneVersion.isEmpty()) {
+      variables.putObject("controlPlane").put("version", controlPlaneVersion);
     }
-    return action.appendTail(rendered).toString();
+    String source = field + (secret ? ".contentFrom.secret: " : ".content: ");
+    try {
+      budget.spend(content.length());
+      GoTemplate.Rendered rendered = GoTemplate.parsePlain(content).render(variables, budget);
+      if (!rendered.absent().isEmpty()) {
+        GoTemplate.AbsentValue absent = rendered.absent().get(0);
+        throw new TemplateFailure(
+            absent.line(),
+            absent.expression() + " has no value; the only variable is .controlPlane.version");
+      }
+      if (rendered.text().getBytes(StandardCharsets.UTF_8).length > MAX_RENDERED_BYTES) {
+        throw new BootstrapException(source + "the template writes more than 1 MiB; shorten it");
+      }
+      return rendered.text();
+    } catch (TemplateFailure e) {
+      // The problem quotes words of the template.
+      throw new BootstrapException(
+          "%sline %d: %s. Correct the template, or use contentFormat Raw"
+              .formatted(source, e.line(), secret ? "cannot be rendered" : e.getMessage()));
+    } catch (LimitExceeded e) {
+      throw new BootstrapException(source + e.getMessage());
+    }
   }
 
   // Upstream's rendering ends every file with a line break. Without it two appends to one file

@@ -81,7 +81,7 @@ public final class CertificateExpiry {
         continue;
       }
       boolean due =
-          replacementDue(scope.object(), machine)
+          replacementDue(scope.permitted(), machine)
               .filter(at -> !scope.now().isBefore(at))
               .isPresent();
       Operation read = scope.operation(READ, machine.uid());

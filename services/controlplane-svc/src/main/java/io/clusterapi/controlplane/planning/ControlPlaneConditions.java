@@ -5,6 +5,7 @@ import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -52,7 +53,7 @@ final class ControlPlaneConditions {
     this.scope = scope;
     this.controlPlane = scope.object();
     this.machines = scope.machines();
-    this.upToDate = scope.upToDate();
+    this.upToDate = scope.declared();
     this.initialized = scope.initialized();
     this.snapshot = scope.snapshot();
     this.status = controlPlane.getStatus();
@@ -101,10 +102,16 @@ final class ControlPlaneConditions {
     set(health.etcd());
     set(machinesReady());
     set(machinesUpToDate());
-    set(rollingOut());
+    set(ControlPlaneHold.show(rollingOut(), scope));
     set(scalingUp());
     set(scalingDown());
     set(remediating());
+    status.conditions =
+        Fault.set(
+            status.conditions,
+            Fault.ofMachines(sources(ControlPlaneConditions::conditions).stream()),
+            controlPlane.getMetadata().getGeneration(),
+            snapshot.now());
     setAddOnsUpToDate();
     setMachinesAdopted();
     setDefragmented();

@@ -1,9 +1,11 @@
 package io.clusterapi.controlplane.planning;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.loop.plan.MachineForecast;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.MachineChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +42,13 @@ public final class ControlPlaneForecast implements MachineForecast<KubeadmContro
       changes.add(MachineChange.deletion(victim.name(), scaling));
     }
     for (ControlPlaneMachine machine : staying) {
-      if (!scope.upToDate().test(machine)) {
-        List<String> differences = scope.upToDate().differences().get(machine.name());
+      List<String> differences =
+          new ArrayList<>(scope.declared().differences().get(machine.name()));
+      differences.remove(InPlaceMarks.MESSAGE);
+      if (!differences.isEmpty()) {
+        if (InPlaceUpdates.isEligible(machine, scope)) {
+          differences.add(InPlaceUpdater.IN_PLANS);
+        }
         changes.add(MachineChange.replacement(machine.name(), String.join("; ", differences)));
       }
     }

@@ -16,6 +16,7 @@ public enum ControlPlaneReason implements Reason {
   IssuingKubeconfig,
   // machines
   Initializing,
+  HoldOverridden,
   Initialized,
   NotInitialized,
   ScalingUp,
@@ -24,6 +25,7 @@ public enum ControlPlaneReason implements Reason {
   NotScalingDown,
   RollingOut,
   NotRollingOut,
+  InPlaceUpdating,
   Remediating,
   NotRemediating,
   Restoring,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.PlanningScope;
+import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
@@ -20,6 +21,8 @@ import java.util.TreeMap;
 final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, ControlPlaneMemory> {
   private final KnownCluster cluster;
   private final List<ControlPlaneMachine> machines;
+  private final UpToDate declared;
+  private final RolloutGate gate;
   private final UpToDate upToDate;
   private final MachineAdoption adoption;
   private final List<String> blockers = new ArrayList<>();
@@ -32,7 +35,12 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     super(controlPlane, snapshot, ControlPlaneMemory.class, ControlPlaneMemory.NOTHING);
     this.cluster = cluster;
     this.machines = ControlPlaneMachine.all(controlPlane, memory(), snapshot);
-    this.upToDate = UpToDate.of(controlPlane, memory(), machines, now());
+    this.declared = UpToDate.of(controlPlane, memory(), machines, now());
+    this.gate = ControlPlaneHold.gate(controlPlane, machines, declared, snapshot);
+    this.upToDate =
+        gate.isHeld()
+            ? UpToDate.of(permitted(), memory(), machines, now()).only(UpToDate.EXPIRING::equals)
+            : declared;
     this.adoption =
         MachineAdoption.of(controlPlane, initialized() || cluster.initialized(), snapshot);
   }
@@ -61,7 +69,23 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     return machine.deleting() && !isHeld(machine);
   }
 
-  /** Which Machines match the spec. */
+  RolloutGate gate() {
+    return gate;
+  }
+
+  /** The control plane as new Machines get it. While it is held, that is a copy. */
+  KubeadmControlPlane permitted() {
+    return gate.isHeld() ? ControlPlaneHold.asItRuns(object(), machines) : object();
+  }
+
+  /** Which Machines match the spec, whether or not it is held. */
+  UpToDate declared() {
+    return declared;
+  }
+
+  /**
+   * Which Machines may stay. A held control plane replaces only those whose certificates expire.
+   */
   UpToDate upToDate() {
     return upToDate;
   }
@@ -137,7 +161,9 @@ final class ControlPlaneScope extends PlanningScope<KubeadmControlPlane, Control
     blockers.add(reason);
   }
 
-  /** The snapshots for which an upgrade waits, as lines for the condition RollingOut. */
+  /**
+   * The snapshots and extensions for which a rollout waits, as lines for the condition RollingOut.
+   */
   List<String> upgradeHolds() {
     return upgradeHolds;
   }

@@ -25,6 +25,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.KubeadmConfigStatus;
 import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
@@ -246,7 +247,11 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
               cluster.summary(),
               scope.version(),
               snapshot.all(KubeadmControlPlane.class).stream()
-                  .map(found -> found.getSpec().version)
+                  .map(
+                      found ->
+                          RolloutReport.of(Metadata.annotations(found))
+                              .map(RolloutReport::heldAt)
+                              .orElse(found.getSpec().version))
                   .findFirst()
                   .orElse(scope.version()),
               certificates,

@@ -21,8 +21,8 @@ public final class KubeadmConfigSync {
    * ConfigMap is up to date.
    */
   static Optional<String> plan(ControlPlaneScope scope) {
-    String version = scope.object().getSpec().version;
-    String hash = hash(scope.object());
+    String version = scope.permitted().getSpec().version;
+    String hash = hash(scope.permitted());
     AppliedSpec written =
         AppliedSpec.collect(UPDATE, hash, scope.memory().configMapSynced(), scope);
     scope.remember(scope.memory().withConfigMapSynced(written.hash()));
@@ -50,7 +50,7 @@ public final class KubeadmConfigSync {
   }
 
   private static String request(ControlPlaneScope scope) {
-    KubeadmControlPlane controlPlane = scope.object();
+    KubeadmControlPlane controlPlane = scope.permitted();
     ObjectNode request = scope.request();
     request.put("version", controlPlane.getSpec().version);
     request.put("endpoint", scope.cluster().summary().endpoint());

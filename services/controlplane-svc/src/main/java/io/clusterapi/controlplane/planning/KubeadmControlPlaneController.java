@@ -83,7 +83,8 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     Set<String> uids =
         scope.machines().stream().map(ControlPlaneMachine::uid).collect(Collectors.toSet());
     scope.remember(scope.memory().keepingMachines(uids));
-    UpToDate.deadlines(controlPlane, scope.machines())
+    scope.gate().writeReport(controlPlane);
+    UpToDate.deadlines(scope.permitted(), scope.machines())
         .filter(at -> scope.now().isBefore(at))
         .forEach(scope::wakeAt);
     ControlPlaneConditions conditions = new ControlPlaneConditions(scope);
@@ -110,6 +111,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
   /** Runs the steps in order. Each step reads the memory that earlier steps wrote. */
   private static void reconcile(ControlPlaneScope scope, ControlPlaneConditions conditions) {
     SecretAdoption.plan(scope);
+    InPlaceUpdates.reviewAnswers(scope);
     Certificates.State certificates = Certificates.plan(scope);
     conditions.setCertificates(certificates);
     KubeconfigUpkeep.plan(certificates.complete(), scope);

@@ -76,7 +76,7 @@ public final class MachineReports implements ClusterPlanner {
         .setUid(machine.uid())
         .setConditions(conditions.stream().map(MachineReports::reported).toList())
         .setCertificatesExpiry(CertificateExpiry.of(machine).map(Instant::toString).orElse(""))
-        .setOutdated(scope.upToDate().differences().getOrDefault(machine.name(), List.of()))
+        .setOutdated(scope.declared().differences().getOrDefault(machine.name(), List.of()))
         .build();
   }
 

@@ -29,13 +29,13 @@ final class MachineRequests {
 
   /** Requests one more Machine. Its KubeadmConfig is created in the same transaction. */
   static void create(boolean init, String failureDomain, Note because, ControlPlaneScope scope) {
-    KubeadmControlPlane controlPlane = scope.object();
+    KubeadmControlPlane controlPlane = scope.permitted();
     KnownCluster cluster = scope.cluster();
     ControlPlaneMemory memory = scope.memory();
     String name = name(controlPlane, cluster.name(), Long.toString(memory.nextOrdinal()));
     KubeadmConfig config = MachineConfigs.config(controlPlane, cluster.name(), name, init);
     // The new Machine takes over the annotation about the Machine that it replaces.
-    Metadata.setAnnotation(controlPlane, Labels.REMEDIATION_IN_PROGRESS, null);
+    Metadata.setAnnotation(scope.object(), Labels.REMEDIATION_IN_PROGRESS, null);
     scope.effect(new Effect.Create(config, because));
     scope.effect(createCommand(controlPlane, cluster, config, failureDomain, because));
     scope.because(because);
@@ -163,7 +163,7 @@ final class MachineRequests {
                   cluster.failureDomains(), scope.machines(), scope.upToDate()::test);
           unanswered.add(
               createCommand(
-                  scope.object(), cluster, machine.config().orElseThrow(), domain, because));
+                  scope.permitted(), cluster, machine.config().orElseThrow(), domain, because));
         }
         continue;
       }

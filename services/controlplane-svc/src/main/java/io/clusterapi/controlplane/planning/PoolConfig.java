@@ -16,6 +16,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
+import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -90,14 +91,20 @@ final class PoolConfig {
     if (scope.cluster().deleting()) {
       return;
     }
+    Metadata.setAnnotation(config, PoolBootstrap.SPEC, ReplacingFields.fingerprint(config));
+    KubeadmConfigSpec declared = config.getSpec();
     try {
-      ensureData(Certificates.read(scope.cluster().name(), scope.snapshot()), scope);
+      RenderedSpec.findHeld(pool, scope).ifPresent(config::setSpec);
+      ensureData(Certificates.read(scope.cluster().name(), scope.snapshot()), pool, scope);
     } catch (PkiException e) {
       scope.conditions().setCertificatesUnreadable(e.getMessage());
+    } finally {
+      config.setSpec(declared);
     }
   }
 
-  private static void ensureData(ClusterCertificates certificates, BootstrapScope scope) {
+  private static void ensureData(
+      ClusterCertificates certificates, PoolInstancesDesired pool, BootstrapScope scope) {
     KubeadmConfig config = scope.object();
     Optional<Credentials> authority =
         certificates.get(CertificatePurpose.CLUSTER_CA).filter(Credentials::hasKey);
@@ -136,7 +143,8 @@ final class PoolConfig {
           PoolBootstrap.DIGEST,
           ChildNames.token(Metadata.name(config), spec, scope.version()));
       Metadata.setAnnotation(config, PoolBootstrap.VERSION, scope.version());
-      deleteOtherSecrets(name, scope);
+      Metadata.setAnnotation(config, PoolBootstrap.RENDERED, ReplacingFields.fingerprint(config));
+      deleteOtherSecrets(name, RenderedSpec.keep(spec, pool, scope), scope);
     }
   }
 
@@ -179,12 +187,14 @@ final class PoolConfig {
     return Optional.of(creation.describe("Creating a bootstrap token"));
   }
 
-  private static void deleteOtherSecrets(String current, BootstrapScope scope) {
+  private static void deleteOtherSecrets(
+      String current, Optional<String> kept, BootstrapScope scope) {
     scope.snapshot().all(Secret.class).stream()
         .filter(
             secret ->
                 Metadata.isControlledBy(secret, scope.object())
-                    && !Metadata.name(secret).equals(current))
+                    && !Metadata.name(secret).equals(current)
+                    && !kept.equals(Optional.of(Metadata.name(secret))))
         .forEach(
             secret ->
                 scope.effect(

@@ -22,8 +22,11 @@ public final class Scaling {
     int existing = scope.machines().size();
     boolean wanted =
         existing > 0
-            && (isOutdated(scope) || existing != replicas(scope.object()) || held(scope) > 0);
-    return wanted ? purpose(scope.object()) : "";
+            && (isOutdated(scope)
+                || existing != replicas(scope.object())
+                || held(scope) > 0
+                || InPlaceUpdates.isUnderWay(scope));
+    return wanted ? purpose(scope.object()) + InPlaceUpdates.describeEnded(scope) : "";
   }
 
   static String purpose(KubeadmControlPlane controlPlane) {
@@ -51,6 +54,8 @@ public final class Scaling {
       scope.block("waiting for the cluster's certificates");
     } else if (scope.machines().isEmpty()) {
       init(scope);
+    } else if (InPlaceUpdates.isUnderWay(scope)) {
+      scope.block("waiting for the update in place of a Machine");
     } else if (scope.initialized()) {
       scale(scope);
     }
@@ -68,8 +73,10 @@ public final class Scaling {
     boolean down = !up && (outdated || scope.machines().size() > replicas(scope.object()));
     if (!up && !down) {
       if (scope.connected()) {
-        KubeProxySync.plan(scope);
-        CoreDnsSync.plan(scope);
+        if (!scope.gate().isHeld()) {
+          KubeProxySync.plan(scope);
+          CoreDnsSync.plan(scope);
+        }
         CertificateExpiry.plan(scope);
       }
       return;
@@ -82,7 +89,7 @@ public final class Scaling {
     if (!blockers.isEmpty() && up && Remediation.isInProgress(scope)) {
       blockers = Preflight.blockersOfReplacement(etcd, scope);
     }
-    if (blockers.isEmpty()) {
+    if (blockers.isEmpty() && !scope.gate().isHeld()) {
       blockers = SnapshotSchedules.holdUpgrade(scope);
       scope.upgradeHolds().addAll(blockers);
     }
@@ -90,7 +97,7 @@ public final class Scaling {
       blockers.forEach(scope::block);
     } else if (up) {
       scaleUp(etcd, outdated, scope);
-    } else {
+    } else if (!outdated || !InPlaceUpdates.plan(victim.get(), etcd, scope)) {
       scaleDown(victim.get(), etcd, scope);
     }
   }
@@ -200,7 +207,8 @@ public final class Scaling {
   /** Chooses the Machine to delete, in upstream's order. */
   static ControlPlaneMachine chooseVictim(
       List<ControlPlaneMachine> machines, ControlPlaneScope scope) {
-    UpToDate upToDate = scope.upToDate();
+    // A held control plane that only shrinks prefers the Machines that it will replace anyway.
+    UpToDate upToDate = isOutdated(scope) ? scope.upToDate() : scope.declared();
     List<Predicate<ControlPlaneMachine>> preferences =
         List.of(
             machine -> !upToDate.test(machine) && machine.hasAnnotation(Labels.DELETE_MACHINE),

@@ -5,12 +5,14 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,9 @@ import java.util.stream.Stream;
  * @param differences lines for the user by the Machine's name; an empty list if it is up to date
  */
 record UpToDate(Map<String, List<String>> differences) {
+  static final String EXPIRING = "Certificates will expire soon";
+  static final String TOO_OLD = "KubeadmControlPlane spec.rollout.after expired";
+
   static UpToDate of(
       KubeadmControlPlane controlPlane,
       ControlPlaneMemory memory,
@@ -37,6 +42,13 @@ record UpToDate(Map<String, List<String>> differences) {
           machine.name(), differences(controlPlane, memory, machine, first ? init : join, now));
     }
     return new UpToDate(Map.copyOf(differences));
+  }
+
+  /** The same with some of the differences. */
+  UpToDate only(Predicate<String> counts) {
+    Map<String, List<String>> some = new HashMap<>(differences);
+    some.replaceAll((name, lines) -> lines.stream().filter(counts).toList());
+    return new UpToDate(some);
   }
 
   boolean test(ControlPlaneMachine machine) {
@@ -67,7 +79,7 @@ record UpToDate(Map<String, List<String>> differences) {
         .ifPresent(config -> found.add("KubeadmConfig is not up-to-date"));
     ContractVersionedObjectReference template =
         controlPlane.getSpec().machineTemplate.spec.infrastructureRef;
-    String wanted = template.kind + "." + template.apiGroup + "/" + template.name;
+    String wanted = wantedTemplate(controlPlane);
     template(machine)
         .filter(used -> !used.equals(wanted))
         .ifPresent(used -> found.add(template.kind + " is not up-to-date"));
@@ -75,15 +87,31 @@ record UpToDate(Map<String, List<String>> differences) {
             .filter(at -> !now.isBefore(at))
             .isPresent()
         && CertificateExpiry.isConfirmed(machine, memory)) {
-      found.add("Certificates will expire soon");
+      found.add(EXPIRING);
     }
     if (isTooOld(machine, rolloutAfter(controlPlane), now)) {
-      found.add("KubeadmControlPlane spec.rollout.after expired");
+      found.add(TOO_OLD);
+    }
+    if (InPlaceUpdates.isUpdating(machine)) {
+      found.add(InPlaceMarks.MESSAGE);
     }
     return List.copyOf(found);
   }
 
-  private static Optional<String> template(ControlPlaneMachine machine) {
+  /** Whether it is outdated by its age, which no update in place changes. */
+  boolean needsNewHost(ControlPlaneMachine machine) {
+    List<String> found = differences.getOrDefault(machine.name(), List.of());
+    return found.contains(EXPIRING) || found.contains(TOO_OLD);
+  }
+
+  /** The template of the hosts, as {@code Kind.group/name}. */
+  static String wantedTemplate(KubeadmControlPlane controlPlane) {
+    ContractVersionedObjectReference template =
+        controlPlane.getSpec().machineTemplate.spec.infrastructureRef;
+    return template.kind + "." + template.apiGroup + "/" + template.name;
+  }
+
+  static Optional<String> template(ControlPlaneMachine machine) {
     return machine
         .desired()
         .map(desired -> desired.getMeta().getAnnotations().get(Labels.INFRASTRUCTURE_TEMPLATE));
@@ -145,7 +173,7 @@ record UpToDate(Map<String, List<String>> differences) {
   }
 
   /** Absent and empty mean the same (upstream). */
-  private static ObjectNode withoutEmpty(ObjectNode tree) {
+  static ObjectNode withoutEmpty(ObjectNode tree) {
     List<String> empty = new ArrayList<>();
     tree.properties()
         .forEach(

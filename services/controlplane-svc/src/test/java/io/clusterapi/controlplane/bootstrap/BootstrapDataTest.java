@@ -272,7 +272,7 @@ class BootstrapDataTest {
         "users[0].passwdFrom.secret: Secret none");
     refused(
         "files: [{path: /a, contentFormat: Template, content: '{{ if .x }}'}]",
-        "files[0].content: contentFormat Template supports only");
+        "files[0].content: line 1: ");
     refused(
         "diskSetup: {partitions: [{device: /dev/a, layout: true}, {device: /dev/a, layout: true}]}",
         "diskSetup.partitions[1].device: /dev/a is described twice");

@@ -29,6 +29,7 @@ import io.clusterapi.events.Reference;
 import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.events.WorkloadObserved;
+import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
@@ -137,6 +138,9 @@ final class FakeCluster {
 
   /** Types of operations that do not end. */
   final Set<String> stalled = new TreeSet<>();
+
+  /** Why the extension cannot update a Machine in place; empty if it can. */
+  String obstacle = "";
 
   boolean kubeadmConfig;
   DeletionStage stage = DeletionStage.NONE;
@@ -413,6 +417,8 @@ final class FakeCluster {
       case Certificates.GENERATE -> table.succeed(intent, "{}", certificates(request));
       case KubeconfigUpkeep.ISSUE -> table.succeed(intent, "{}", List.of(kubeconfig(request)));
       case EtcdWatch.OBSERVE -> table.succeed(intent, etcd(request), List.of());
+      case InPlaceUpdates.ASK + ":updater" ->
+          table.succeed(intent, new InPlaceUpdater.Verdict(obstacle).toJson(), List.of());
       case EtcdLeadership.MOVE -> {
         leader = request.path("target").asText();
         table.succeed(intent, "{}", List.of());

@@ -18,10 +18,12 @@ import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -177,6 +179,42 @@ class PoolConfigTest {
 
     assertThat(Conditions.get(config().getStatus().conditions, "Ready").orElseThrow().getMessage())
         .contains("the API server does not answer");
+  }
+
+  @Test
+  void aHeldPoolGetsNewTokensWithItsOldSpec() {
+    release(Map.of(PoolSettings.RELEASED, ""));
+    String revision = revision();
+    String secret = config().getStatus().dataSecretName;
+    KubeadmConfig next = Mapper.copy(config(), KubeadmConfig.class);
+    next.getSpec().preKubeadmCommands = List.of("echo changed");
+    cluster.put(next);
+    cluster.advance(PoolConfig.RENEWAL);
+    settle();
+    assertThat(config().getStatus().dataSecretName).isNotEqualTo(secret);
+    assertThat(
+            ClusterSecrets.readValue(
+                cluster.get(Secret.class, config().getStatus().dataSecretName)))
+        .contains(token)
+        .doesNotContain("echo changed");
+    assertThat(revision()).isEqualTo(revision);
+    assertThat(config().getSpec().preKubeadmCommands).containsExactly("echo changed");
+
+    release(Map.of(PoolSettings.RELEASED, Metadata.annotations(config()).get(PoolBootstrap.SPEC)));
+    release(Map.of(PoolSettings.RELEASED, ""));
+    assertThat(revision()).isNotEqualTo(revision);
+    release(Map.of());
+    assertThat(cluster.all(Secret.class))
+        .map(Secret::getType)
+        .doesNotContain(PoolBootstrap.KEPT_SPEC);
+  }
+
+  private void release(Map<String, String> annotations) {
+    cluster.publish(
+        request
+            .setMeta(Meta.newBuilder(request.getMeta()).setAnnotations(annotations).build())
+            .build());
+    settle();
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.topology.plan.TopologyFailure;
+import io.clusterapi.topology.proposal.ClassFields;
 import io.clusterapi.topology.proposal.PlanUnavailable;
 import io.clusterapi.topology.proposal.PlannedCluster;
 import io.clusterapi.topology.proposal.Proposal;

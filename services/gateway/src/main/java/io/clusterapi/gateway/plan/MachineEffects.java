@@ -35,6 +35,7 @@ final class MachineEffects {
   private final Map<String, ObjectNode> changed = new LinkedHashMap<>();
 
   private final List<ObjectNode> deleted = new ArrayList<>();
+  private boolean rollsOut;
 
   MachineEffects(UserView view, String namespace, String cluster, Plan plan) {
     this.view = view;
@@ -99,6 +100,13 @@ final class MachineEffects {
     byOwner.forEach(this::addForecasts);
   }
 
+  /**
+   * Whether an owner would replace outdated Machines. The repair of a deleted one does not count.
+   */
+  boolean rollsOut() {
+    return rollsOut;
+  }
+
   private void addForecasts(Owner owner, List<ObjectNode> objects) {
     ObjectNode request =
         Mapper.json().createObjectNode().put("namespace", namespace).put("cluster", cluster);
@@ -111,7 +119,9 @@ final class MachineEffects {
                 .formatted(kindOf(object), nameOf(object)));
       }
       for (JsonNode change : answer.path(keyOf(object))) {
-        plan.add(Mapper.value(change, MachineChange.class), kindOf(object), nameOf(object));
+        MachineChange found = Mapper.value(change, MachineChange.class);
+        rollsOut |= found.action() == MachineChange.Action.Replace;
+        plan.add(found, kindOf(object), nameOf(object));
       }
     }
   }

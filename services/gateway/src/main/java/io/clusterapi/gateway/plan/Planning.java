@@ -58,6 +58,12 @@ final class Planning {
     if (!plan.isRefused()) {
       runIfReadable(machines::addToPlan);
     }
+    if (machines.rollsOut()) {
+      runIfReadable(
+          () ->
+              view.find(CLUSTER, namespace, clusterName)
+                  .ifPresent(cluster -> HoldNotes.add(cluster, view, plan)));
+    }
     return plan;
   }
 

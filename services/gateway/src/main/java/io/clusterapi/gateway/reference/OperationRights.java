@@ -29,17 +29,30 @@ public final class OperationRights implements UserReview {
   /** The powers that an object of each kind lends to its writer. */
   private static final Map<String, List<Power>> POWERS =
       Map.of(
-          "SnapshotStore", List.of(Power.READ_ALL_KEYS),
-          "EtcdSnapshotSchedule", List.of(Power.READ_ALL_KEYS),
-          "EtcdSnapshot", List.of(Power.READ_KEYS),
-          "EtcdRestore", List.of(Power.DESTROY_CONTROL_PLANE, Power.READ_KEYS),
-          "DeletionRequest", List.of(Power.DELETE_CLUSTER));
+          "SnapshotStore",
+          List.of(Power.READ_ALL_KEYS),
+          "EtcdSnapshotSchedule",
+          List.of(Power.READ_ALL_KEYS),
+          "EtcdSnapshot",
+          List.of(Power.READ_KEYS),
+          "EtcdRestore",
+          List.of(Power.DESTROY_CONTROL_PLANE, Power.READ_KEYS),
+          "DeletionRequest",
+          List.of(Power.DELETE_CLUSTER),
+          "RolloutPolicy",
+          List.of(Power.HOLD_CLUSTERS),
+          "MaintenanceWindow",
+          List.of(Power.HOLD_CLUSTERS),
+          "UpgradeCheck",
+          List.of(Power.PREPARE_UPGRADE));
 
   private enum Power {
     READ_ALL_KEYS("spec decides where the keys of the namespace's Clusters are stored"),
     READ_KEYS("a snapshot holds the keys of the Cluster in spec.clusterName"),
     DESTROY_CONTROL_PLANE("it destroys the control plane of the Cluster in spec.clusterName"),
-    DELETE_CLUSTER("it deletes the Cluster in spec.clusterName");
+    DELETE_CLUSTER("it deletes the Cluster in spec.clusterName"),
+    HOLD_CLUSTERS("spec decides when the namespace's Clusters take their changes"),
+    PREPARE_UPGRADE("it inspects the Cluster in spec.clusterName as an upgrade does");
 
     private final String why;
 
@@ -61,15 +74,17 @@ public final class OperationRights implements UserReview {
                     .toList();
         case DESTROY_CONTROL_PLANE ->
             List.of(
-                toDelete(Kinds.of(KubeadmControlPlane.class), namespace, ""),
-                toDelete(Kinds.of(Machine.class), namespace, ""));
-        case DELETE_CLUSTER -> List.of(toDelete(Kinds.of(Cluster.class), namespace, cluster));
+                to("delete", Kinds.of(KubeadmControlPlane.class), namespace, ""),
+                to("delete", Kinds.of(Machine.class), namespace, ""));
+        case DELETE_CLUSTER -> List.of(to("delete", Kinds.of(Cluster.class), namespace, cluster));
+        case HOLD_CLUSTERS -> List.of(to("patch", Kinds.of(Cluster.class), namespace, ""));
+        case PREPARE_UPGRADE -> List.of(to("patch", Kinds.of(Cluster.class), namespace, cluster));
       };
     }
 
-    private static Right toDelete(Kind kind, String namespace, String name) {
+    private static Right to(String verb, Kind kind, String namespace, String name) {
       return new Right(
-          "delete", kind.group(), kind.storageVersion(), kind.plural(), "", namespace, name);
+          verb, kind.group(), kind.storageVersion(), kind.plural(), "", namespace, name);
     }
   }
 

@@ -26,6 +26,9 @@ class OperationRightsTest {
         "EtcdSnapshotSchedule | get secrets",
         "EtcdSnapshot | " + KEYS,
         "EtcdRestore | delete kubeadmcontrolplanes,delete machines," + KEYS,
+        "RolloutPolicy | patch clusters",
+        "MaintenanceWindow | patch clusters",
+        "UpgradeCheck | patch clusters web",
         "DeletionRequest | delete clusters web"
       })
   void aWriterNeedsEachOfTheseRightsAndNoOther(String kind, String rights) {

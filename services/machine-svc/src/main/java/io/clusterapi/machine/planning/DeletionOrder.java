@@ -9,13 +9,14 @@ import java.util.List;
 
 /**
  * The order in which a shrinking set deletes Machines, by upstream's priorities: Machines that are
- * being deleted, Machines that a user marked, unhealthy Machines, then the set's order. At equal
- * priority, unavailable Machines go first, because a rollout relies on that. Then the name decides,
- * so that every plan picks the same Machines.
+ * being deleted, Machines that a user marked, Machines in an update, unhealthy Machines, then the
+ * set's order. At equal priority, unavailable Machines go first, because a rollout relies on that.
+ * Then the name decides, so that every plan picks the same Machines.
  */
 final class DeletionOrder {
   private static final double MUST_DELETE = 100;
   private static final double SHOULD_DELETE = 80;
+  private static final double UPDATING = 75;
   private static final double BETTER_DELETE = 50;
   private static final double COULD_DELETE = 20;
   private static final double SECONDS_PER_TEN_DAYS = Duration.ofDays(10).toSeconds();
@@ -39,6 +40,9 @@ final class DeletionOrder {
     if (Objects.annotations(machine).containsKey(Labels.DELETE_MACHINE)) {
       return SHOULD_DELETE;
     }
+    if (MachineUpdate.isUnderWay(machine)) {
+      return UPDATING;
+    }
     if (isUnhealthy(machine)) {
       return BETTER_DELETE;
     }
@@ -57,6 +61,7 @@ final class DeletionOrder {
 
   static boolean isAvailable(Machine machine) {
     return machine.getStatus() != null
+        && !MachineUpdate.isUnderWay(machine)
         && Conditions.isTrue(MachineConditions.conditions(machine), "Available");
   }
 

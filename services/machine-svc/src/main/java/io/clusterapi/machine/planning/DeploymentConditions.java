@@ -1,6 +1,8 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.RollingOut;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -19,7 +21,11 @@ final class DeploymentConditions {
   }
 
   static void updateStatus(
-      MachineDeployment deployment, List<MachineSet> sets, List<Machine> machines, Instant now) {
+      MachineDeployment deployment,
+      List<MachineSet> sets,
+      List<Machine> machines,
+      RolloutGate gate,
+      Instant now) {
     MachineDeploymentStatus status = deployment.getStatus();
     List<Machine> current =
         RolloutPlanner.currentSet(deployment, sets, now)
@@ -48,15 +54,24 @@ final class DeploymentConditions {
     setCondition(
         deployment, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
     setCondition(deployment, now, available(deployment, all, desired));
+    status.conditions =
+        Fault.set(
+            status.conditions,
+            MachineFaults.among(machines.stream()),
+            status.observedGeneration,
+            now);
     setCondition(
         deployment,
         now,
-        RollingOut.of(
-            machines.stream()
-                .flatMap(
-                    machine ->
-                        Conditions.get(MachineConditions.conditions(machine), "UpToDate").stream())
-                .toList()));
+        gate.show(
+            RollingOut.of(
+                machines.stream()
+                    .flatMap(
+                        machine ->
+                            Conditions.get(MachineConditions.conditions(machine), "UpToDate")
+                                .stream())
+                    .toList()),
+            DeploymentHold.formerTemplates(deployment, sets)));
     SetConditions.scaling(desired, all.total(), deleting)
         .forEach(condition -> setCondition(deployment, now, condition));
     setCondition(deployment, now, SetConditions.aggregate("Ready", "MachinesReady", machines));

@@ -1,6 +1,7 @@
 package io.clusterapi.machine.planning;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.loop.plan.MachineForecast;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -98,6 +99,9 @@ public final class DeploymentForecast implements MachineForecast<MachineDeployme
         reasons.isEmpty()
             ? "MachineSet " + set.getMetadata().getName() + " is not the current set"
             : String.join("; ", reasons);
+    if (InPlaceRollout.isEligible(deployment, set, snapshot)) {
+      return text + "; " + InPlaceUpdater.IN_PLANS;
+    }
     return RolloutPlanner.isOnDelete(deployment)
         ? text + "; with the strategy OnDelete, only when you delete it"
         : text;

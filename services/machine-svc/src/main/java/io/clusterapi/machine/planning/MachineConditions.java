@@ -14,6 +14,7 @@ import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineReadinessGate;
 import io.clusterapi.model.core.MachineStatus;
+import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ final class MachineConditions {
       Machine machine,
       Optional<ClusterSummary> cluster,
       MachineSummary summary,
+      Condition updating,
       ResourcePlan.Builder<Machine> plan) {
     Instant now = summary.now();
     setCondition(machine, now, Conditions.of("Paused", false, MachineReason.NotPaused.name(), ""));
@@ -52,10 +54,9 @@ final class MachineConditions {
     new NodeConditions(machine, summary, plan)
         .compute(cluster)
         .forEach(condition -> setCondition(machine, now, condition));
-    setCondition(
-        machine, now, Conditions.of("Updating", false, MachineReason.NotUpdating.name(), ""));
+    setCondition(machine, now, updating);
     if (!hasForeignController(machine)) {
-      setCondition(machine, now, upToDateCondition(machine, summary));
+      setCondition(machine, now, upToDateCondition(machine, summary, updating));
     }
     if (!Objects.isDeleting(machine)) {
       setCondition(
@@ -209,13 +210,23 @@ final class MachineConditions {
         .isPresent();
   }
 
-  private static Condition upToDateCondition(Machine machine, MachineSummary summary) {
-    if (!summary.outdated().isEmpty()) {
+  private static Condition upToDateCondition(
+      Machine machine, MachineSummary summary, Condition updating) {
+    // A control plane reports an update from its order until it has seen the end.
+    boolean ordered = summary.outdated().equals(List.of(InPlaceMarks.MESSAGE));
+    if (!summary.outdated().isEmpty() && !ordered) {
       return Conditions.of(
           "UpToDate",
           false,
           MachineReason.NotUpToDate.name(),
           "* " + String.join("\n* ", summary.outdated()));
+    }
+    if (ordered || MachineUpdate.isUnderWay(machine)) {
+      return Conditions.of(
+          "UpToDate",
+          false,
+          MachineReason.Updating.name(),
+          "* " + (updating.getMessage().isEmpty() ? InPlaceMarks.MESSAGE : updating.getMessage()));
     }
     String wanted = machine.getSpec().version;
     String running =
@@ -313,6 +324,8 @@ final class MachineConditions {
     MachineStatus status = machine.getStatus();
     if (Objects.isDeleting(machine)) {
       status.phase = "Deleting";
+    } else if (MachineUpdate.isUnderWay(machine)) {
+      status.phase = "Updating";
     } else if (status.nodeRef != null) {
       status.phase = "Running";
     } else if (machine.getSpec().providerID != null) {

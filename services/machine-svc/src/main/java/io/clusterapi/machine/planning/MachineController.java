@@ -31,6 +31,7 @@ import io.clusterapi.model.core.MachineStatus;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.schemas.Topic;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Optional;
@@ -180,7 +181,8 @@ public final class MachineController implements Controller<Machine> {
       NodeSync.plan(scope);
     }
     ControlPlaneReports.apply(scope);
-    MachineConditions.updateStatus(machine, cluster, scope.summary(), scope.plan());
+    Condition updating = MachineUpdate.plan(scope);
+    MachineConditions.updateStatus(machine, cluster, scope.summary(), updating, scope.plan());
     return scope.build();
   }
 

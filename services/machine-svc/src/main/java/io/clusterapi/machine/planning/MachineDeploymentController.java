@@ -2,11 +2,14 @@ package io.clusterapi.machine.planning;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
+import io.clusterapi.events.ControlPlaneDesired;
+import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
@@ -44,9 +47,17 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || change instanceof Gone
+        || (isOfControlPlane(change)
+            && (DeploymentHold.isHeld(deployment) || InPlaceRollout.isBlocked(deployment)))
         || (change instanceof Machine machine && isOf(machine, deployment))
         || (change instanceof MachineSet set
             && Adoption.canAdopt(deployment, deployment.getSpec().selector, set));
+  }
+
+  private static boolean isOfControlPlane(Object change) {
+    return change instanceof ControlPlaneDesired
+        || change instanceof ControlPlaneObserved
+        || (change instanceof Machine machine && MachineController.isControlPlane(machine));
   }
 
   private static boolean isOf(Machine machine, MachineDeployment deployment) {
@@ -70,7 +81,9 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       Objects.setLabel(deployment, Labels.CLUSTER, deployment.getSpec().clusterName);
     }
     TemplateHold.plan(deployment, snapshot);
+    InPlaceRollout inPlace = new InPlaceRollout(scope);
     if (cluster.isPresent() && cluster.get().pauses(deployment)) {
+      inPlace.finish();
       DeploymentConditions.setPaused(deployment, scope.now());
       return scope.build();
     }
@@ -84,17 +97,20 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       }
     }
     List<MachineSet> sets = claimSets(scope, cluster);
+    RolloutGate gate = DeploymentHold.gate(deployment, sets, snapshot);
+    gate.writeReport(deployment);
     if (Objects.isDeleting(deployment)) {
       deleteSets(sets, scope);
     } else if (cluster.isPresent() && !cluster.get().deleting()) {
-      syncSets(sets, scope);
+      syncSets(sets, gate, inPlace, scope);
       RolloutPlanner.rolloutAfter(deployment)
           .filter(scope.now()::isBefore)
           .ifPresent(scope::wakeAt);
     }
     List<Machine> machines =
         snapshot.all(Machine.class).stream().filter(machine -> isOf(machine, deployment)).toList();
-    DeploymentConditions.updateStatus(deployment, sets, machines, scope.now());
+    DeploymentConditions.updateStatus(deployment, sets, machines, gate, scope.now());
+    inPlace.finish();
     return scope.build();
   }
 
@@ -139,29 +155,43 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   }
 
   private static void syncSets(
-      List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
+      List<MachineSet> sets,
+      RolloutGate gate,
+      InPlaceRollout inPlace,
+      PlanningScope<MachineDeployment, Void> scope) {
     MachineDeployment deployment = scope.object();
     Optional<MachineSet> current = RolloutPlanner.currentSet(deployment, sets, scope.now());
     boolean paused = Boolean.TRUE.equals(deployment.getSpec().paused);
-    if (current.isEmpty() && !paused) {
+    if (current.isEmpty() && !paused && gate.isAdmitted()) {
       createSet(sets, scope);
       return;
     }
     RolloutPlanner.Scaling scaling =
         paused
             ? RolloutPlanner.planPaused(deployment, sets)
-            : RolloutPlanner.plan(
-                deployment, current.get(), sets, scope.snapshot().all(Machine.class));
+            : gate.isHeld()
+                ? new DeploymentHold(deployment, current, sets, scope.snapshot())
+                    .plan(gate.isAdmitted())
+                : inPlace.revise(
+                    RolloutPlanner.plan(
+                        deployment, current.get(), sets, scope.snapshot().all(Machine.class)),
+                    current.get(),
+                    sets);
     scaling.notes().values().forEach(scope::because);
     for (MachineSet set : sets) {
       boolean isCurrent = current.filter(candidate -> candidate == set).isPresent();
       MachineSet next = desiredSet(set, isCurrent, scaling, deployment);
       setCreation(next, isCurrent, scope);
+      inPlace.mark(next);
       if (isCurrent) {
         setRevision(deployment, next, sets);
       }
       scope.effect(new Effect.Update(next, updateReason(set, scaling)));
-      if (!isCurrent && !paused && isScaledToZero(set)) {
+      if (!isCurrent
+          && !paused
+          && current.isPresent()
+          && isScaledToZero(set)
+          && !inPlace.needs(set, sets)) {
         scope.effect(
             new Effect.Delete(
                 set,
@@ -220,6 +250,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     boolean banned =
         !isCurrent
             && (Boolean.TRUE.equals(deployment.getSpec().paused)
+                    || DeploymentHold.isHeld(deployment)
                 ? !MachineSetController.mayCreate(set)
                 : RolloutPlanner.isOnDelete(deployment));
     boolean written = banned || scope.snapshot().featureLevel() >= Features.WORKER_METADATA.level();

@@ -1,15 +1,14 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.events.NodeObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Referenced;
+import io.clusterapi.model.conditions.Source;
 import io.clusterapi.model.core.Machine;
 import io.fabric8.kubernetes.api.model.Condition;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells a broken Machine from a Machine that only waits, for the condition {@link Fault}. */
@@ -53,8 +52,12 @@ final class MachineFaults {
     return Stream.concat(host.stream().flatMap(sum -> withSteps(sum, summary)), bootstrap.stream())
         .filter(MachineFaults::isFaultOfProvider)
         .findFirst()
-        .or(() -> host.filter(any -> machine.getStatus().nodeRef != null))
-        .or(() -> unmet(machine, "NodeReady").filter(node -> OF_NODES.contains(node.getReason())))
+        .or(() -> host.filter(sum -> machine.getStatus().nodeRef != null && !isWait(sum)))
+        .or(
+            () ->
+                unmet(machine, "NodeReady")
+                    .filter(node -> OF_NODES.contains(node.getReason()))
+                    .filter(any -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
         .or(() -> unmet(machine, "HealthCheckSucceeded"))
         .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
         .or(
@@ -67,39 +70,14 @@ final class MachineFaults {
                     .map(cause -> Fault.of(Fault.KIND_NOT_SERVED, cause.getMessage())));
   }
 
-  /**
-   * The fault of a Cluster, which names its first broken Machine. An unserved kind does not count:
-   * each new Machine of a foreign provider has that reason until bridge-svc reports.
-   */
-  static Optional<Condition> ofCluster(Stream<Machine> machines) {
-    List<Machine> broken =
-        machines
-            .filter(
-                machine ->
-                    unmet(machine, Fault.TYPE)
-                        .filter(fault -> !fault.getReason().equals(Fault.KIND_NOT_SERVED))
-                        .isPresent())
-            .sorted(Comparator.comparing(machine -> machine.getMetadata().getName()))
-            .toList();
-    if (broken.isEmpty()) {
-      return Optional.empty();
-    }
-    Machine first = broken.get(0);
-    String others = broken.size() == 1 ? "" : " (and " + (broken.size() - 1) + " more)";
-    String cause =
-        unmet(first, Fault.TYPE)
-            .orElseThrow()
-            .getMessage()
-            .lines()
-            .map(line -> line.strip().replaceFirst("^\\* ", ""))
-            .collect(Collectors.joining(" "));
-    return Optional.of(
-        Fault.of(
-            Fault.MACHINE_HAS_FAULT,
-            "Machine "
-                + first.getMetadata().getName()
-                + others
-                + (cause.isEmpty() ? "" : ": " + cause)));
+  static Optional<Condition> among(Stream<Machine> machines) {
+    return Fault.ofMachines(
+        machines.map(
+            machine ->
+                Source.of(
+                    "Machine",
+                    machine.getMetadata().getName(),
+                    MachineConditions.conditions(machine))));
   }
 
   /** A host's Ready may have only the reason NotReady. Its other conditions then tell the cause. */
@@ -112,8 +90,18 @@ final class MachineFaults {
             .filter(step -> !step.getStatus().equals(Conditions.TRUE)));
   }
 
+  /** A new Node may lack the condition Ready. The workload client then gives it this reason. */
+  private static boolean isUnreported(NodeObserved node) {
+    return node.getReadyReason().equals("NotReported");
+  }
+
+  /** A new Node may join before its host is behind the load balancer or in the DNS. */
+  private static boolean isWait(Condition host) {
+    return host.getReason().startsWith("Waiting") || host.getReason().endsWith("Pending");
+  }
+
   /** Providers choose their own reasons. By upstream's convention, a failure's ends in "Failed". */
-  private static boolean isFaultOfProvider(Condition condition) {
+  static boolean isFaultOfProvider(Condition condition) {
     return OF_PROVIDERS.contains(condition.getReason()) || condition.getReason().endsWith("Failed");
   }
 

@@ -18,6 +18,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachinePoolSpec;
 import io.clusterapi.model.core.MachinePoolStatus;
+import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
@@ -94,12 +95,17 @@ public final class MachinePoolController implements Controller<MachinePool> {
    * @return why missing instances are not requested yet
    */
   private static List<String> maintain(List<Machine> machines, PoolScope scope) {
+    Optional<MachineSet> held = new PoolHold(scope, machines).findHeldVersion();
     List<String> failing =
-        PreflightChecks.failing(PoolMachines.asSet(scope.object()), scope.snapshot());
-    updateLaunch(failing.isEmpty(), scope);
+        PreflightChecks.failing(
+            held.orElseGet(() -> PoolMachines.asSet(scope.object())), scope.snapshot());
+    updateLaunch(failing.isEmpty() && held.isEmpty(), scope);
     followGroup(scope);
     List<Machine> listed = PoolMachines.followInstances(machines, scope);
-    List<String> blocked = new PoolScaling(scope, machines, listed, failing).plan();
+    PoolHold hold = new PoolHold(scope, machines);
+    hold.writeReport();
+    List<String> blocked =
+        new PoolScaling(scope, machines, listed, failing, hold.gate().isHeld()).plan();
     PoolRequests.publish(scope, machines, false);
     return blocked;
   }

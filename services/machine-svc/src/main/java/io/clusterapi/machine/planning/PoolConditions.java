@@ -64,18 +64,28 @@ final class PoolConditions {
         Fault.set(
             status.conditions,
             Optional.of(Fault.of(Fault.KIND_NOT_SERVED, infrastructure.getMessage()))
-                .filter(any -> isUnserved(scope)),
+                .filter(any -> isUnserved(scope))
+                .or(
+                    () ->
+                        Optional.of(infrastructure)
+                            .filter(MachineFaults::isFaultOfProvider)
+                            .map(cause -> Fault.of(cause.getReason(), cause.getMessage())))
+                .or(() -> MachineFaults.among(machines.stream())),
             status.observedGeneration,
             scope.now());
     set(scope, available(scope, replicas));
     set(
         scope,
-        RollingOut.of(
-            machines.stream()
-                .flatMap(
-                    machine ->
-                        Conditions.get(MachineConditions.conditions(machine), "UpToDate").stream())
-                .toList()));
+        new PoolHold(scope, machines)
+            .gate()
+            .show(
+                RollingOut.of(
+                    machines.stream()
+                        .flatMap(
+                            machine ->
+                                Conditions.get(MachineConditions.conditions(machine), "UpToDate")
+                                    .stream())
+                        .toList())));
     for (Condition scaling :
         SetConditions.scaling(PoolScope.replicas(pool), replicas.total(), deleting)) {
       set(scope, deleting ? scaling : withObstacles(scaling, blocked, scope));

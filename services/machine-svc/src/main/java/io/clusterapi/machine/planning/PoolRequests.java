@@ -1,5 +1,6 @@
 package io.clusterapi.machine.planning;
 
+import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.loop.messaging.Metas;
@@ -53,11 +54,13 @@ public final class PoolRequests implements ClusterPlanner {
             .map(machine -> machine.getSpec().providerID)
             .sorted()
             .toList();
+    Meta meta = Metas.identity(scope.object(), spec.clusterName);
+    meta.setAnnotations(new PoolHold(scope, machines).requestAnnotations());
     scope.effect(
         new Effect.Publish(
             Topics.POOLINSTANCES_DESIRED.name(),
             PoolInstancesDesired.newBuilder()
-                .setMeta(Metas.identity(scope.object(), spec.clusterName))
+                .setMeta(meta)
                 .setActs(
                     List.of(
                         discarded

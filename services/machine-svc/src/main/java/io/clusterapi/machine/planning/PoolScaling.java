@@ -18,6 +18,7 @@ final class PoolScaling {
   private final List<Machine> machines;
   private final List<Machine> staying;
   private final List<String> failing;
+  private final boolean held;
   private final Set<String> outdated = new HashSet<>();
 
   /**
@@ -25,8 +26,15 @@ final class PoolScaling {
    * @param listed those that are not being deleted and have an instance
    * @param failing the failed preflight checks. While there are any, no instance is added or
    *     replaced.
+   * @param held whether only the replacements that have begun go on
    */
-  PoolScaling(PoolScope scope, List<Machine> machines, List<Machine> listed, List<String> failing) {
+  PoolScaling(
+      PoolScope scope,
+      List<Machine> machines,
+      List<Machine> listed,
+      List<String> failing,
+      boolean held) {
+    this.held = held;
     this.scope = scope;
     this.machines = machines;
     this.staying = new ArrayList<>(listed);
@@ -103,7 +111,7 @@ final class PoolScaling {
         staying.stream()
             .filter(machine -> !isOutdated(machine) && DeletionOrder.isAvailable(machine))
             .count();
-    long room = old.size() + replacements - (scope.wanted() - maxUnavailable(scope));
+    long room = old.size() + replacements - (scope.wanted() - (held ? 0 : maxUnavailable(scope)));
     old.stream()
         .sorted(Comparator.comparing(DeletionOrder::isAvailable))
         .limit(Math.max(0, room))
@@ -129,7 +137,8 @@ final class PoolScaling {
   }
 
   private int surge() {
-    int left = (int) staying.stream().filter(this::isOutdated).count();
+    int old = (int) staying.stream().filter(this::isOutdated).count();
+    int left = held ? Math.min(old, Math.max(0, staying.size() - scope.wanted())) : old;
     return scope.isAutoscaled()
         ? 0
         : scope.group().map(group -> Math.min(group.getMaxSurge(), left)).orElse(0);

@@ -3,13 +3,16 @@ package io.clusterapi.machine.planning;
 import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.TopologyVersions;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.rollout.RolloutReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +43,8 @@ final class PreflightChecks {
 
   /** Why a set may not create Machines yet; empty if it may. */
   static List<String> failing(MachineSet set, ClusterSnapshot snapshot) {
-    Optional<ControlPlaneDesired> controlPlane = snapshot.view(ControlPlaneDesired.class);
+    Optional<ControlPlaneDesired> controlPlane =
+        snapshot.view(ControlPlaneDesired.class).map(PreflightChecks::asItRuns);
     if (controlPlane.isEmpty() || controlPlane.get().getVersion().isEmpty()) {
       return List.of();
     }
@@ -58,6 +62,17 @@ final class PreflightChecks {
       }
     }
     return failing;
+  }
+
+  /** Workers join a held control plane at the version that it runs. */
+  private static ControlPlaneDesired asItRuns(ControlPlaneDesired controlPlane) {
+    return findHeldVersion(controlPlane)
+        .map(version -> ControlPlaneDesired.newBuilder(controlPlane).setVersion(version).build())
+        .orElse(controlPlane);
+  }
+
+  private static Optional<String> findHeldVersion(ControlPlaneDesired controlPlane) {
+    return RolloutReport.of(controlPlane.getMeta().getAnnotations()).map(RolloutReport::heldAt);
   }
 
   private static Optional<String> problem(
@@ -98,8 +113,9 @@ final class PreflightChecks {
     }
     return machines.stream()
         .filter(machine -> machine.getSpec().version != null)
-        .filter(machine -> !machine.getSpec().version.equals(controlPlane.getVersion()))
+        .filter(machine -> !runningVersion(machine).equals(controlPlane.getVersion()))
         .min(Comparator.comparing(machine -> machine.getMetadata().getName()))
+        .filter(any -> findHeldVersion(controlPlane).isEmpty())
         .map(
             machine ->
                 "%s is upgrading to %s, its Machine %s has %s"
@@ -107,7 +123,18 @@ final class PreflightChecks {
                         name,
                         controlPlane.getVersion(),
                         machine.getMetadata().getName(),
-                        machine.getSpec().version));
+                        runningVersion(machine)));
+  }
+
+  /** In an update in place, the spec is ahead of the host. */
+  private static String runningVersion(Machine machine) {
+    String declared = machine.getSpec().version;
+    return Optional.ofNullable(machine.getStatus())
+        .filter(status -> MachineUpdate.isUnderWay(machine))
+        .map(status -> status.nodeInfo)
+        .map(info -> info.getKubeletVersion())
+        .filter(running -> !KubeletVersions.matches(running, declared))
+        .orElse(declared);
   }
 
   /**
@@ -166,6 +193,7 @@ final class PreflightChecks {
         .filter(ClusterSummary::hasTopology)
         .map(cluster -> set.getSpec().template.spec.version)
         .filter(version -> !version.equals(controlPlane.getVersion()))
+        .filter(any -> !RolloutGate.isWaiting(snapshot))
         .map(
             version ->
                 "version %s differs from the control plane's version %s; the topology upgrades these workers first"

@@ -61,6 +61,7 @@ final class Remediation {
             .flatMap(owner -> scope.snapshot().named(MachineDeployment.class, owner.getName()))
             .filter(owner -> Objects.isControlledBy(set, owner));
     if (deployment
+        .filter(owner -> !DeploymentHold.isHeld(owner))
         .filter(owner -> !RolloutReasons.of(owner, set, scope.now()).isEmpty())
         .isPresent()) {
       marked.forEach(

@@ -71,7 +71,9 @@ record Replicas(int total, int ready, int available, int upToDate) {
   private static int count(List<Machine> machines, String type) {
     return (int)
         machines.stream()
-            .filter(machine -> machine.getStatus() != null)
+
+            // The conditions of a Machine may be a round behind the start of its update.
+            .filter(machine -> machine.getStatus() != null && !MachineUpdate.isUnderWay(machine))
             .filter(machine -> Conditions.isTrue(MachineConditions.conditions(machine), type))
             .count();
   }

@@ -234,7 +234,7 @@ final class RolloutPlanner {
     }
   }
 
-  private static void scale(
+  static void scale(
       MachineSet set,
       int replicas,
       Map<String, Integer> wanted,

@@ -8,6 +8,7 @@ import io.clusterapi.loop.messaging.Metas;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.CountedGenerations;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.conditions.Aggregate;
 import io.clusterapi.model.conditions.Conditions;
@@ -23,8 +24,11 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -93,8 +97,8 @@ public final class WorkersSummary implements ClusterPlanner {
         .setMeta(
             Meta.newBuilder(cluster.getMeta())
                 .setResourceVersion(0)
-                .setLabels(new java.util.HashMap<>())
-                .setAnnotations(new java.util.HashMap<>())
+                .setLabels(new HashMap<>())
+                .setAnnotations(new HashMap<>())
                 .setFinalizers(List.of())
                 .setOwners(List.of())
                 .setGeneration(0)
@@ -124,10 +128,36 @@ public final class WorkersSummary implements ClusterPlanner {
                     workers,
                     controlPlane,
                     withTemplateWait(
-                        before.map(WorkersSummary::previousConditions).orElse(List.of()), snapshot),
+                        withGenerations(
+                            before.map(WorkersSummary::previousConditions).orElse(List.of()),
+                            cluster,
+                            snapshot),
+                        snapshot),
                     snapshot.now())))
         .setVersions(Replicas.versions(workers))
         .build();
+  }
+
+  /** Tells cluster-svc whether the summary is older than what the topology has applied. */
+  private static List<Condition> withGenerations(
+      List<Condition> before, ClusterDesired cluster, ClusterSnapshot snapshot) {
+    if (cluster.getTopologyVersion().isEmpty()) {
+      return before;
+    }
+    Map<String, Long> generations = new HashMap<>();
+    BiConsumer<HasMetadata, Long> count =
+        (owner, generation) -> {
+          if (generation != null && !Objects.isDeleting(owner)) {
+            generations.put(owner.getMetadata().getUid(), generation);
+          }
+        };
+    snapshot.all(MachineDeployment.class).stream()
+        .filter(owner -> owner.getStatus() != null)
+        .forEach(owner -> count.accept(owner, owner.getStatus().observedGeneration));
+    snapshot.all(MachinePool.class).stream()
+        .filter(owner -> owner.getStatus() != null)
+        .forEach(owner -> count.accept(owner, owner.getStatus().observedGeneration));
+    return CountedGenerations.set(before, generations, snapshot.now());
   }
 
   /** Tells cluster-svc that objects wait for the deletion of their templates. */
@@ -198,7 +228,7 @@ public final class WorkersSummary implements ClusterPlanner {
     next =
         Fault.set(
             next,
-            MachineFaults.ofCluster(Stream.concat(controlPlane.stream(), workers.stream())),
+            MachineFaults.among(Stream.concat(controlPlane.stream(), workers.stream())),
             null,
             now);
     return Conditions.setAll(

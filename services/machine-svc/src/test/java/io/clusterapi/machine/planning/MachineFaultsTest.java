@@ -52,18 +52,32 @@ class MachineFaultsTest extends MachineFixture {
   }
 
   @Test
+  void aHostWithANodeHasNoFaultWhileItWaitsForItsLoadBalancer() {
+    running();
+    host(unmet("Ready", "WaitingForInstance", ""));
+    assertThat(reason(TYPE)).isEmpty();
+
+    host(unmet("Ready", "PoweredOff", ""));
+    assertThat(reason(TYPE)).isEqualTo("PoweredOff");
+  }
+
+  @Test
   void aSilentOrDeletedNodeIsAFaultAndAStartingNodeIsNone() {
     running();
     world.nodeReady("m", false);
     world.cluster.reconcile();
     assertThat(reason(TYPE)).isEmpty();
 
-    world.publish(
+    NodeObserved.Builder node =
         NodeObserved.newBuilder()
             .setMeta(World.meta("Node", "node-m", "uid-node-m", null))
             .setProviderId("aws:///m")
-            .setReady(ConditionStatus.UNKNOWN)
-            .build());
+            .setReady(ConditionStatus.UNKNOWN);
+    world.publish(node.setReadyReason("NotReported").build());
+    world.cluster.reconcile();
+    assertThat(reason(TYPE)).as("before the Node's first report").isEmpty();
+
+    world.publish(node.setReadyReason("NodeStatusUnknown").build());
     world.cluster.reconcile();
     assertThat(reason(TYPE)).isEqualTo("NodeReadyUnknown");
 

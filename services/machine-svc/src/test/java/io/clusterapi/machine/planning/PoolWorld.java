@@ -13,6 +13,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -151,6 +152,7 @@ final class PoolWorld {
                 request.getVersion(),
                 PoolBootstrap.REVISION,
                 revision + request.getVersion())));
+    config.getAnnotations().put(PoolBootstrap.SPEC, revision);
     if (digest != null) {
       config.getAnnotations().put(PoolBootstrap.DIGEST, digest + request.getVersion());
     }
@@ -163,6 +165,17 @@ final class PoolWorld {
                 .build());
     if (request.getLaunch() != null) {
       scale(request);
+      if (request.getMeta().getAnnotations().containsKey(PoolSettings.RELEASED)) {
+        String launch =
+            PoolSettings.launchOf(
+                request.getLaunch().getVersion(), request.getLaunch().getBootstrapRevision());
+        Meta pool = owned("AWSMachinePool");
+        pool.setAnnotations(
+            Map.of(
+                PoolSettings.ANNOTATION,
+                Mapper.valueToTree(new PoolSettings("settings", launch, false)).toString()));
+        report.setMeta(pool);
+      }
     }
     return publish(
             report

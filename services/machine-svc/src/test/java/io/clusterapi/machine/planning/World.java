@@ -68,6 +68,12 @@ final class World {
   /** What somebody finds who looks at Nodes in the cluster itself. */
   boolean nodesAreSick = true;
 
+  /** The result of each question about an update in place. */
+  String verdict = "{\"obstacle\":\"\"}";
+
+  /** Types of operations that a test ends itself. */
+  final Set<String> stalled = new HashSet<>();
+
   /** Everything sent, begun and said, in order. */
   final List<String> story = new ArrayList<>();
 
@@ -296,6 +302,9 @@ final class World {
 
   private void begin(String operation) {
     story.add("begin " + operation.substring(operation.indexOf('/') + 1));
+    if (stalled.stream().anyMatch(type -> operation.contains("/" + type))) {
+      return;
+    }
     if (operation.contains("/" + NodeInspection.OPERATION + "/")) {
       Runnable look =
           () -> {
@@ -311,7 +320,8 @@ final class World {
     owed.add(
         () -> {
           if (isBegun(operation)) {
-            succeed(operation, operation.endsWith(NodeDrain.PODS) ? NodeDrain.DETACHED : "{}");
+            String usual = operation.contains(InPlaceRollout.ASK) ? verdict : "{}";
+            succeed(operation, operation.endsWith(NodeDrain.PODS) ? NodeDrain.DETACHED : usual);
           }
         });
   }

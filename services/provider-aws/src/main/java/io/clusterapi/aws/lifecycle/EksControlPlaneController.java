@@ -95,7 +95,7 @@ public final class EksControlPlaneController
                 snapshot.all(AWSFargateProfile.class).stream())
             .flatMap(member -> snapshot.memory(member, Parts.class).stream())
             .toList();
-    return new EksParts(plane, cluster, parts)
+    return new EksParts(EksHold.asPermitted(plane, parts, snapshot), cluster, parts)
         .desired(new EksWorkers(profiles, members), snapshot.now());
   }
 
@@ -122,6 +122,7 @@ public final class EksControlPlaneController
       PartPlan plan,
       ClusterSnapshot snapshot) {
     new EksReporting(plane, snapshot.now()).report(plan.parts(), snapshot.cluster());
+    EksHold.gate(plane, plan.parts(), snapshot).writeReport(plane);
   }
 
   @Override

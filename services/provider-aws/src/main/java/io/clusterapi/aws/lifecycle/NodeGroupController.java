@@ -96,6 +96,13 @@ public final class NodeGroupController
   }
 
   @Override
+  protected boolean holdsUpdate(
+      AWSManagedMachinePool pool, PoolContext<AWSCluster> context, Parts parts) {
+    return context.cluster() instanceof EksNetwork
+        && new NodeGroupParts(pool, context).holdsRelease(parts);
+  }
+
+  @Override
   protected Limits limits(AWSManagedMachinePool pool, int replicas) {
     Optional<AWSManagedMachinePoolSpec.Scaling> scaling =
         Optional.ofNullable(pool.getSpec().scaling);

@@ -22,6 +22,8 @@ import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigSpec;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigStatus;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
+import io.clusterapi.model.rollout.PoolSettings;
+import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.lifecycle.InfraContract;
@@ -95,9 +97,23 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
                   pool.get().getMeta().getName())));
     } else if (pool.isPresent() || Marks.owner(config, "Machine").isPresent()) {
       InheritedMetadata.follow(config, snapshot);
-      report(scope, fillIn(scope).or(() -> render(scope, pool.isPresent())));
+      pool.ifPresent(
+          any -> Marks.annotate(config, PoolBootstrap.SPEC, ReplacingFields.fingerprint(config)));
+      report(
+          scope,
+          pool.filter(request -> isHeld(config, request)).isPresent()
+              ? Optional.empty()
+              : fillIn(scope).or(() -> render(scope, pool.isPresent())));
     }
     return scope.build();
+  }
+
+  /** The data of a held pool stays as it is. */
+  private static boolean isHeld(NodeadmConfig config, PoolInstancesDesired request) {
+    return PoolSettings.isHeld(request.getMeta().getAnnotations(), config)
+        && Marks.annotation(config, PoolBootstrap.RENDERED)
+            .filter(rendered -> !rendered.equals(ReplacingFields.fingerprint(config)))
+            .isPresent();
   }
 
   /** Clones a template that was applied after the request. Returns why it cannot. */
@@ -179,6 +195,8 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     status.initialization = new NodeadmConfigStatus.Initialization();
     status.initialization.dataSecretCreated = true;
     Marks.annotate(config, PoolBootstrap.REVISION, ofPool ? revision : null);
+    Marks.annotate(
+        config, PoolBootstrap.RENDERED, ofPool ? ReplacingFields.fingerprint(config) : null);
     return Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import io.clusterapi.model.infrastructure.aws.AWSMachineSpec;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePool;
 import io.clusterapi.model.infrastructure.aws.AWSManagedMachinePoolSpec;
 import io.clusterapi.model.infrastructure.aws.EksVersion;
+import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
@@ -31,6 +32,7 @@ public final class NodeGroupParts {
   private final EksNetwork cluster;
   private final Parts clusterParts;
   private final PoolInstancesDesired request;
+  private final boolean held;
 
   /** Subnets, tags and launch template are those of an AWSMachinePool with the same fields. */
   private final PoolParts common;
@@ -43,6 +45,7 @@ public final class NodeGroupParts {
     this.cluster = (EksNetwork) context.cluster();
     this.clusterParts = context.clusterParts();
     this.request = context.request();
+    this.held = PoolSettings.isHeld(request.getMeta().getAnnotations(), pool);
     AWSMachinePool same = new AWSMachinePool();
     same.setMetadata(pool.getMetadata());
     same.setSpec(new AWSMachinePoolSpec());
@@ -71,22 +74,10 @@ public final class NodeGroupParts {
             common.tagsOf(EksKinds.KEY_OWN_ROLE),
             known);
     specs.add(role);
-    Optional<Release> release = Optional.of(release(null, null));
     if (spec.awsLaunchTemplate != null) {
       specs.addAll(common.ofNodeGroup(hasOwnImage()));
-      String wanted = specs.get(specs.size() - 1).parameters();
-      // Until the template has its new version, the release stays. So two changes roll once.
-      release =
-          known
-              .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
-              .filter(
-                  part ->
-                      part.operation() == null
-                          && part.failures() == 0
-                          && part.parameters().equals(wanted))
-              .map(part -> release(part.id(), part.attribute(PoolParams.VERSION)))
-              .or(() -> applied(known).map(NodeGroupParams::release));
     }
+    Optional<Release> release = findHeldRelease(known).or(() -> wantedRelease(known));
     if (release.isEmpty()) {
       return DesiredParts.soFar(specs);
     }
@@ -115,6 +106,38 @@ public final class NodeGroupParts {
     specs.add(
         spec.awsLaunchTemplate == null ? group : group.dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE));
     return DesiredParts.all(specs);
+  }
+
+  /** Whether a new release waits for a permit or a window. */
+  public boolean holdsRelease(Parts known) {
+    return findHeldRelease(known).isPresent()
+        && !findHeldRelease(known).equals(wantedRelease(known));
+  }
+
+  private Optional<Release> findHeldRelease(Parts known) {
+    return known
+        .id(NodeGroupParams.KEY)
+        .filter(any -> held)
+        .flatMap(any -> applied(known))
+        .map(NodeGroupParams::release);
+  }
+
+  /** Until the template has its new version, the release stays. So two changes roll once. */
+  private Optional<Release> wantedRelease(Parts known) {
+    if (spec.awsLaunchTemplate == null) {
+      return Optional.of(release(null, null));
+    }
+    List<PartSpec> template = common.ofNodeGroup(hasOwnImage());
+    String wanted = template.get(template.size() - 1).parameters();
+    return known
+        .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
+        .filter(
+            part ->
+                part.operation() == null
+                    && part.failures() == 0
+                    && part.parameters().equals(wanted))
+        .map(part -> release(part.id(), part.attribute(PoolParams.VERSION)))
+        .or(() -> applied(known).map(NodeGroupParams::release));
   }
 
   /** Says so if the MachinePool has come to name other zones than those of the existing group. */

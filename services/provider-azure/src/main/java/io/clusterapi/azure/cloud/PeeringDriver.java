@@ -11,6 +11,9 @@ import java.util.Map;
 /**
  * Drives a peering. It has no tags: it belongs to the cluster if the cluster owns its network, and
  * the peering leads to the declared network.
+ *
+ * <p>In a user's network it is only looked up: two clusters would share it, and the first deletion
+ * would cut off the other.
  */
 final class PeeringDriver extends DocumentDriver {
   private static final String TARGET = "/properties/remoteVirtualNetwork/id";

@@ -33,6 +33,7 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
   private final Reviews reviews;
   private final PortForward portForward;
   private final PodLogs logs;
+  private final RequestMetrics metrics;
   private final Aggregator aggregator;
   private final Availability availability;
   private final Optional<ServiceAccountTokens> tokens;
@@ -52,6 +53,7 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
     this.evictions = new Evictions(cluster.store(), operations);
     this.reviews = new Reviews(authenticator, authorizer);
     this.portForward = new PortForward(vertx, cluster);
+    this.metrics = new RequestMetrics(clock.instant());
     this.logs = new PodLogs(vertx, cluster);
     this.availability = new Availability(vertx, cluster.store(), aggregator, admission);
   }
@@ -127,6 +129,8 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
       request.response().putHeader("Content-Type", "text/plain; charset=utf-8").end("ok");
     } else if (path.equals("/version") || path.equals("/version/")) {
       Call.answer(request, 200, version());
+    } else if (path.equals("/metrics")) {
+      request.response().putHeader("Content-Type", "text/plain; version=0.0.4").end(metrics.text());
     } else if (path.equals("/")) {
       ObjectNode paths = Json.object();
       paths.putArray("paths").add("/api").add("/apis").add("/healthz").add("/version");
@@ -198,6 +202,7 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
       authorize(user, path, call.verb(), type.qualified());
     }
     cluster.requireStorage();
+    metrics.count(type);
     boolean review = Reviews.TYPES.contains(type);
     if (review && !call.verb().equals("create")) {
       throw ApiException.methodNotAllowed();

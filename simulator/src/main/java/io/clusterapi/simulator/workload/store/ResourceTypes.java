@@ -48,6 +48,7 @@ public final class ResourceTypes {
       events.k8s.io/v1 Event events N - - ev
       flowcontrol.apiserver.k8s.io/v1 FlowSchema flowschemas C s -
       flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration prioritylevelconfigurations C s -
+      flowcontrol.apiserver.k8s.io/v1beta3 FlowSchema flowschemas C s -
       networking.k8s.io/v1 IngressClass ingressclasses C - -
       networking.k8s.io/v1 Ingress ingresses N s - ing
       networking.k8s.io/v1 NetworkPolicy networkpolicies N - - netpol

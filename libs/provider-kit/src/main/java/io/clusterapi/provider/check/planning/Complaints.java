@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * FIELD: FOUND: REMEDY}, of which the first and the last part are optional.
  */
 public final class Complaints {
-  public static final String AGAIN = "Run the check again";
+  public static final String AGAIN = Finding.AGAIN;
 
   private static final Pattern FIELD = Pattern.compile("(spec\\.[\\w.\\[\\]]*[\\w\\]]): ");
   private static final Pattern REMEDY =

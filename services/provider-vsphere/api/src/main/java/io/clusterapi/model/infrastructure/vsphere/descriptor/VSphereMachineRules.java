@@ -7,6 +7,7 @@ import io.clusterapi.model.admission.Problems;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.admission.Trees;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Upstream's webhook for VSphereMachine. */
@@ -20,10 +21,16 @@ final class VSphereMachineRules implements Rules {
 
   @Override
   public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
-    if (object.path("spec").isObject()) {
-      Trees.setDefault(object, "spec.datacenter", "*");
-      Trees.setDefault(object, "spec.os", "Linux");
-    }
+    // A clone is stored without these defaults. They are immutable, so a later write cannot add
+    // them.
+    Map.of("spec.datacenter", "*", "spec.os", "Linux")
+        .forEach(
+            (path, value) -> {
+              if (object.path("spec").isObject()
+                  && existing.filter(old -> Trees.at(old, path).isMissingNode()).isEmpty()) {
+                Trees.setDefault(object, path, value);
+              }
+            });
   }
 
   @Override

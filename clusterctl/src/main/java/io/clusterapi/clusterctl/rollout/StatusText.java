@@ -1,0 +1,146 @@
+package io.clusterapi.clusterctl.rollout;
+
+import io.clusterapi.clusterctl.TextTable;
+import io.clusterapi.clusterctl.topology.Lines;
+import io.clusterapi.model.operations.RolloutPolicyStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The text of {@code rollout status}. */
+public final class StatusText {
+  private final Lines lines = new Lines();
+  private final int most;
+
+  private StatusText(int most) {
+    this.most = most;
+  }
+
+  /**
+   * @param most how many Clusters one table shows
+   */
+  public static List<String> of(FleetStatus status, int most) {
+    StatusText text = new StatusText(most);
+    Map<String, List<Standing>> pending =
+        status.clusters().stream()
+            .filter(one -> one.state() != Standing.State.UpToDate)
+            .collect(Collectors.groupingBy(Standing::policy, TreeMap::new, Collectors.toList()));
+    for (FleetStatus.Policy policy : status.policies()) {
+      text.addPolicy(policy, Objects.requireNonNullElse(pending.remove(policy.name()), List.of()));
+    }
+    pending.forEach(
+        (policy, clusters) -> {
+          text.lines.add(0, policy.isEmpty() ? "In no stage" : "RolloutPolicy " + policy);
+          text.addClusters(clusters);
+        });
+    long done =
+        status.clusters().stream().filter(one -> one.state() == Standing.State.UpToDate).count();
+    text.lines.add(
+        0,
+        "Up to date: %d of %s.".formatted(done, Words.count(status.clusters().size(), "cluster")));
+    return text.lines.all();
+  }
+
+  private void addPolicy(FleetStatus.Policy policy, List<Standing> clusters) {
+    String state = policy.state().name().replaceAll("\\B([A-Z])", " $1").toLowerCase(Locale.ROOT);
+    lines.add(0, "RolloutPolicy %s is %s".formatted(policy.name(), state));
+    policy.message().lines().forEach(line -> lines.add(2, line));
+    lines.add(0, "");
+    TextTable table =
+        new TextTable("STAGE", "PHASE", "DONE", "ROLLING", "HELD", "FAILED", "SKIPPED", "MESSAGE");
+    for (RolloutPolicyStatus.Stage stage : policy.stages()) {
+      String message = Objects.toString(stage.message, "");
+      table.add(
+          stage.name,
+          stage.phase,
+          number(stage.upToDate) + "/" + number(stage.clusters),
+          number(stage.rolling),
+          number(stage.held),
+          number(stage.failed),
+          number(stage.skipped),
+          policy.message().contains(message) ? "" : message);
+    }
+    addBlock(table.lines());
+    List<String> order = policy.stages().stream().map(stage -> stage.name).toList();
+    addClusters(
+        clusters.stream()
+            .sorted(
+                Comparator.comparing(Standing::state)
+                    .thenComparing(one -> order.indexOf(one.stage())))
+            .toList());
+    addBlock(suggest(policy, clusters));
+  }
+
+  private void addClusters(List<Standing> clusters) {
+    if (clusters.isEmpty()) {
+      return;
+    }
+    TextTable table = new TextTable("CLUSTER", "STAGE", "STATE", "MACHINES", "WHY");
+    clusters.stream()
+        .limit(most)
+        .forEach(
+            one -> table.add(one.cluster(), one.stage(), one.state(), one.machines(), why(one)));
+    List<String> block = new ArrayList<>(table.lines());
+    if (clusters.size() > most) {
+      block.add(Words.more(clusters.size() - most));
+    }
+    addBlock(block);
+  }
+
+  /** The table names stage and policy already. */
+  private static String why(Standing one) {
+    return one.message()
+        .replace(" in stage %s of RolloutPolicy %s".formatted(one.stage(), one.policy()), "");
+  }
+
+  private static List<String> suggest(FleetStatus.Policy policy, List<Standing> clusters) {
+    return switch (policy.state()) {
+      case Paused ->
+          List.of("To go on: clusterctl rollout resume policy/" + arguments(policy.name(), ""));
+      case AwaitingApproval ->
+          policy.stages().stream()
+              .filter(FleetStatus::awaitsApproval)
+              .map(
+                  stage ->
+                      "To go on: clusterctl rollout approve "
+                          + arguments(
+                              policy.name(),
+                              " " + stage.name + " --change " + stage.changeToApprove))
+              .toList();
+      case Stopped ->
+          clusters.stream()
+              .filter(one -> one.state().compareTo(Standing.State.Blocked) <= 0)
+              .limit(1)
+              .map(one -> arguments(one.cluster(), ""))
+              .flatMap(
+                  cluster ->
+                      Stream.of(
+                          "To look closer:      clusterctl describe cluster " + cluster,
+                          "To go on without it: clusterctl rollout skip " + cluster))
+              .toList();
+      case Complete, InProgress -> List.of();
+    };
+  }
+
+  private static String arguments(String key, String more) {
+    String[] parts = key.split("/", 2);
+    return parts[1] + more + " -n " + parts[0];
+  }
+
+  private void addBlock(List<String> block) {
+    if (!block.isEmpty()) {
+      lines.addWhole(2, block);
+      lines.add(0, "");
+    }
+  }
+
+  private static int number(Integer count) {
+    return count == null ? 0 : count;
+  }
+}

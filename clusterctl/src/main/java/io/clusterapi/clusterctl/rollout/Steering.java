@@ -1,0 +1,205 @@
+package io.clusterapi.clusterctl.rollout;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.clusterctl.ApiFailure;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.operations.RolloutPolicyStatus;
+import io.clusterapi.model.rollout.RolloutControls;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Approves, pauses and skips by the annotations of a RolloutPolicy. Each act returns what to tell
+ * the user.
+ */
+public record Steering(ApiClient api, String namespace) {
+  private static final int TRIES = 20;
+  private static final Pattern PREFIXED = Pattern.compile("(?i)(?:rollout)?polic(?:y|ies)/([^/]+)");
+
+  /** The name in {@code policy/NAME}. */
+  public static Optional<String> findPolicyName(String argument) {
+    return Optional.of(PREFIXED.matcher(argument))
+        .filter(Matcher::matches)
+        .map(match -> match.group(1));
+  }
+
+  public static Failure noPolicy(String namespace, String name) {
+    return new Failure(
+        "There is no RolloutPolicy %s%s."
+            .formatted(name, namespace.isEmpty() ? "" : " in the namespace " + namespace),
+        "See which there are with kubectl get rolloutpolicies -A, and name the namespace with -n.");
+  }
+
+  public String setPaused(String name, boolean paused) {
+    annotate(
+        name,
+        RolloutControls.PAUSED,
+        policy -> {
+          if (RolloutControls.isPaused(policy) == paused) {
+            throw new Failure(
+                label(name) + (paused ? " is already paused." : " is not paused."),
+                !paused && Progress.of(policy.getStatus()).isStalled()
+                    ? "It has stopped. clusterctl rollout status tells why, and how to go on."
+                    : "");
+          }
+          return paused ? "true" : "";
+        });
+    return label(name) + (paused ? " is paused. No further replacement begins." : " is resumed.");
+  }
+
+  /**
+   * @param seen the id of the changes that the user has looked at; empty for those that wait
+   */
+  public String approve(String name, String stageName, String seen) {
+    RolloutPolicy policy = read(name);
+    List<String> names = policy.getSpec().stages.stream().map(stage -> stage.name).toList();
+    if (!names.contains(stageName)) {
+      throw new Failure(
+          "%s has no stage %s.".formatted(label(name), stageName),
+          "Name one of: " + String.join(", ", names) + ".");
+    }
+    String subject = "Stage %s of %s".formatted(stageName, label(name));
+    RolloutPolicyStatus.Stage stage =
+        Fleet.findStage(policy, stageName)
+            .filter(found -> found.changeToApprove != null)
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        subject + " has nothing to approve.",
+                        "See what it waits for with clusterctl rollout status."));
+    if (!seen.isEmpty() && !seen.equals(stage.changeToApprove)) {
+      throw new Failure(
+          "%s has the change %s, not %s.".formatted(subject, stage.changeToApprove, seen),
+          "Look at it with clusterctl rollout plan, then approve it.");
+    }
+    annotate(name, RolloutControls.APPROVE + stageName, any -> stage.changeToApprove);
+    return "%s is approved: change %s, %s."
+        .formatted(subject, stage.changeToApprove, Words.count(stage.held, "cluster"));
+  }
+
+  /**
+   * @param always whether the skip outlasts the Cluster's next change
+   */
+  public String skip(Standing cluster, boolean always) {
+    boolean lasts = always || cluster.change().isEmpty();
+    changeList(
+        cluster,
+        RolloutControls.SKIP,
+        skips -> {
+          removeEntries(skips, cluster);
+          skips.add(lasts ? cluster.cluster() : cluster.cluster() + "=" + cluster.change());
+        });
+    return "RolloutPolicy %s skips Cluster %s until %s."
+        .formatted(
+            cluster.policy(),
+            cluster.cluster(),
+            lasts ? "you run this with --undo" : "its next change");
+  }
+
+  public String include(Standing cluster) {
+    changeList(
+        cluster,
+        RolloutControls.SKIP,
+        skips -> {
+          if (!removeEntries(skips, cluster)) {
+            throw new Failure("Cluster %s is not skipped.".formatted(cluster.cluster()), "");
+          }
+        });
+    return "RolloutPolicy %s includes Cluster %s again."
+        .formatted(cluster.policy(), cluster.cluster());
+  }
+
+  public String release(Standing cluster) {
+    if (cluster.message().isEmpty()) {
+      throw new Failure(
+          "Cluster %s holds no change.".formatted(cluster.cluster()), "Apply the change first.");
+    }
+    changeList(
+        cluster,
+        RolloutControls.RELEASE_NOW,
+        releases -> {
+          removeEntries(releases, cluster);
+          releases.add(cluster.cluster() + "=" + cluster.change());
+        });
+    return "Cluster %s takes %s out of turn.\nA pause, a skip, the stage's limit, windows and the pre-flight still hold it."
+        .formatted(cluster.cluster(), cluster.describeChange());
+  }
+
+  private static boolean removeEntries(Set<String> entries, Standing cluster) {
+    return entries.removeIf(entry -> entry.split("=", 2)[0].equals(cluster.cluster()));
+  }
+
+  private void changeList(Standing cluster, String annotation, Consumer<Set<String>> change) {
+    if (cluster.policy().isEmpty()) {
+      throw new Failure(
+          "Cluster %s is in no stage of one RolloutPolicy.".formatted(cluster.cluster()),
+          "See what holds it with clusterctl rollout status.");
+    }
+    String[] path = cluster.policy().split("/", 2);
+    new Steering(api, path[0])
+        .annotate(
+            path[1],
+            annotation,
+            policy -> {
+              Set<String> entries =
+                  new TreeSet<>(
+                      annotation.equals(RolloutControls.SKIP)
+                          ? RolloutControls.skips(policy)
+                          : RolloutControls.releases(policy));
+              change.accept(entries);
+              return String.join(",", entries);
+            });
+  }
+
+  /**
+   * An empty value removes the annotation. A conflict starts again, so that no other user's skip is
+   * lost.
+   */
+  private void annotate(String name, String annotation, Function<RolloutPolicy, String> valueFor) {
+    for (int attempt = 1; ; attempt++) {
+      RolloutPolicy policy = read(name);
+      String value = valueFor.apply(policy);
+      ObjectNode patch = Mapper.json().createObjectNode();
+      patch
+          .putObject("metadata")
+          .putObject("annotations")
+          .put(annotation, value.isEmpty() ? null : value);
+      if (List.of(RolloutControls.SKIP, RolloutControls.RELEASE_NOW).contains(annotation)) {
+        patch
+            .withObject("/metadata")
+            .put("resourceVersion", policy.getMetadata().getResourceVersion());
+      }
+      try {
+        if (api.patch(Fleet.POLICY.apiVersion(), Fleet.POLICY.kind(), namespace, name, patch)
+            .isEmpty()) {
+          throw noPolicy(namespace, name);
+        }
+        return;
+      } catch (ApiFailure refused) {
+        if (refused.code() != 409 || attempt == TRIES) {
+          throw refused;
+        }
+      }
+    }
+  }
+
+  private RolloutPolicy read(String name) {
+    return api.get(Fleet.POLICY.apiVersion(), Fleet.POLICY.kind(), namespace, name)
+        .map(found -> Mapper.fromTree(found, RolloutPolicy.class))
+        .orElseThrow(() -> noPolicy(namespace, name));
+  }
+
+  private String label(String name) {
+    return "RolloutPolicy " + namespace + "/" + name;
+  }
+}

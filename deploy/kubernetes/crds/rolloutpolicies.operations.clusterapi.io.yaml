@@ -1,0 +1,308 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    cluster.x-k8s.io/v1beta2: v1alpha1
+  name: rolloutpolicies.operations.clusterapi.io
+spec:
+  group: operations.clusterapi.io
+  names:
+    kind: RolloutPolicy
+    categories:
+      - cluster-api
+    listKind: RolloutPolicyList
+    plural: rolloutpolicies
+    singular: rolloutpolicy
+  scope: Namespaced
+  versions:
+    - additionalPrinterColumns:
+        - jsonPath: .status.currentStage
+          name: Stage
+          type: string
+        - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+          name: Ready
+          type: string
+        - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+          name: Reason
+          type: string
+        - jsonPath: .metadata.creationTimestamp
+          name: Age
+          type: date
+        - jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
+          name: Message
+          priority: 10
+          type: string
+      name: v1alpha1
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                gates:
+                  description: "Conditions of a healthy Cluster. Default: Available is True."
+                  items:
+                    properties:
+                      status:
+                        description: "True, the default, or False."
+                        enum:
+                          - "True"
+                          - "False"
+                        type: string
+                      type:
+                        description: Type of a condition of the Cluster.
+                        maxLength: 316
+                        minLength: 1
+                        type: string
+                    required:
+                      - type
+                    type: object
+                  maxItems: 16
+                  minItems: 1
+                  type: array
+                maxFailures:
+                  description: Failed Clusters that do not stop the rollout yet. Default 0.
+                  format: int32
+                  maximum: 100.0
+                  minimum: 0.0
+                  type: integer
+                progressDeadline:
+                  description: Time in which a Cluster must take its change and be healthy. Default 2h.
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                stages:
+                  description: The stages in their order. A Cluster belongs to the first one that selects it.
+                  items:
+                    properties:
+                      approval:
+                        description: "Automatic, the default, or Manual: each change then waits for an approval."
+                        enum:
+                          - Automatic
+                          - Manual
+                        type: string
+                      clusterSelector:
+                        description: Selects Clusters. An empty selector selects all that no earlier stage has.
+                        properties:
+                          matchExpressions:
+                            items:
+                              properties:
+                                key:
+                                  type: string
+                                operator:
+                                  type: string
+                                values:
+                                  items:
+                                    type: string
+                                  type: array
+                              required:
+                                - key
+                                - operator
+                              type: object
+                            type: array
+                          matchLabels:
+                            additionalProperties:
+                              type: string
+                            type: object
+                        type: object
+                        x-kubernetes-map-type: atomic
+                      maxConcurrent:
+                        anyOf:
+                          - type: integer
+                          - type: string
+                        description: "Clusters that change at once: 1 to 500, or a percentage, rounded up. Default 1."
+                        x-kubernetes-int-or-string: true
+                      name:
+                        description: Name of the stage.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                      soak:
+                        description: "How long the stage must be healthy before the next begins, such as 24h."
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                    required:
+                      - clusterSelector
+                      - name
+                    type: object
+                  maxItems: 20
+                  minItems: 1
+                  type: array
+              required:
+                - stages
+              type: object
+            status:
+              properties:
+                conditions:
+                  description: "Conditions of the object, such as Ready, Reconciling and Stalled."
+                  items:
+                    properties:
+                      lastTransitionTime:
+                        format: date-time
+                        type: string
+                      message:
+                        maxLength: 32768
+                        type: string
+                      observedGeneration:
+                        format: int64
+                        minimum: 0.0
+                        type: integer
+                      reason:
+                        maxLength: 1024
+                        minLength: 1
+                        pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                        type: string
+                      status:
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        type: string
+                      type:
+                        maxLength: 316
+                        pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
+                        type: string
+                    required:
+                      - lastTransitionTime
+                      - message
+                      - reason
+                      - status
+                      - type
+                    type: object
+                  maxItems: 32
+                  type: array
+                  x-kubernetes-list-map-keys:
+                    - type
+                  x-kubernetes-list-type: map
+                currentStage:
+                  description: The first stage that is not complete.
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                finishedAt:
+                  description: When the last rollout ended. Absent while one runs.
+                  format: date-time
+                  type: string
+                observedGeneration:
+                  description: The generation that the conditions reflect; -1 before the first.
+                  format: int64
+                  type: integer
+                permits:
+                  description: The Clusters whose turn it is.
+                  items:
+                    properties:
+                      change:
+                        description: Id of the permitted change.
+                        type: string
+                      grantedAt:
+                        description: When the permit was given.
+                        format: date-time
+                        type: string
+                      name:
+                        description: Name of the Cluster.
+                        type: string
+                      namespace:
+                        description: Namespace of the Cluster.
+                        type: string
+                      repair:
+                        description: "The change is to cure a broken Cluster, so no pre-flight holds it."
+                        type: boolean
+                      stage:
+                        description: Stage of the Cluster.
+                        type: string
+                      ticket:
+                        description: The request of the Cluster that this permit answers.
+                        type: string
+                    type: object
+                  type: array
+                problems:
+                  description: "The first 20 Clusters that failed, are unhealthy, or are held by a finding."
+                  items:
+                    properties:
+                      message:
+                        description: What was found.
+                        type: string
+                      name:
+                        description: Name of the Cluster.
+                        type: string
+                      namespace:
+                        description: Namespace of the Cluster.
+                        type: string
+                      reason:
+                        description: "DeadlineExceeded, GateFailed, PreflightFailed or PolicyConflict."
+                        type: string
+                      stage:
+                        description: Stage of the Cluster.
+                        type: string
+                    type: object
+                  maxItems: 20
+                  type: array
+                stages:
+                  description: The stages in their order.
+                  items:
+                    properties:
+                      changeToApprove:
+                        description: The id of the changes that lack an approval. An approval names it.
+                        type: string
+                      clusters:
+                        description: "Its Clusters: the sum of upToDate, held, rolling, failed and skipped."
+                        format: int32
+                        type: integer
+                      failed:
+                        description: Clusters that missed the deadline.
+                        format: int32
+                        type: integer
+                      held:
+                        description: Clusters whose change waits.
+                        format: int32
+                        type: integer
+                      limit:
+                        description: Clusters that may change at once.
+                        format: int32
+                        type: integer
+                      message:
+                        description: What the stage does or waits for.
+                        type: string
+                      name:
+                        description: Name of the stage.
+                        type: string
+                      phase:
+                        description: "Empty, Waiting, AwaitingApproval, Rolling, Soaking, Failed or Complete."
+                        type: string
+                      rolling:
+                        description: Clusters that take their change.
+                        format: int32
+                        type: integer
+                      skipped:
+                        description: Clusters that the rollout leaves out.
+                        format: int32
+                        type: integer
+                      soakUntil:
+                        description: "When the soak ends, if the stage stays healthy."
+                        format: date-time
+                        type: string
+                      upToDate:
+                        description: Clusters without a pending change.
+                        format: int32
+                        type: integer
+                    type: object
+                  maxItems: 20
+                  type: array
+                startedAt:
+                  description: When the running or last rollout began.
+                  format: date-time
+                  type: string
+              type: object
+            apiVersion:
+              type: string
+            kind:
+              type: string
+            metadata:
+              type: object
+          required:
+            - spec
+          type: object
+      served: true
+      storage: true
+      subresources:
+        status: {}

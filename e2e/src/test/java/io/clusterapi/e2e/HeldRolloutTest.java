@@ -1,0 +1,423 @@
+package io.clusterapi.e2e;
+
+import static io.clusterapi.e2e.stack.ClassCluster.yaml;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.model.rollout.RolloutWait;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A cluster with a class and one without it, each with a pool, wait for a policy and then for a
+ * window.
+ */
+@Tag("long")
+@OnTheStack
+class HeldRolloutTest {
+  private static final String NAMESPACE = "held";
+  private static final String OPERATIONS = Groups.OPERATIONS + "/" + Groups.V1ALPHA1;
+  private static final String OLD = "v1.34.6";
+  private static final String NEW = "v1.35.3";
+
+  private final Stack stack;
+  private final TestCluster plain;
+  private final TestCluster shop;
+  private final List<TestCluster> both;
+
+  HeldRolloutTest(Stack stack) {
+    this.stack = stack;
+    this.plain = new TestCluster(stack, NAMESPACE, "plain");
+    this.shop = new TestCluster(stack, NAMESPACE, "shop");
+    this.both = List.of(plain, shop);
+  }
+
+  @Test
+  void heldClustersScaleRepairRestAndRollWhenTheWindowOpens() throws Exception {
+    declare(OLD, 1);
+    stack
+        .api()
+        .apply(
+            object(
+                OPERATIONS,
+                "RolloutPolicy",
+                "fleet",
+                "{stages: [{name: all, clusterSelector: {}, approval: Manual}]}"));
+    for (TestCluster cluster : both) {
+      await(
+          cluster,
+          "three Machines and no change",
+          () -> runs(cluster, 3, OLD) && ClusterRollout.IDLE.equals(state(cluster)));
+    }
+
+    declare(NEW, 1);
+    Map<TestCluster, String> ids = new HashMap<>();
+    for (TestCluster cluster : both) {
+      await(
+          cluster,
+          "a hold by the policy",
+          () -> isHeld(cluster, "RolloutPolicy") && state(cluster).change().machines() == 3);
+      assertThat(state(cluster).change().version()).isEqualTo(NEW);
+    }
+    awaitRest();
+    both.forEach(cluster -> ids.put(cluster, state(cluster).change().id()));
+    scaleAndRepair();
+
+    window(Instant.now().plus(Duration.ofHours(3)));
+    stack.api().delete(OPERATIONS, "RolloutPolicy", NAMESPACE, "fleet");
+    for (TestCluster cluster : both) {
+      await(
+          cluster,
+          "a hold by the window",
+          () -> isHeld(cluster, "MaintenanceWindow nights, until"));
+      assertThat(state(cluster).change().id()).isEqualTo(ids.get(cluster));
+    }
+    awaitRest();
+
+    List<JsonNode> generations = generations();
+    Instant opening = Instant.now().plusSeconds(8).truncatedTo(ChronoUnit.SECONDS);
+    window(opening);
+    for (TestCluster cluster : both) {
+      await(
+          cluster,
+          "the end of its change",
+          () -> {
+            PendingChange change = state(cluster).change();
+            return change == null || !change.id().equals(ids.get(cluster));
+          });
+      assertThat(state(cluster)).isEqualTo(ClusterRollout.IDLE);
+      assertThat(cluster.machines())
+          .hasSize(5)
+          .allSatisfy(
+              machine -> {
+                assertThat(machine.at("/spec/version").asText()).isEqualTo(NEW);
+                assertThat(Instant.parse(machine.at("/metadata/creationTimestamp").asText()))
+                    .isAfterOrEqualTo(opening);
+              });
+      await(
+          cluster,
+          "its events",
+          () ->
+              events(cluster)
+                  .containsAll(List.of("RolloutHeld", "RolloutStarted", "RolloutCompleted")));
+    }
+    assertThat(generations()).isEqualTo(generations);
+
+    breakAndRevertAfterTheWindow();
+    holdAnEditThatFollowsANewWindowAndPrunesItsTemplate();
+
+    both.forEach(TestCluster::delete);
+    for (TestCluster cluster : both) {
+      cluster.awaitGone();
+    }
+    new Bundle(manifests(NEW, 2)).delete(stack.api(), Duration.ZERO, line -> {});
+    stack.api().delete(OPERATIONS, "MaintenanceWindow", NAMESPACE, "nights");
+  }
+
+  private void scaleAndRepair() throws IOException {
+    List<String> sick = new ArrayList<>();
+    for (TestCluster cluster : both) {
+      for (ObjectNode machine : cluster.workerMachines()) {
+        sick.add(name(machine));
+        stack
+            .api()
+            .patch(
+                TestCluster.CORE,
+                "Machine",
+                NAMESPACE,
+                name(machine),
+                yaml("metadata: {annotations: {cluster.x-k8s.io/remediate-machine: ''}}"));
+      }
+    }
+    declare(NEW, 2);
+    for (TestCluster cluster : both) {
+      await(
+          cluster,
+          "five healthy Machines of the old version",
+          () ->
+              runs(cluster, 5, OLD)
+                  && cluster.machines().stream()
+                      .noneMatch(machine -> sick.contains(name(machine))));
+      assertThat(new ClassCluster(stack, cluster).all("AWSMachinePool"))
+          .map(pool -> pool.at("/status/launchTemplateVersion").asText())
+          .containsExactly("1");
+    }
+  }
+
+  private void breakAndRevertAfterTheWindow() throws IOException {
+    ClassCluster topology = new ClassCluster(stack, shop);
+    List<String> before = topology.machineNames();
+    List<ObjectNode> broken = manifests(NEW, 2);
+    for (ObjectNode object : broken) {
+      if (object.at("/spec/topology/variables") instanceof ArrayNode variables) {
+        variables.add(yaml("{name: machineType, value: nonesuch}"));
+      }
+    }
+    new Bundle(broken).apply(stack.api(), line -> {});
+    await(shop, "two Machines that cannot start", () -> shop.machines().size() == 7);
+    window(Instant.now().plus(Duration.ofHours(3)));
+    await(shop, "a closed window", () -> state(shop).closed());
+
+    declare(NEW, 2);
+    await(
+        shop,
+        "its former Machines",
+        () -> state(shop).change() == null && topology.machineNames().equals(before));
+  }
+
+  private void holdAnEditThatFollowsANewWindowAndPrunesItsTemplate() throws IOException {
+    stack.api().delete(OPERATIONS, "MaintenanceWindow", NAMESPACE, "nights");
+    await(plain, "the end of its holds", () -> state(plain) == null);
+    ObjectNode workers = new ClassCluster(stack, plain).all("MachineDeployment").get(0);
+    String template = workers.at("/spec/template/spec/infrastructureRef/name").asText();
+
+    window(Instant.now().plus(Duration.ofHours(3)));
+    assertThat(state(plain)).isNotNull();
+    stack
+        .api()
+        .patch(
+            TestCluster.CORE,
+            "MachineDeployment",
+            NAMESPACE,
+            name(workers),
+            yaml("spec: {template: {spec: {infrastructureRef: {name: aws-worker}}}}"));
+    await(plain, "a hold", () -> isHeld(plain, "nights"));
+    stack.api().delete(TestCluster.AWS, "AWSMachineTemplate", NAMESPACE, template);
+    plain.scaleWorkers(3);
+    await(
+        plain,
+        "the remedy",
+        () ->
+            Conditions.message(typed(plain).getStatus().conditions, "WorkerMachinesReady")
+                .contains(template + ", found none of that name: apply it"));
+
+    manifests(NEW, 2).stream()
+        .filter(object -> object.path("kind").asText().equals("AWSMachineTemplate"))
+        .forEach(stack.api()::apply);
+    await(plain, "another worker", () -> runs(plain, 6, NEW));
+  }
+
+  private void declare(String version, int workers) throws IOException {
+    new Bundle(manifests(version, workers)).apply(stack.api(), line -> {});
+  }
+
+  private List<ObjectNode> manifests(String version, int workers) throws IOException {
+    List<ObjectNode> all = new ArrayList<>(plain.builtIn(1, workers).objects());
+    all.addAll(read(MachinePoolTest.example("aws", "plain")));
+    all.addAll(read(Files.readString(Settings.root().resolve("examples/aws-topology.yaml"))));
+    for (TestCluster cluster : both) {
+      all.add(
+          object(
+              TestCluster.CORE,
+              "MachineHealthCheck",
+              cluster.name() + "-all",
+              "{clusterName: %s, selector: {matchLabels: {cluster.x-k8s.io/cluster-name: %<s}}}"
+                  .formatted(cluster.name())));
+    }
+    for (ObjectNode object : List.copyOf(all)) {
+      if (object.at("/spec/awsLaunchTemplate") instanceof ObjectNode launch
+          && version.equals(NEW)) {
+        launch.put("instanceType", "m5.xlarge");
+      }
+      switch (object.path("kind").asText()) {
+        case "KubeadmConfig" -> object.withArray("/spec/preKubeadmCommands").add("echo " + version);
+        case "KubeadmConfigTemplate" -> {
+          if (name(object).equals("aws-worker")) {
+            object.withArray("/spec/template/spec/preKubeadmCommands").add("echo " + version);
+          }
+        }
+        case "KubeadmControlPlane" -> object.withObject("/spec").put("version", version);
+        case "MachineDeployment", "MachinePool" ->
+            object
+                .withObject("/spec")
+                .put("replicas", workers)
+                .withObject("/template/spec")
+                .put("version", version);
+        case "AWSMachinePool" ->
+            all.add(
+                object(
+                    TestCluster.AWS,
+                    "AWSMachinePoolTemplate",
+                    "pool-" + version,
+                    "{template: {spec: " + object.get("spec") + "}}"));
+        case "ClusterClass" -> {
+          ObjectNode pool =
+              ClassCluster.workers(object.get("spec")).deepCopy().without("healthCheck");
+          pool.withObject("/infrastructure/templateRef")
+              .put("kind", "AWSMachinePoolTemplate")
+              .put("name", "pool-" + version);
+          object.withArray("/spec/workers/machinePools").add(pool);
+        }
+        default -> {
+          if (object.at("/spec/topology") instanceof ObjectNode topology) {
+            ObjectNode entry =
+                ClassCluster.workers(topology.put("version", version)).put("replicas", workers);
+            topology.withArray("/workers/machinePools").add(entry.deepCopy().put("name", "mp-0"));
+          }
+        }
+      }
+      object.withObject("/metadata").put("namespace", NAMESPACE);
+    }
+    return all;
+  }
+
+  private static List<ObjectNode> read(String text) {
+    return Manifests.read(text, Limits.DEFAULT).stream().map(ManifestObject::tree).toList();
+  }
+
+  private void window(Instant opening) {
+    LocalTime start = LocalTime.ofInstant(opening, ZoneOffset.ofHoursMinutes(5, 45)).withNano(0);
+    stack
+        .api()
+        .apply(
+            object(
+                OPERATIONS,
+                "MaintenanceWindow",
+                "nights",
+                "{clusterSelector: {}, timeZone: Asia/Kathmandu, windows: [{start: '%s', duration: 1h}]}"
+                    .formatted(start)));
+  }
+
+  private static ObjectNode object(String apiVersion, String kind, String name, String spec) {
+    return yaml(
+        "{apiVersion: %s, kind: %s, metadata: {namespace: %s, name: %s}, spec: %s}"
+            .formatted(apiVersion, kind, NAMESPACE, name, spec));
+  }
+
+  private void awaitRest() {
+    AtomicReference<List<String>> last = new AtomicReference<>();
+    Awaitility.await("no reconciliation")
+        .atMost(Settings.patience())
+        .pollInterval(Duration.ofSeconds(1))
+        .during(Duration.ofSeconds(10))
+        .until(
+            this::readReconciliations,
+            counts -> !counts.isEmpty() && counts.equals(last.getAndSet(counts)));
+  }
+
+  private List<String> readReconciliations() throws IOException {
+    List<String> counts = new ArrayList<>();
+    for (Component service :
+        List.of(
+            Component.CLUSTER,
+            Component.MACHINE,
+            Component.CONTROL_PLANE,
+            Component.provider("aws"))) {
+      try (InputStream metrics =
+          stack.local().address(service).resolve("/q/metrics").toURL().openStream()) {
+        new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> line.startsWith("capi_reconcile_total"))
+            .forEach(counts::add);
+      }
+    }
+    return counts;
+  }
+
+  private void await(TestCluster cluster, String what, Callable<Boolean> reached) {
+    try {
+      Awaitility.await()
+          .atMost(Settings.patience())
+          .pollInterval(Duration.ofMillis(500))
+          .until(reached);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(
+          cluster.name()
+              + " lacks "
+              + what
+              + ":\n"
+              + Stream.of("Cluster", "KubeadmControlPlane", "MachineDeployment", "MachinePool")
+                  .flatMap(
+                      kind ->
+                          kind.equals("Cluster")
+                              ? cluster.cluster().stream()
+                              : new ClassCluster(stack, cluster).all(kind).stream())
+                  .map(
+                      object ->
+                          name(object)
+                              + object.at("/metadata/annotations")
+                              + object.at("/status/conditions").findValuesAsText("message"))
+                  .collect(Collectors.joining("\n")),
+          e);
+    }
+  }
+
+  private static boolean runs(TestCluster cluster, int count, String version) {
+    List<ObjectNode> machines = cluster.machines();
+    return machines.size() == count
+        && machines.stream()
+            .allMatch(
+                machine ->
+                    machine.at("/spec/version").asText().equals(version)
+                        && machine.at("/status/phase").asText().equals("Running"));
+  }
+
+  private static boolean isHeld(TestCluster cluster, String cause) {
+    var conditions = typed(cluster).getStatus().conditions;
+    return Conditions.reason(conditions, "RollingOut").equals(RolloutWait.CONDITION_REASON)
+        && Conditions.message(conditions, "RollingOut").contains(cause)
+        && Conditions.isTrue(conditions, "Available");
+  }
+
+  private List<String> events(TestCluster cluster) {
+    return stack.api().list("v1", "Event", NAMESPACE, "").items().stream()
+        .filter(event -> event.at("/involvedObject/name").asText().equals(cluster.name()))
+        .map(event -> event.path("reason").asText())
+        .toList();
+  }
+
+  private List<JsonNode> generations() {
+    return both.stream()
+        .map(cluster -> cluster.cluster().orElseThrow().at("/metadata/generation"))
+        .toList();
+  }
+
+  private static ClusterRollout state(TestCluster cluster) {
+    return ClusterRollout.of(typed(cluster).getMetadata().getAnnotations()).orElse(null);
+  }
+
+  private static Cluster typed(TestCluster cluster) {
+    return Mapper.fromTree(cluster.cluster().orElseThrow(), Cluster.class);
+  }
+
+  private static String name(JsonNode object) {
+    return object.at("/metadata/name").asText();
+  }
+}

@@ -1,0 +1,156 @@
+package io.clusterapi.e2e.gitops;
+
+import static io.clusterapi.e2e.gitops.Health.FAILED;
+import static io.clusterapi.e2e.gitops.Health.HELD;
+import static io.clusterapi.e2e.gitops.Health.IN_PROGRESS;
+
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.OperationKinds;
+import io.clusterapi.model.rollout.RolloutWait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The source of deploy/kubernetes/gitops. The first row that matches wins; else an object is ready.
+ */
+final class HealthTable {
+  /**
+   * @param message a Lua expression; Flux shows none
+   */
+  record Row(Health health, String lua, String cel, String message) {}
+
+  private static final String TOPOLOGY = "TopologyReconciled";
+
+  private static final Row DELETING =
+      new Row(
+          IN_PROGRESS,
+          "obj.metadata.deletionTimestamp ~= nil",
+          "has(metadata.deletionTimestamp)",
+          "'Being deleted'");
+  private static final Row UNOBSERVED =
+      new Row(
+          IN_PROGRESS,
+          "status.observedGeneration ~= obj.metadata.generation",
+          "!has(status.observedGeneration) || !has(s.conditions)",
+          "'Waiting for the controller'");
+
+  /** A MachineDeployment's spec.paused stops only its rollouts, and sets no condition. */
+  private static final Row PAUSED =
+      new Row(
+          HELD,
+          "get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused)",
+          exists("Available", "c.status == 'True'")
+              + " && ("
+              + exists("Paused", "c.status == 'True'")
+              + " || has(spec.paused) && spec.paused)",
+          "'Paused'");
+
+  private static final Row TOPOLOGY_UNOBSERVED =
+      new Row(
+          IN_PROGRESS,
+          "(get('TopologyReconciled').observedGeneration or obj.metadata.generation) ~= obj.metadata.generation",
+          exists(TOPOLOGY, "c.observedGeneration != metadata.generation"),
+          "'Waiting for the topology'");
+
+  private HealthTable() {}
+
+  static List<Kind> kinds() {
+    return Kinds.all().stream().filter(kind -> !rows(kind.kind()).isEmpty()).toList();
+  }
+
+  static List<Row> rows(String kind) {
+    return switch (kind) {
+      case "Cluster" ->
+          List.of(
+              DELETING,
+              UNOBSERVED,
+              PAUSED,
+              TOPOLOGY_UNOBSERVED,
+              onReason(FAILED, TOPOLOGY, "ReconcileFailed"),
+              // KindNotServed passes when bridge-svc reports on a foreign provider.
+              onReason(FAILED, "FaultFree", "MachineHasFault"),
+              await("True", "Available"),
+              await("False", "ScalingUp"),
+              await("False", "ScalingDown"),
+              await("False", "Remediating"),
+              await("False", "RollingOut"),
+              await("True", "ControlPlaneMachinesReady"),
+              await("True", "WorkerMachinesReady"),
+              onReason(HELD, "RollingOut", RolloutWait.CONDITION_REASON),
+              onReason(
+                  HELD,
+                  TOPOLOGY,
+                  "MachineDeploymentsUpgradeDeferred",
+                  "MachinePoolsUpgradeDeferred"),
+              onStatus(IN_PROGRESS, TOPOLOGY, "False"),
+              await("True", "ControlPlaneMachinesUpToDate"),
+              await("True", "WorkerMachinesUpToDate"));
+      case "KubeadmControlPlane", "MachineDeployment", "MachinePool" ->
+          List.of(
+              DELETING,
+              UNOBSERVED,
+              PAUSED,
+              onStatus(FAILED, "FaultFree", "False"),
+              await("True", "Available"),
+              await("False", "ScalingUp"),
+              await("False", "ScalingDown"),
+              await("False", "Remediating"),
+              await("False", "RollingOut"),
+              await("True", "MachinesReady"),
+              onReason(HELD, "RollingOut", RolloutWait.CONDITION_REASON),
+              await("True", "MachinesUpToDate"));
+      case "DeletionRequest" -> ofOperation(onReason(HELD, "Ready", "GracePeriod"));
+      case "RolloutPolicy" ->
+          ofOperation(
+              onReason(
+                  HELD, "Ready", "AwaitingApproval", "StageSoaking", "Paused", "StageWaiting"));
+      default -> OperationKinds.contains(kind) ? ofOperation() : List.of();
+    };
+  }
+
+  private static List<Row> ofOperation(Row... held) {
+    List<Row> rows =
+        new ArrayList<>(List.of(DELETING, UNOBSERVED, onStatus(FAILED, "Stalled", "True")));
+    rows.addAll(List.of(held));
+    rows.add(await("True", "Ready"));
+    return rows;
+  }
+
+  /** A missing or unknown condition counts as in progress too. */
+  private static Row await(String status, String type) {
+    return new Row(
+        IN_PROGRESS,
+        "get('%s').status ~= '%s'".formatted(type, status),
+        "!" + exists(type, "c.status == '" + status + "'"),
+        explain(type));
+  }
+
+  private static Row onStatus(Health health, String type, String status) {
+    return new Row(
+        health,
+        "get('%s').status == '%s'".formatted(type, status),
+        exists(type, "c.status == '" + status + "'"),
+        explain(type));
+  }
+
+  private static Row onReason(Health health, String type, String... reasons) {
+    return new Row(
+        health,
+        Stream.of(reasons)
+            .map(reason -> "get('%s').reason == '%s'".formatted(type, reason))
+            .collect(Collectors.joining(" or ")),
+        exists(type, "c.reason in ['" + String.join("', '", reasons) + "']"),
+        explain(type));
+  }
+
+  private static String exists(String type, String test) {
+    return "s.conditions.exists(c, c.type == '%s' && %s)".formatted(type, test);
+  }
+
+  private static String explain(String type) {
+    return "explain('" + type + "')";
+  }
+}

@@ -1,0 +1,62 @@
+package io.clusterapi.loop.testing;
+
+import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.model.rollout.RolloutWait;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Plays cluster-svc's part of a hold for one owner of Machines. */
+public final class Permits {
+  private static final PendingChange CHANGE = new PendingChange("x7", 1, "", false);
+
+  private Permits() {}
+
+  public static RolloutReport report(HasMetadata owner) {
+    return RolloutReport.of(owner.getMetadata().getAnnotations()).orElseThrow();
+  }
+
+  /** Admits what the owner reports, inside a window that never closes. */
+  public static ClusterRollout open(HasMetadata owner) {
+    return until(owner, null);
+  }
+
+  public static ClusterRollout until(HasMetadata owner, Instant closing) {
+    return new ClusterRollout(CHANGE, null, tokens(owner), false, closing);
+  }
+
+  /** Admits it between two windows. */
+  public static ClusterRollout closed(HasMetadata owner) {
+    return new ClusterRollout(
+        CHANGE,
+        new RolloutWait(RolloutWait.WINDOW, "waits for Sunday", null),
+        tokens(owner),
+        true,
+        null);
+  }
+
+  /** The Cluster's record with another state. */
+  public static ClusterDesired record(ClusterSnapshot snapshot, ClusterRollout state) {
+    ClusterDesired cluster =
+        ClusterDesired.newBuilder(snapshot.view(ClusterDesired.class).orElseThrow()).build();
+    Map<String, String> annotations = new HashMap<>(cluster.getMeta().getAnnotations());
+    annotations.put(RolloutAnnotations.STATE, Mapper.valueToTree(state).toString());
+    cluster.getMeta().setAnnotations(annotations);
+    return cluster;
+  }
+
+  private static List<String> tokens(HasMetadata owner) {
+    return Stream.concat(
+            Stream.of(report(owner).target()), Stream.ofNullable(report(owner).restart()))
+        .toList();
+  }
+}

@@ -1,0 +1,126 @@
+package io.clusterapi.model.operations;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.Format;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+
+/** How far the rollout is. It names only the Clusters that act or need attention. */
+public class RolloutPolicyStatus extends ProgressStatus {
+  @JsonPropertyDescription("The first stage that is not complete.")
+  @Size(min = 1, max = 63)
+  public String currentStage;
+
+  @JsonPropertyDescription("When the running or last rollout began.")
+  @Format("date-time")
+  public String startedAt;
+
+  @JsonPropertyDescription("When the last rollout ended. Absent while one runs.")
+  @Format("date-time")
+  public String finishedAt;
+
+  @JsonPropertyDescription("The stages in their order.")
+  @Size(max = 20)
+  public List<Stage> stages;
+
+  @JsonPropertyDescription("The Clusters whose turn it is.")
+  public List<Permit> permits;
+
+  @JsonPropertyDescription(
+      "The first 20 Clusters that failed, are unhealthy, or are held by a finding.")
+  @Size(max = 20)
+  public List<Problem> problems;
+
+  /** The values of a stage's phase. */
+  public enum Phase {
+    Empty,
+    Waiting,
+    AwaitingApproval,
+    Rolling,
+    Soaking,
+    Failed,
+    Complete
+  }
+
+  public static class Stage {
+    @JsonPropertyDescription("Name of the stage.")
+    public String name;
+
+    @JsonPropertyDescription(
+        "Empty, Waiting, AwaitingApproval, Rolling, Soaking, Failed or Complete.")
+    public String phase;
+
+    @JsonPropertyDescription("What the stage does or waits for.")
+    public String message;
+
+    @JsonPropertyDescription(
+        "Its Clusters: the sum of upToDate, held, rolling, failed and skipped.")
+    public Integer clusters;
+
+    @JsonPropertyDescription("Clusters without a pending change.")
+    public Integer upToDate;
+
+    @JsonPropertyDescription("Clusters whose change waits.")
+    public Integer held;
+
+    @JsonPropertyDescription("Clusters that take their change.")
+    public Integer rolling;
+
+    @JsonPropertyDescription("Clusters that missed the deadline.")
+    public Integer failed;
+
+    @JsonPropertyDescription("Clusters that the rollout leaves out.")
+    public Integer skipped;
+
+    @JsonPropertyDescription("Clusters that may change at once.")
+    public Integer limit;
+
+    @JsonPropertyDescription("The id of the changes that lack an approval. An approval names it.")
+    public String changeToApprove;
+
+    @JsonPropertyDescription("When the soak ends, if the stage stays healthy.")
+    @Format("date-time")
+    public String soakUntil;
+  }
+
+  public static class Permit {
+    @JsonPropertyDescription("Namespace of the Cluster.")
+    public String namespace;
+
+    @JsonPropertyDescription("Name of the Cluster.")
+    public String name;
+
+    @JsonPropertyDescription("Stage of the Cluster.")
+    public String stage;
+
+    @JsonPropertyDescription("Id of the permitted change.")
+    public String change;
+
+    @JsonPropertyDescription("The request of the Cluster that this permit answers.")
+    public String ticket;
+
+    @JsonPropertyDescription("When the permit was given.")
+    @Format("date-time")
+    public String grantedAt;
+
+    @JsonPropertyDescription("The change is to cure a broken Cluster, so no pre-flight holds it.")
+    public Boolean repair;
+  }
+
+  public static class Problem {
+    @JsonPropertyDescription("Namespace of the Cluster.")
+    public String namespace;
+
+    @JsonPropertyDescription("Name of the Cluster.")
+    public String name;
+
+    @JsonPropertyDescription("Stage of the Cluster.")
+    public String stage;
+
+    @JsonPropertyDescription("DeadlineExceeded, GateFailed, PreflightFailed or PolicyConflict.")
+    public String reason;
+
+    @JsonPropertyDescription("What was found.")
+    public String message;
+  }
+}

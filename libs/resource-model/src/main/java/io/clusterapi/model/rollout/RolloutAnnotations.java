@@ -1,0 +1,58 @@
+package io.clusterapi.model.rollout;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.runtime.InPlaceMarks;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The annotations by which the services hold rollouts. Only planners write them: the API keeps the
+ * stored values. They exist only while a RolloutPolicy or a MaintenanceWindow selects the Cluster.
+ */
+public final class RolloutAnnotations {
+  /** On a Cluster: its {@link ClusterRollout}. */
+  public static final String STATE = Groups.OPERATIONS + "/rollout-state";
+
+  /** On a control plane, MachineDeployment or MachinePool: the Machines that it would replace. */
+  public static final String REPORT = Groups.OPERATIONS + "/rollout-report";
+
+  /** Also the mark of an updater: a write that dropped it would let Machines be replaced. */
+  public static final List<String> ALL =
+      List.of(STATE, REPORT, StageMember.ANNOTATION, InPlaceMarks.UPDATER);
+
+  private RolloutAnnotations() {}
+
+  /**
+   * @param annotations null for none
+   */
+  static <T> Optional<T> read(Map<String, String> annotations, String key, Class<T> type) {
+    String text = annotations == null ? null : annotations.get(key);
+    try {
+      return text == null
+          ? Optional.empty()
+          : Optional.ofNullable(Mapper.json().readValue(text, type));
+    } catch (JsonProcessingException e) {
+      // An older release has let a user write it. Its planner writes it again.
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * @param value null removes the annotation
+   */
+  public static void write(HasMetadata object, String key, Object value) {
+    Map<String, String> stored = object.getMetadata().getAnnotations();
+    if (value == null && (stored == null || !stored.containsKey(key))) {
+      return;
+    }
+    Map<String, String> annotations = new LinkedHashMap<>(stored == null ? Map.of() : stored);
+    annotations.compute(
+        key, (same, old) -> value == null ? null : Mapper.valueToTree(value).toString());
+    object.getMetadata().setAnnotations(annotations);
+  }
+}

@@ -1,0 +1,89 @@
+package io.clusterapi.cluster.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.loop.persistence.ResourceQuery;
+import io.clusterapi.loop.persistence.ResourceStore;
+import io.clusterapi.loop.persistence.StoredResource;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.LabelSelectors;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.smallrye.mutiny.Uni;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Waits until a written MaintenanceWindow holds its Clusters, so that it holds the next edit too.
+ */
+final class WindowInForce {
+  private WindowInForce() {}
+
+  static Uni<List<String>> await(ResourceStore store, StoredResource written) {
+    MaintenanceWindow window = Mapper.fromTree(written.object(), MaintenanceWindow.class);
+    Uni<?> planned =
+        isPlanned(written)
+            ? Uni.createFrom().voidItem()
+            : store
+                .watch(written.kind(), Optional.of(written.namespace()), written.revision())
+                .filter(
+                    change ->
+                        change.resource().uid().equals(written.uid())
+                            && isPlanned(change.resource()))
+                .toUni();
+    return planned
+        .chain(() -> awaitMarks(store, window))
+        .replaceWith(List.<String>of())
+        .ifNoItem()
+        .after(PolicyInForce.PATIENCE)
+        .fail()
+        .onFailure()
+        .recoverWithItem(
+            List.of(
+                "MaintenanceWindow %s does not hold all its Clusters yet: before you edit one, wait for its annotation %s"
+                    .formatted(written.name(), RolloutAnnotations.STATE)));
+  }
+
+  private static boolean isPlanned(StoredResource window) {
+    return window.object().at("/status/observedGeneration").asLong()
+        == window.object().at("/metadata/generation").asLong();
+  }
+
+  private static Uni<?> awaitMarks(ResourceStore store, MaintenanceWindow window) {
+    Kind clusters = Kinds.of(Cluster.class);
+    Optional<String> namespace = Optional.of(window.getMetadata().getNamespace());
+    return store
+        .list(new ResourceQuery(clusters, namespace, 0, Optional.empty()))
+        .call(
+            page -> {
+              Set<String> unmarked =
+                  page.items().stream()
+                      .filter(cluster -> lacksMark(cluster, window))
+                      .map(StoredResource::uid)
+                      .collect(Collectors.toCollection(HashSet::new));
+              return unmarked.isEmpty()
+                  ? Uni.createFrom().voidItem()
+                  : store
+                      .watch(clusters, namespace, page.revision())
+                      .filter(change -> !lacksMark(change.resource(), window))
+                      .invoke(change -> unmarked.remove(change.resource().uid()))
+                      .filter(change -> unmarked.isEmpty())
+                      .toUni();
+            });
+  }
+
+  private static boolean lacksMark(StoredResource cluster, MaintenanceWindow window) {
+    JsonNode metadata = cluster.object().path("metadata");
+    return cluster.object().at("/status/initialization/controlPlaneInitialized").asBoolean()
+        && !metadata.has("deletionTimestamp")
+        && !metadata.path("annotations").has(RolloutAnnotations.STATE)
+        && LabelSelectors.matches(
+            window.getSpec().clusterSelector, Mapper.value(metadata, ObjectMeta.class).getLabels());
+  }
+}

@@ -1,0 +1,94 @@
+package io.clusterapi.cluster.planning.preflight;
+
+import io.clusterapi.model.operations.UpgradeFinding;
+import io.clusterapi.model.operations.UpgradeRisk;
+import io.clusterapi.topology.extension.UpgradeRoute;
+import io.clusterapi.workload.survey.Survey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies Kubernetes' rules of version skew to the way and to the end of an upgrade. */
+public final class Skew {
+  private Skew() {}
+
+  /**
+   * @param cluster such as {@code Cluster shop}
+   * @param steps not empty; the last reaches the target
+   */
+  public static List<UpgradeFinding> judge(
+      String cluster, String running, List<UpgradeStep> steps, List<Survey.Kubelet> kubelets) {
+    UpgradeStep last = steps.get(steps.size() - 1);
+    String target = last.version();
+    if (!Versions.isKnown(target)) {
+      return List.of(UpgradeRisk.SKEW.skipped("The control plane declares no version"));
+    }
+    List<UpgradeFinding> findings = new ArrayList<>();
+    String from = running;
+    for (UpgradeStep step : steps) {
+      judgeStep(cluster, from, step.version()).ifPresent(findings::add);
+      from = step.version();
+    }
+    List<PlannedGroup> versioned =
+        last.groups().stream()
+            .filter(group -> Versions.isKnown(group.machines().version()))
+            .toList();
+    for (PlannedGroup group : versioned) {
+      findGap(group.machines().version(), target)
+          .ifPresent(
+              gap ->
+                  findings.add(
+                      UpgradeRisk.SKEW.failed(
+                          group.title(),
+                          gap,
+                          "Change " + group.machines().versionField().path() + " first")));
+    }
+    for (Survey.Kubelet kubelet : kubelets) {
+      Optional<PlannedGroup> group =
+          versioned.stream().filter(one -> one.owns(kubelet)).findFirst();
+      // A topology upgrades its workers in time. Other groups follow after the first step.
+      if (group.filter(PlannedGroup::isOfTopology).isEmpty()) {
+        findGap(kubelet.version(), group.isPresent() ? steps.get(0).version() : target)
+            .ifPresent(
+                gap ->
+                    findings.add(
+                        UpgradeRisk.SKEW.failed(
+                            "Node " + kubelet.node(),
+                            gap,
+                            group
+                                .map(one -> "Upgrade " + one.title() + " first")
+                                .orElse(
+                                    "Upgrade or remove the Node; no group of machines does that"))));
+      }
+    }
+    return findings.isEmpty()
+        ? List.of(UpgradeRisk.SKEW.passed("All kubelets can work with " + target))
+        : findings;
+  }
+
+  private static Optional<UpgradeFinding> judgeStep(String cluster, String from, String to) {
+    int rise = Versions.minor(to) - Versions.minor(from);
+    if (!Versions.isKnown(from) || rise == 0 || rise == 1) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        UpgradeRisk.SKEW.failed(
+            cluster,
+            "The control plane cannot go from %s to %s".formatted(from, to),
+            rise < 0
+                ? "Choose a later version"
+                : "Go through v1.%d first".formatted(Versions.minor(from) + 1)));
+  }
+
+  private static Optional<String> findGap(String kubelet, String controlPlane) {
+    int behind = Versions.minor(controlPlane) - Versions.minor(kubelet);
+    if (!Versions.isKnown(kubelet) || (behind >= 0 && behind <= UpgradeRoute.MAX_SKEW)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        behind < 0
+            ? "Its version %s is newer than the control plane's %s".formatted(kubelet, controlPlane)
+            : "Its version %s would be %d minor versions behind %s, and %d are allowed"
+                .formatted(kubelet, behind, controlPlane, UpgradeRoute.MAX_SKEW));
+  }
+}

@@ -1,0 +1,2 @@
+/** Judges the facts that a pre-flight has read. */
+package io.clusterapi.cluster.planning.preflight;

@@ -1,0 +1,65 @@
+package io.clusterapi.machine.operation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.http.ServiceClient;
+import io.clusterapi.http.inplace.Clones;
+import io.clusterapi.http.inplace.UpdaterClient;
+import io.clusterapi.http.inplace.UpdaterOperation;
+import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.loop.operation.OperationResult;
+import io.clusterapi.machine.planning.MachineReason;
+import io.clusterapi.machine.planning.MachineUpdate;
+import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.runtime.InPlaceMarks;
+import io.smallrye.mutiny.Uni;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+
+/** Calls the hook UpdateMachine until the extension reports the end of its work. */
+@Singleton
+class UpdateMachine extends UpdaterOperation<MachineUpdate.Subject> {
+  UpdateMachine(ServiceClient services) {
+    super(MachineUpdate.UPDATE, MachineUpdate.Subject.class, services);
+  }
+
+  @Override
+  protected Uni<OperationResult> perform(
+      MachineUpdate.Subject request, Clones clones, UpdaterClient updater) {
+    return clones
+        .readAll(Machine.class, request.machine())
+        .invoke(
+            objects -> {
+              requireMark(objects.infrastructure());
+              objects.bootstrap().ifPresent(UpdateMachine::requireMark);
+            })
+        .chain(updater::update)
+        .map(UpdateMachine::requireDone);
+  }
+
+  /** A foreign control plane writes the objects itself. The mark shows that it has. */
+  private static void requireMark(JsonNode object) {
+    if (!object.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)) {
+      throw running(
+          "waiting for the annotation %s on %s %s"
+              .formatted(
+                  InPlaceMarks.IN_PROGRESS,
+                  object.path("kind").asText(),
+                  object.at("/metadata/name").asText()),
+          null);
+    }
+  }
+
+  private static OperationResult requireDone(JsonNode answer) {
+    long seconds = answer.path("retryAfterSeconds").asLong();
+    if (seconds > 0) {
+      throw running(
+          answer.path("message").asText(),
+          Duration.ofSeconds(Math.min(seconds, Duration.ofDays(1).toSeconds())));
+    }
+    return OperationResult.done();
+  }
+
+  private static OperationFailure running(String message, Duration pause) {
+    return OperationFailure.throttled(MachineReason.InPlaceUpdating.name(), message, pause);
+  }
+}
