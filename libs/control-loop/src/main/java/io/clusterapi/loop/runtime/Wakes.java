@@ -6,6 +6,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -19,6 +21,7 @@ class Wakes {
   /** A planner that asks for an instant in the past must not spin. */
   private static final Duration SOONEST = Duration.ofMillis(20);
 
+  /** A far deadline reads the clock again this often, since somebody may set it forward. */
   private static final Duration FARTHEST = Duration.ofHours(6);
 
   private final Vertx vertx;
@@ -63,25 +66,24 @@ class Wakes {
     if (at == null) {
       return;
     }
-    Duration delay = Duration.between(clock.instant(), at);
-    if (delay.compareTo(SOONEST) < 0) {
-      delay = SOONEST;
-    }
-    if (delay.compareTo(FARTHEST) > 0) {
-      // The object is planned again then. A clock that was set forward is noticed at that time at
-      // the latest.
-      delay = FARTHEST;
-    }
     // Stored before it is scheduled. A busy thread may take longer than the shortest delay, and a
     // deadline that is stored after it fired would block all later ones.
     Wake wake = new Wake(clusterKey, at);
     wakes.put(uid, wake);
+    schedule(uid, wake, due);
+  }
+
+  private void schedule(String uid, Wake wake, BiConsumer<ClusterKey, String> due) {
+    Duration delay = Duration.between(clock.instant(), wake.at);
+    boolean far = delay.compareTo(FARTHEST) > 0;
     wake.timer =
         vertx.setTimer(
-            delay.toMillis(),
+            far ? FARTHEST.toMillis() : Collections.max(List.of(delay, SOONEST)).toMillis(),
             id -> {
-              if (wakes.remove(uid, wake)) {
-                due.accept(clusterKey, uid);
+              if (far && wakes.get(uid) == wake) {
+                schedule(uid, wake, due);
+              } else if (wakes.remove(uid, wake)) {
+                due.accept(wake.clusterKey, uid);
               }
             });
   }

@@ -7,6 +7,7 @@ import io.clusterapi.planning.ManualClock;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +34,8 @@ class WakesTest {
                   method.getName().equals("setTimer")
                       ? timer(values[1])
                       : (Object) (timers.remove(values[0]) != null));
-  private final Wakes wakes = new Wakes(vertx, new ManualClock(NOW));
+  private final ManualClock clock = new ManualClock(NOW);
+  private final Wakes wakes = new Wakes(vertx, clock);
 
   @SuppressWarnings("unchecked")
   private long timer(Object handler) {
@@ -72,6 +74,29 @@ class WakesTest {
   void theDeadlineOfAnObjectThatJoinedAClusterWakesTheCluster() {
     set(ClusterKey.shared("default"), NOW.plusSeconds(60));
     set(CLUSTER, NOW.plusSeconds(60));
+    end();
+    assertThat(due).containsExactly(CLUSTER);
+  }
+
+  @Test
+  void aFarDeadlineCostsNoReconciliationBeforeItsTime() {
+    set(CLUSTER, NOW.plus(Duration.ofDays(7)));
+    for (int timer = 0; timer < 27; timer++) {
+      clock.advance(Duration.ofHours(6));
+      end();
+    }
+    assertThat(due).isEmpty();
+    clock.advance(Duration.ofHours(6));
+    end();
+    assertThat(due).containsExactly(CLUSTER);
+    assertThat(timers).isEmpty();
+  }
+
+  @Test
+  void aFarDeadlineComesWhenTheClockWasSetPastIt() {
+    set(CLUSTER, NOW.plus(Duration.ofDays(7)));
+    clock.advance(Duration.ofDays(8));
+    end();
     end();
     assertThat(due).containsExactly(CLUSTER);
   }
