@@ -89,10 +89,11 @@ final class StageSchedule {
     if (due.isEmpty()) {
       status.map(found -> found.soakUntil).map(Instant::parse).ifPresent(this::openNotBefore);
     } else {
-      boolean approved =
-          status.filter(found -> found.changeToApprove == null).isPresent()
-              && due.stream().noneMatch(Member::proposed);
-      if (Rollouts.MANUAL.equals(stage.approval) && !approved) {
+      boolean asked = status.filter(found -> found.changeToApprove != null).isPresent();
+      boolean proposed = due.stream().anyMatch(Member::proposed);
+      if (Rollouts.MANUAL.equals(stage.approval)
+          ? asked || proposed || status.isEmpty()
+          : asked && !proposed) {
         acts.add("approval of " + stage.name);
       }
       Instant end = planWaves(stage, due, Rollouts.limit(stage, members.size()));

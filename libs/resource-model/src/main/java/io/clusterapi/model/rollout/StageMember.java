@@ -84,6 +84,16 @@ public final class StageMember {
   /** Hashes of the class and its templates as they were last planned: of revision, by name. */
   public Map<String, String> inputs = new TreeMap<>();
 
+  /** A hash of the {@link #inputs} with which the last change began. */
+  public String begunWith = "";
+
+  /** When the last edit arrived that reverted or corrected a begun change; null for none. */
+  public Instant correctedAt;
+
+  /** Whether that edit came by the class, and so reaches all Clusters of the class. */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean correctedByClass;
+
   /** Empty for a Cluster without a policy. */
   public static Optional<StageMember> of(ObjectMeta cluster) {
     return RolloutAnnotations.read(cluster.getAnnotations(), ANNOTATION, StageMember.class);

@@ -140,13 +140,23 @@ final class PermitStep {
     if (wait.isEmpty()) {
       member.phase = Phase.Rolling;
       if (!change.id().equals(member.begun)) {
-        member.begun = change.id();
-        member.startedAt = now;
-        member.stoppedAt = null;
+        begin(change);
       }
     }
     runClock(wait.isEmpty() && open);
     return wait;
+  }
+
+  private void begin(PendingChange change) {
+    String inputs = hash(member.inputs.toString());
+    if (change.returning() || answer.repair()) {
+      member.correctedAt = member.pendingSince;
+      member.correctedByClass = !inputs.equals(member.begunWith);
+    }
+    member.begun = change.id();
+    member.begunWith = inputs;
+    member.startedAt = now;
+    member.stoppedAt = null;
   }
 
   private Optional<RolloutWait> findWait(boolean open) {

@@ -93,7 +93,7 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
       String name = stage.status().name;
       memory
           .approved()
-          .put(name, stage.takeApproval(before.approved().getOrDefault(name, Set.of())));
+          .put(name, stage.takeApproval(before.approved().getOrDefault(name, Set.of()), proofs));
       stage.plan(
           new StageRound.Surroundings(status.isStopped(), blocker, proofs, status.isAwaited(i)));
       if (RolloutPolicyStatus.Phase.Complete.name().equals(stage.status().phase)) {

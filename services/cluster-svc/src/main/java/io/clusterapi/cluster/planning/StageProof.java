@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.semver4j.Semver;
 
 /**
@@ -28,6 +30,9 @@ final class StageProof {
   private final Set<String> classes = new HashSet<>();
   private final Map<String, Set<String>> inputs = new HashMap<>();
   private final Optional<Semver> newest;
+
+  /** The Cluster with the latest correction by each class, and the latest by its own spec. */
+  private final List<FleetCluster> corrected;
 
   StageProof(RolloutPolicySpec.Stage stage, List<FleetCluster> clusters) {
     this.stage = stage;
@@ -48,6 +53,34 @@ final class StageProof {
             .filter(Semver::isValid)
             .map(Semver::parse)
             .max(Comparator.naturalOrder());
+    this.corrected =
+        List.copyOf(
+            clusters.stream()
+                .filter(cluster -> cluster.member().correctedAt != null)
+                .sorted(
+                    Comparator.comparing((FleetCluster cluster) -> cluster.member().correctedAt)
+                        .reversed())
+                .collect(
+                    Collectors.toMap(
+                        cluster ->
+                            cluster.member().correctedByClass ? cluster.member().className : "",
+                        cluster -> cluster,
+                        (later, earlier) -> later,
+                        TreeMap::new))
+                .values());
+  }
+
+  /**
+   * A Cluster of this stage whose change was reverted or corrected, by an edit that has not reached
+   * the later Cluster. The later Cluster may still be about to take the bad change.
+   */
+  Optional<FleetCluster> findMissedCorrection(StageMember later) {
+    return corrected.stream().filter(cluster -> hasMissed(later, cluster.member())).findFirst();
+  }
+
+  private static boolean hasMissed(StageMember later, StageMember corrected) {
+    return later.pendingSince.plus(GATHER).isBefore(corrected.correctedAt)
+        && !(corrected.correctedByClass && corrected.className.equals(later.className));
   }
 
   /** Why this stage does not vouch for the change of a later Cluster. */

@@ -33,6 +33,7 @@ final class StageRound {
   private final Map<String, Problem> failures = new TreeMap<>();
   private final List<Problem> findings = new ArrayList<>();
   private final Set<String> unapproved = new HashSet<>();
+  private Optional<FleetCluster> missedCorrection = Optional.empty();
   private Optional<StageReason> stall = Optional.empty();
 
   /**
@@ -94,24 +95,31 @@ final class StageRound {
   }
 
   /**
-   * Takes an approval if it names exactly the changes that lack one.
+   * Takes an approval if it names exactly the changes that lack one. In an automatic stage, only a
+   * change that has missed the correction of an earlier stage needs one.
    *
    * @param approved the fingerprints of approved changes
    * @return those that are still pending, with the new ones
    */
-  Set<String> takeApproval(Set<String> approved) {
+  Set<String> takeApproval(Set<String> approved, List<StageProof> proofs) {
     Set<String> kept = new TreeSet<>();
-    if (!Rollouts.MANUAL.equals(spec.approval)) {
-      return kept;
-    }
     Set<String> lacking = new TreeSet<>();
     for (FleetCluster cluster : clusters.stream().filter(FleetCluster::isPending).toList()) {
+      Optional<FleetCluster> missed =
+          proofs.stream()
+              .flatMap(proof -> proof.findMissedCorrection(cluster.member()).stream())
+              .findFirst();
+      boolean needed = Rollouts.MANUAL.equals(spec.approval) || missed.isPresent();
+      if (!needed && approved.isEmpty()) {
+        continue;
+      }
       String fingerprint = cluster.fingerprint();
       if (approved.contains(fingerprint)) {
         kept.add(fingerprint);
-      } else if (!round.isActive(cluster) && !isUrgent(cluster)) {
+      } else if (needed && !round.isActive(cluster) && !isUrgent(cluster)) {
         lacking.add(fingerprint);
         unapproved.add(cluster.key());
+        missedCorrection = missedCorrection.or(() -> missed);
       }
     }
     String id = lacking.isEmpty() ? null : ChildNames.suffix(10, lacking.toArray(String[]::new));
@@ -244,7 +252,15 @@ final class StageRound {
       show(Phase.Waiting, describe(findings.get(0)));
       stall = Optional.of(StageReason.valueOf(findings.get(0).reason));
     } else if (!unapproved.isEmpty()) {
-      show(Phase.AwaitingApproval, "waits for the approval of change " + status.changeToApprove);
+      String cause =
+          missedCorrection
+              .map(
+                  cluster ->
+                      ", which is older than the revert or correction of " + round.name(cluster))
+              .orElse("");
+      show(
+          Phase.AwaitingApproval,
+          "waits for the approval of change " + status.changeToApprove + cause);
     } else {
       show(
           Phase.Waiting,

@@ -8,6 +8,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.operations.RolloutPolicySpec;
 import io.clusterapi.model.operations.UpgradeCheck;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
@@ -89,6 +90,62 @@ class RolloutPolicyTest {
     assertThat(fleet.running(cure)).containsAll(victims);
     assertThat(fleet.touched()).isEqualTo(victims);
     assertThat(fleet.progress().isStalled()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bad,v1,PT5M", "bad,v1,P1D", "bad,v2,PT5M", "sick,v1,P1D", "sick,v2,P1D"})
+  void aCureOfTheCanariesAloneLetsNoOtherClusterTakeTheBadChange(
+      String broken, String cure, Duration untilCure) {
+    FleetWorld fleet = new FleetWorld(1, "a1", "b1", "c1");
+    fleet.want(broken);
+    fleet.pass(untilCure);
+
+    fleet.want(cure, "a1");
+    fleet.pass(DAY);
+
+    assertThat(fleet.touched()).containsExactly("a1");
+    assertThat(fleet.progress().reason()).isEqualTo("AwaitingApproval");
+    assertThat(fleet.progress().message()).endsWith("the revert or correction of Cluster a1");
+
+    fleet.want(cure);
+    fleet.pass(DAY);
+    assertThat(fleet.running(cure)).hasSize(3);
+    assertThat(fleet.progress().isReady()).isTrue();
+  }
+
+  @Test
+  void anApprovalLetsAChangeGoThatIsOlderThanACure() {
+    FleetWorld fleet = new FleetWorld(1, "a1", "b1", "b2", "b3");
+    fleet.want(BAD, "a1");
+    fleet.want("v2", "b1", "b2", "b3");
+    fleet.pass(DAY);
+    fleet.want("v2", "a1");
+    fleet.pass(DAY);
+    assertThat(fleet.running("v2")).containsExactly("a1");
+
+    fleet.annotate(RolloutControls.APPROVE + "b", fleet.stage(1).changeToApprove);
+
+    assertThat(fleet.running("v2")).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,default/shop,false", "true,default/other,true", "false,default/shop,true"})
+  void aCorrectionOfAClassReachesItsClustersInAnyOrder(
+      boolean byClass, String laterClass, boolean missed) {
+    StageMember canary = new StageMember();
+    canary.className = "default/shop";
+    canary.correctedAt = Instant.EPOCH.plus(HOUR);
+    canary.correctedByClass = byClass;
+    StageMember later = new StageMember();
+    later.className = laterClass;
+    later.pendingSince = Instant.EPOCH;
+    StageProof proof =
+        new StageProof(
+            new RolloutPolicySpec.Stage(),
+            List.of(
+                new FleetCluster("default", "a1", Map.of(), canary, "", "", Instant.EPOCH, "")));
+
+    assertThat(proof.findMissedCorrection(later).isPresent()).isEqualTo(missed);
   }
 
   @Test
