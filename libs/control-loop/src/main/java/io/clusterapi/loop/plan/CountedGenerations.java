@@ -1,6 +1,5 @@
 package io.clusterapi.loop.plan;
 
-import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -34,9 +33,9 @@ public final class CountedGenerations {
     return Conditions.set(conditions, Conditions.of(TYPE, true, "Counted", lines), null, now);
   }
 
-  /** Empty if the summary does not tell, like that of an older build. */
-  public static Optional<Map<String, Long>> read(WorkersObserved summary) {
-    return summary.getConditions().stream()
+  /** Empty if the summary's conditions do not tell, like those of an older build. */
+  public static Optional<Map<String, Long>> read(List<io.clusterapi.events.Condition> summary) {
+    return summary.stream()
         .filter(condition -> condition.getType().equals(TYPE))
         .findFirst()
         .map(

@@ -25,7 +25,8 @@ final class PendingReports {
     if (applied == null || !reported.getReason().equals("Not" + TYPE)) {
       return reported;
     }
-    Optional<Map<String, Long>> counted = summary.workers().flatMap(CountedGenerations::read);
+    Optional<Map<String, Long>> counted =
+        summary.workers().flatMap(workers -> CountedGenerations.read(workers.getConditions()));
     Map<String, Long> wanted = new TreeMap<>(applied.generations());
     if (applied.reason().isEmpty()) {
       // This plan has applied all workers that stay. The summary leaves out those that go.
