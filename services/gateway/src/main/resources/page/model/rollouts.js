@@ -62,6 +62,13 @@ export function policyState(policy) {
   return policy.status?.stages?.some(({ phase }) => phase === "AwaitingApproval") ? state("warn", "Awaiting approval") : state("busy", "In progress");
 }
 
+/** The name of the stage whose message the policy's own message repeats, if any. */
+export function describedStage(policy) {
+  const reason = condition(policy, "Ready")?.reason;
+  if (reason === "RolloutFailed") return policy.status.stages?.find(({ phase }) => phase === "Failed")?.name;
+  return reason === "Paused" || reason === "Enrolling" ? undefined : policy.status?.currentStage;
+}
+
 const skipsOf = ({ metadata }) =>
   (metadata.annotations?.[SKIP] ?? "").split(",").map((entry) => entry.trim()).filter(Boolean).map((entry) => (entry.includes("/") ? entry : `${metadata.namespace}/${entry}`));
 

@@ -2,7 +2,7 @@
 import { repeat } from "../lit/directives/repeat.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { compareText } from "../model/objects.js";
-import { arrangeRollouts, CLUSTER_STATES, idOf, policyState } from "../model/rollouts.js";
+import { arrangeRollouts, CLUSTER_STATES, describedStage, idOf, policyState } from "../model/rollouts.js";
 import { formatRoute } from "../model/route.js";
 import { TONES } from "../model/state.js";
 import { capitalized, count, moment, readable, selectorText, spaced } from "../model/words.js";
@@ -109,7 +109,7 @@ export class RolloutsScreen {
       <header>
         <div><h3>${index + 1}. ${spec.name}</h3><small>${rules.filter(Boolean).join(" · ")}</small></div>
         ${badge({ tone: PHASE_TONES[status.phase] ?? "idle", title: spaced(status.phase ?? "Waiting") })}
-        <span>${policyState(policy).message.includes(status.message) ? "" : readable(status.message ?? "", now)}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
+        <span>${describedStage(policy) === spec.name ? "" : readable(status.message ?? "", now)}</span>${tally(status)}<span>${this.#steering.approveButton(policy, stage)}</span>
       </header>
       ${clusterLines(shown, { q: `stage:${idOf(policy.metadata)}/${spec.name}/` }, now, (member) => this.#steering.skipButton(policy, member))}
     </li>`;
