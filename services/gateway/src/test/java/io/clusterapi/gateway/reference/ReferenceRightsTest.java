@@ -82,6 +82,8 @@ class ReferenceRightsTest {
               "\\w+Identity /spec/allowedNamespaces",
               // The link between a claim and its address, which are in one namespace.
               "IPAddress /spec/claimRef|IPAddressClaim /status/addressRef",
+              // A Cluster takes a permit only from a policy that governs it.
+              "RolloutPolicy /status/(permits|problems)/0/namespace",
               // No service reads the named object.
               "AzureClusterIdentity /spec/userAssignedIdentityCredentials.*",
               "DevCluster(Template)? .*/customHAProxyConfigTemplateRef",
