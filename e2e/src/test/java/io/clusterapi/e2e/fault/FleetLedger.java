@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Judges a rollout by the cloud's ledger. A Cluster changes while it has a host too many. */
 final class FleetLedger {
@@ -33,12 +34,13 @@ final class FleetLedger {
   /**
    * Checks limits and order at each new entry.
    *
-   * @param ownerToCluster the Cluster by UID of each MaasMachine that exists
+   * @param ownerToCluster lists the Cluster by UID of each MaasMachine that exists
    * @return the Clusters that got or lost a host
    */
-  Set<String> check(Map<String, String> ownerToCluster) {
-    clusterOfHost.putAll(ownerToCluster);
+  Set<String> check(Supplier<Map<String, String>> ownerToCluster) {
+    // The ledger first: a MaasMachine is older than its host, so the list then has every owner.
     List<JsonNode> entries = LedgerReader.read(port, false);
+    clusterOfHost.putAll(ownerToCluster.get());
     for (JsonNode entry : entries.subList(read, entries.size())) {
       String action = entry.path("action").asText();
       if (entry.path("type").asText().equals("machine") && action.matches("create|delete")) {

@@ -170,7 +170,7 @@ class FleetRolloutTest {
     commit(git.clusterClass);
     awaitPolicy("the end of the revert", status -> Progress.of(status).isReady());
     awaitHealthy();
-    assertThat(ledger.check(hosts())).containsExactlyElementsOf(git.stages.get(0).clusters());
+    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.get(0).clusters());
     assertThat(ledger.isBalanced()).isTrue();
     assertThat(hosts()).isEqualTo(before);
   }
@@ -192,21 +192,21 @@ class FleetRolloutTest {
     commit(git.clusterClass);
     awaitPolicy(
         "new hosts of the canaries",
-        status -> holdsAllFrom(1, status) && ledger.check(hosts()).size() >= 2);
+        status -> holdsAllFrom(1, status) && ledger.check(this::hosts).size() >= 2);
     setDeadline("15s");
     awaitPolicy("the stop", status -> status.stages.get(0).failed == 2);
     Progress stop = Progress.of(status());
     report(stop.message());
     assertThat(stop.isStalled()).isTrue();
     assertThat(stop.message()).contains("stage canary", "fleet-000", "did not finish within 15s");
-    assertThat(ledger.check(hosts())).containsExactlyElementsOf(git.stages.get(0).clusters());
+    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.get(0).clusters());
     return ledger;
   }
 
   private void awaitAllChanged(FleetLedger ledger) {
     awaitPolicy("the end of the rollout", status -> Progress.of(status).isReady());
     awaitHealthy();
-    assertThat(ledger.check(hosts())).hasSize(CLUSTERS);
+    assertThat(ledger.check(this::hosts)).hasSize(CLUSTERS);
     assertThat(ledger.isBalanced()).isTrue();
     report("most Clusters at once: " + ledger.peaks());
   }
