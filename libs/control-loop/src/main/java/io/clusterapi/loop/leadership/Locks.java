@@ -74,19 +74,28 @@ public class Locks {
   }
 
   /**
-   * Begins to ask for the leader's lock, for as long as this process runs. Blocking.
+   * Begins to ask for the leader's lock, for as long as this process runs. Blocks until the
+   * database has answered or failed once, so a slow start does not look like a taken lock.
    *
    * @param patience how long to wait when another process has it, which may be about to end
    * @return whether this process has it
    */
   public boolean seek(Duration patience) {
+    askFirst(patience);
+    boolean leads = leaderLock.isDone();
     Thread thread = new Thread(this::run, "capi-locks");
     thread.setDaemon(true);
     thread.start();
-    return leaderLock
-        .thenApply(taken -> true)
-        .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
-        .join();
+    return leads;
+  }
+
+  private synchronized void askFirst(Duration patience) {
+    try {
+      session.open();
+      standBy(patience);
+    } catch (SQLException e) {
+      loseSession(e);
+    }
   }
 
   /** Completes when this process has the leader's lock. */
@@ -215,7 +224,7 @@ public class Locks {
       LOG.info("the database answers again");
       newLocksFrom = System.nanoTime() + HOLDERS_FIRST.toNanos();
     }
-    return ownership.hasJoined() || join() ? keepPartitions() : standBy();
+    return ownership.hasJoined() || join() ? keepPartitions() : standBy(KEEP);
   }
 
   /** Active replicas join the epoch that the leader has opened. A sole owner is the leader. */
@@ -231,12 +240,12 @@ public class Locks {
   }
 
   /** Waits in the server's queue for the leader's lock. The tables may not exist yet. */
-  private Duration standBy() throws SQLException {
+  private Duration standBy(Duration wait) throws SQLException {
     if (!session.leads()) {
       if (!mayAskToLead()) {
         return LOOK_AGAIN;
       }
-      session.askToLead(KEEP);
+      session.askToLead(wait);
     }
     if (session.leads() || leadership.term() > 0) {
       keepsLead(session.term());

@@ -26,6 +26,9 @@ public final class HandReplica implements Locks.Work, AutoCloseable {
   public final Commits commits;
   public final ReceivedStates states;
 
+  /** Whether its first question got the leader's lock. */
+  public final boolean ledAtOnce;
+
   /** Whether it has asked to end its process. */
   public final AtomicBoolean ended = new AtomicBoolean();
 
@@ -60,7 +63,7 @@ public final class HandReplica implements Locks.Work, AutoCloseable {
     new JournalStart(journal).at(journal.positions().await().atMost(Duration.ofSeconds(20))[0]);
     announcements.listen(commits::follow, locks::wake);
     locks.offer(this);
-    locks.seek(Duration.ZERO);
+    ledAtOnce = locks.seek(Duration.ZERO);
   }
 
   public boolean hasLeaderLock() {

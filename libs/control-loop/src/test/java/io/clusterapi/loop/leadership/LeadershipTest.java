@@ -103,6 +103,12 @@ class LeadershipTest {
   }
 
   @Test
+  void theOnlyProcessLeadsFromItsStartEvenIfConnectingOutlastsItsPatience() {
+    assertThat(process().ledAtOnce).isTrue();
+    assertThat(process().ledAtOnce).isFalse();
+  }
+
+  @Test
   void theStandbyLeadsWhenTheLeaderIsStopped() throws Exception {
     HandReplica first = lead(process());
     HandReplica second = standBy();
