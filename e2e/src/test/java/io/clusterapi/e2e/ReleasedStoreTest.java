@@ -43,6 +43,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,13 +89,21 @@ class ReleasedStoreTest {
     new StackRecords(options.state()).stopAll(StackListener.NONE);
   }
 
+  @Test
+  void clustersOfTheLastReleaseLiveOn() throws Exception {
+    upgradeAndUse("091a5b9", 146, 6, 16, false);
+  }
+
+  @Tag("long")
   @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "68afe62, 103, 4, 11, true",
-    "e64ac5d, 132, 5, 13, false",
-    "091a5b9, 146, 6, 16, false"
-  })
-  void clustersOfAReleaseLiveOn(
+  @CsvSource({"68afe62, 103, 4, 11, true", "e64ac5d, 132, 5, 13, false"})
+  void clustersOfAnEarlierReleaseLiveOn(
+      String commit, int objects, int clusters, int machines, boolean firstTables)
+      throws Exception {
+    upgradeAndUse(commit, objects, clusters, machines, firstTables);
+  }
+
+  private void upgradeAndUse(
       String commit, int objects, int clusters, int machines, boolean firstTables)
       throws Exception {
     Path released =
