@@ -1,6 +1,7 @@
 package io.clusterapi.e2e.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.stack.Stack;
@@ -105,19 +106,18 @@ class ReplicasTest {
         faults.merge(disturb(run, random, made.get()), 1, Integer::sum);
         made.incrementAndGet();
       }
-      // The users need the replica that the last pause ends.
+      superviseUntil(users, run);
       settle();
-      users.get();
       run.converge(Duration.ofSeconds(60 + CLUSTERS), clusters.toArray(FaultCluster[]::new));
       run.awaitQuiet();
       assertThatEveryReplicaServes(run);
 
-      for (FaultCluster cluster : clusters) {
-        cluster.delete();
-      }
+      FutureTask<Void> deletion = new FutureTask<>(() -> delete(clusters));
+      new Thread(deletion, "users").start();
       while (made.get() < FAULTS) {
         faults.merge(disturb(run, random, made.getAndIncrement()), 1, Integer::sum);
       }
+      superviseUntil(deletion, run);
       settle();
       for (FaultCluster cluster : clusters) {
         cluster.awaitGone();
@@ -253,6 +253,25 @@ class ReplicasTest {
 
   private static void restartEnded(Recording run) {
     replicas.restartEnded().forEach(replica -> run.history().fault("restarted", replica.id()));
+  }
+
+  /** A busy machine also ends replicas, and the gateway calls only the first of each service. */
+  private static void superviseUntil(FutureTask<Void> users, Recording run) throws Exception {
+    await()
+        .forever()
+        .until(
+            () -> {
+              restartEnded(run);
+              return users.isDone();
+            });
+    users.get();
+  }
+
+  private static Void delete(List<FaultCluster> clusters) throws Exception {
+    for (FaultCluster cluster : clusters) {
+      cluster.delete();
+    }
+    return null;
   }
 
   /** A replica that stood still for long ends a moment after it goes on. */
