@@ -255,7 +255,7 @@ class ReplicasTest {
     replicas.restartEnded().forEach(replica -> run.history().fault("restarted", replica.id()));
   }
 
-  /** A busy machine also ends replicas, and the gateway calls only the first of each service. */
+  /** Restarts ended replicas until the users are done. A starved replica ends without a fault. */
   private static void superviseUntil(FutureTask<Void> users, Recording run) throws Exception {
     await()
         .forever()
