@@ -41,7 +41,7 @@ rules:
   resources: [clusterresourcesets, clusterresourcesetbindings]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [operations.clusterapi.io]
-  resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, deletionrequests, rolloutpolicies, maintenancewindows, upgradechecks]
+  resources: [snapshotstores, etcdsnapshotschedules, etcdsnapshots, etcdrestores, credentialrotations, accessgrants, deletionrequests, rolloutpolicies, maintenancewindows, upgradechecks]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [ipam.cluster.x-k8s.io]
   resources: [inclusterippools, ipaddressclaims, ipaddresses]
@@ -68,3 +68,25 @@ rules:
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: [azureclusteridentities]
   verbs: [create, update, patch, delete, deletecollection]
+---
+# A RoleBinding of these gives short-lived access to the workload clusters of its namespace.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: capi-access-view}
+rules:
+- {apiGroups: [operations.clusterapi.io], resources: [accessgrants], verbs: [create, get, list, watch]}
+- {apiGroups: [operations.clusterapi.io], resources: [accessroles], resourceNames: [view], verbs: [assume]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: capi-access-edit}
+rules:
+- {apiGroups: [operations.clusterapi.io], resources: [accessgrants], verbs: [create, get, list, watch]}
+- {apiGroups: [operations.clusterapi.io], resources: [accessroles], resourceNames: [view, edit], verbs: [assume]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: capi-access-admin}
+rules:
+- {apiGroups: [operations.clusterapi.io], resources: [accessgrants], verbs: [create, get, list, watch]}
+- {apiGroups: [operations.clusterapi.io], resources: [accessroles], resourceNames: [view, edit, admin], verbs: [assume]}

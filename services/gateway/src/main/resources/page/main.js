@@ -3,6 +3,7 @@ import { LiveFleet } from "./api/live-fleet.js";
 import { session, startSession } from "./api/session.js";
 import { render } from "./lit/lit-html.js";
 import { parseRoute } from "./model/route.js";
+import { CertificatesScreen } from "./views/certificates.js";
 import { ClusterScreen } from "./views/cluster.js";
 import { CreateScreen } from "./views/create.js";
 import { FleetScreen } from "./views/fleet.js";
@@ -47,6 +48,7 @@ function screenFor({ view, namespace, name }) {
     if (view === "create") return new CreateScreen(signal);
     fleetUser = user;
     const fleet = holdFleet(user, (lasting) => new LiveFleet(session.namespaces, lasting));
+    if (view === "certificates") return new CertificatesScreen(fleet);
     return view === "rollouts" ? new RolloutsScreen(fleet) : new FleetScreen(fleet, signal);
   });
 }

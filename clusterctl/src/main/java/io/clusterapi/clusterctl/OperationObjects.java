@@ -42,6 +42,11 @@ public final class OperationObjects {
         && !object.path("status").has("finishedAt");
   }
 
+  public static boolean isUnfinishedRotation(JsonNode object) {
+    return object.path("kind").asText().equals("CredentialRotation")
+        && !object.path("status").has("finishedAt");
+  }
+
   /** When a snapshot was taken; until then, when it was ordered. */
   public static Instant takenAt(JsonNode snapshot) {
     return Instant.parse(

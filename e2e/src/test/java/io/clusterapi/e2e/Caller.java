@@ -15,7 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Calls a server ten times a second, and counts the failures in a row. */
-final class Caller implements AutoCloseable {
+public final class Caller implements AutoCloseable {
   private final Callable<?> request;
   private final Runnable disconnect;
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
@@ -45,7 +45,7 @@ final class Caller implements AutoCloseable {
   }
 
   /** Asks an API server for its Namespaces. */
-  static Caller start(String kubeconfig) {
+  public static Caller start(String kubeconfig) {
     Config config = Config.fromKubeconfig(kubeconfig);
     // Each call is tried once: what the library would repeat is to be seen here.
     config.setRequestRetryBackoffLimit(0);
@@ -77,16 +77,16 @@ final class Caller implements AutoCloseable {
     }
   }
 
-  synchronized int calls() {
+  public synchronized int calls() {
     return calls;
   }
 
-  synchronized int mostFailuresInARow() {
+  public synchronized int mostFailuresInARow() {
     return most;
   }
 
   /** All failures with their times. */
-  synchronized String failures() {
+  public synchronized String failures() {
     return String.join("\n", failures);
   }
 

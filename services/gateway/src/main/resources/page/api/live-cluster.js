@@ -7,7 +7,7 @@ import { CLUSTER, discoverKinds, kindOf, sourceOf } from "./kinds.js";
 import { keepTrying } from "./retry.js";
 
 const LABELLED_KINDS = ["MachineDeployment", "MachineSet", "MachinePool", "Machine", "MachineHealthCheck"];
-const LABELLED_OPERATIONS = ["EtcdSnapshot", "EtcdRestore", "DeletionRequest", "UpgradeCheck"];
+const LABELLED_OPERATIONS = ["EtcdSnapshot", "EtcdRestore", "DeletionRequest", "UpgradeCheck", "CredentialRotation"];
 /** Objects of these kinds serve many clusters of the namespace. */
 const SHARED_OPERATIONS = ["SnapshotStore", "EtcdSnapshotSchedule", "RolloutPolicy", "MaintenanceWindow"];
 

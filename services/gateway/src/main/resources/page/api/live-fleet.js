@@ -43,15 +43,15 @@ export class LiveFleet {
     return this.#rows;
   }
 
-  /** The objects of one of our own kinds, followed from the first call. The answer stays the same until one changes. */
-  shared(name) {
+  /** The objects of a kind, followed from the first call. The answer stays the same until one changes. */
+  shared(name, apiGroup = OPERATIONS, selectors = undefined) {
     if (!this.#shared.has(name)) this.#shared.set(name, { items: [], loaded: false });
-    this.#once("follow", { apiGroup: OPERATIONS, kind: name }, (kind) => {
+    this.#once("share", { apiGroup, kind: name }, (kind) => {
       const all = this.#watch(kind, () => this.#shared.set(name, {
         items: itemsOf(all).sort(byName),
         loaded: all.every(({ loaded }) => loaded),
         refusal: all.find(({ refusal }) => refusal)?.refusal,
-      }));
+      }), selectors);
     });
     return this.#shared.get(name);
   }
@@ -82,8 +82,8 @@ export class LiveFleet {
     this.#once("follow", reference, (kind) => this.#controlPlanes.push(...this.#watch(kind)));
   }
 
-  #watch(kind, changed = () => (this.#rows = undefined)) {
-    return this.namespaces.map((namespace) => new Collection(sourceOf(kind, namespace), this.signal, () => {
+  #watch(kind, changed = () => (this.#rows = undefined), selectors = undefined) {
+    return this.namespaces.map((namespace) => new Collection(sourceOf(kind, namespace, selectors), this.signal, () => {
       changed();
       redraw();
     }));

@@ -13,6 +13,14 @@ const ordersOf = (cluster, objects, kind) => newestFirst(objects, kind).filter((
 
 export const runningRestore = (cluster, objects) => ordersOf(cluster, objects, "EtcdRestore").findLast(({ status }) => !status?.finishedAt);
 
+/** A rotation that has not ended, as a notice. */
+export function rotationNotice(objects) {
+  const rotation = newestFirst(objects, "CredentialRotation").findLast(({ status }) => status?.phase && !status.finishedAt);
+  if (!rotation) return undefined;
+  const tone = isTrue(rotation, "Stalled") ? "bad" : isTrue(rotation, "Ready") ? "warn" : "busy";
+  return { tone, text: `The keys are being rotated, in phase ${rotation.status.phase}`, detail: condition(rotation, "Ready")?.message, subject: keyOf(rotation) };
+}
+
 /** The requests that a user can still call off. */
 export const pendingDeletions = (cluster, objects) =>
   isDeleting(cluster) ? [] : ordersOf(cluster, objects, "DeletionRequest").filter((request) => !isDeleting(request));

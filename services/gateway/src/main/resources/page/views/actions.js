@@ -1,4 +1,5 @@
 // The buttons of a cluster, and the dialog in which a change shows its plan.
+import { ACCESS_ROLE, ACCESS_ROLES, accessGrantKind, personalKubeconfig } from "../api/access.js";
 import { request } from "../api/http.js";
 import { CLUSTER, CLUSTER_CLASS, kindOf, pathOf, SECRET } from "../api/kinds.js";
 import { Proposal } from "../api/proposal.js";
@@ -12,12 +13,15 @@ import { refusals } from "./fields.js";
 import { planView } from "./plan.js";
 import { redraw } from "./redraw.js";
 
-async function downloadKubeconfig({ namespace, name }) {
-  const secret = await request(pathOf(SECRET, namespace, `${name}-kubeconfig`));
-  const bytes = Uint8Array.from(atob(secret.data.value), (character) => character.charCodeAt(0));
-  const href = URL.createObjectURL(new Blob([bytes], { type: "application/octet-stream" }));
+function save(name, content) {
+  const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
   Object.assign(document.createElement("a"), { href, download: `${name}.kubeconfig` }).click();
   URL.revokeObjectURL(href);
+}
+
+async function downloadKubeconfig({ namespace, name }) {
+  const secret = await request(pathOf(SECRET, namespace, `${name}-kubeconfig`));
+  save(name, Uint8Array.from(atob(secret.data.value), (character) => character.charCodeAt(0)));
 }
 
 export class Actions {
@@ -46,8 +50,23 @@ export class Actions {
       ${button(staying && edits && topology, "Variables", variablesForm)}
       ${isPaused(cluster) ? button(edits, "Resume", resumeForm) : button(staying && edits, "Pause", pauseForm)}
       ${may("get", SECRET, namespace, `${name}-kubeconfig`) && isTrue(cluster, "ControlPlaneInitialized") ? html`<button @click=${download}>Kubeconfig</button>` : nothing}
+      ${this.#access(cluster)}
       ${button(staying && may("delete", CLUSTER, namespace, name), "Delete", deleteForm)}
     </div>${this.#problem ? refusals([this.#problem]) : nothing}`;
+  }
+
+  /** A reader of the authority's key may take any role. */
+  #access(cluster) {
+    const { namespace, name } = cluster.metadata;
+    const offered = cluster.spec.controlPlaneRef?.kind === "KubeadmControlPlane" && isTrue(cluster, "ControlPlaneInitialized") && may("create", accessGrantKind(), namespace);
+    const roles = offered ? ACCESS_ROLES.filter((role) => may("assume", ACCESS_ROLE, namespace, role) || may("get", SECRET, namespace, `${name}-ca`)) : [];
+    const choose = ({ target }) => {
+      const role = target.value;
+      target.value = "";
+      this.#report(personalKubeconfig(cluster.metadata, role).then((text) => save(`${name}-${role}`, text)));
+    };
+    return roles.length === 0 ? nothing : html`<select aria-label="Personal kubeconfig for one hour" @change=${choose}>
+      <option value="" selected hidden>Access for 1 h</option>${roles.map((role) => html`<option value=${role}>as ${role}</option>`)}</select>`;
   }
 
   /** The button that deletes a DeletionRequest. It destroys nothing, so it needs no plan. */

@@ -4,7 +4,7 @@ import { LiveCluster } from "../api/live-cluster.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { condition, follow, isTrue } from "../model/objects.js";
 import { rolloutObjects } from "../model/rollouts.js";
-import { isProtected, newestSnapshot, pendingDeletions, snapshotProblem, timeOf } from "../model/safeguards.js";
+import { isProtected, newestSnapshot, pendingDeletions, rotationNotice, snapshotProblem, timeOf } from "../model/safeguards.js";
 import { HEALTH, summarize } from "../model/summary.js";
 import { buildTree, rolloutProgress } from "../model/tree.js";
 import { findWait } from "../model/waiting.js";
@@ -82,7 +82,7 @@ export class ClusterScreen {
     const time = minute * 60_000;
     const summary = summarize(cluster, time, follow(objects, cluster.spec?.controlPlaneRef)?.spec?.version);
     const safeguards = { snapshot: newestSnapshot(cluster, objects), problem: snapshotProblem(cluster, objects), deletions: pendingDeletions(cluster, objects) };
-    return { ...safeguards, tree, summary, holds: rolloutObjects(cluster, objects), wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
+    return { ...safeguards, rotation: rotationNotice(objects), tree, summary, holds: rolloutObjects(cluster, objects), wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
   });
 
   #domains = remember(domains);
@@ -110,6 +110,7 @@ export class ClusterScreen {
       ${analysis && (past || this.live.complete) ? sentence(analysis.wait, then, now) : nothing}
       ${analysis?.deletions.map((request) => sentence(deletionNotice(request, now), then, now, "Pending deletion", query.at ? nothing : this.actions.callOff(request)))}
       ${analysis?.problem ? sentence(analysis.problem, then, now, "Snapshot problem") : nothing}
+      ${analysis?.rotation ? sentence(analysis.rotation, then, now, "Rotation") : nothing}
       ${timeBar(this.why.recent, this.why.entries, chosen, now)}
       <div class="columns">
         <div class="column">

@@ -85,6 +85,7 @@ export class FleetScreen {
         <h1>Fleet</h1>
         <span class="muted">${loaded ? `${count(all.length, "cluster")} with ${count(machines, "machine")}` : "Loading…"}</span>
         <div class="actions">
+          <a class="button" href="#/certificates">Certificates</a>
           ${rolloutsLink(loaded ? this.fleet.shared("RolloutPolicy").items : [])}
           ${mayCreate ? html`<a class="button primary" href="#/new" data-key="n">New cluster</a>` : nothing}
         </div>

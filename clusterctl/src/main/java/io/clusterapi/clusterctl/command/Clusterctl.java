@@ -26,6 +26,8 @@ import picocli.CommandLine.Spec;
       Delete.class,
       Rollout.class,
       Snapshot.class,
+      Rotate.class,
+      PrintCredential.class,
       Topology.class,
       Bootstrap.class,
       Setup.class,

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.command;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.Kubeconfig;
 import picocli.CommandLine.Option;
 
 /** Options of the commands that call the management API in one namespace. */
@@ -15,6 +16,10 @@ final class Management extends PlaneOptions {
 
   String namespaceOffline() {
     return namespace == null ? "default" : namespace;
+  }
+
+  String namespace(Kubeconfig kubeconfig) {
+    return namespace == null ? kubeconfig.namespace() : namespace;
   }
 
   String namespace(ApiClient api) {

@@ -3,6 +3,7 @@ package io.clusterapi.clusterctl.command;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Kubeconfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -25,10 +26,12 @@ class PlaneOptions {
     return ApiClient.of(read(terminal), terminal::warn);
   }
 
-  private Kubeconfig read(Terminal terminal) {
-    return Kubeconfig.read(
-        Kubeconfig.find(
-            Optional.ofNullable(kubeconfig), terminal.environment(), terminal.workingDirectory()),
-        Optional.ofNullable(context));
+  Kubeconfig read(Terminal terminal) {
+    return Kubeconfig.read(files(terminal), Optional.ofNullable(context));
+  }
+
+  List<Path> files(Terminal terminal) {
+    return Kubeconfig.find(
+        Optional.ofNullable(kubeconfig), terminal.environment(), terminal.workingDirectory());
   }
 }

@@ -3,7 +3,7 @@ package io.clusterapi.clusterctl.command;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
-import io.clusterapi.clusterctl.snapshot.SnapshotClient;
+import io.clusterapi.clusterctl.progress.OperationClient;
 import io.clusterapi.clusterctl.tree.Ages;
 import io.clusterapi.model.move.MovingObjects;
 import java.io.PrintWriter;
@@ -23,7 +23,7 @@ final class RestoreSnapshot implements Runnable {
 
   private final Terminal terminal;
 
-  @Mixin private SnapshotOptions options;
+  @Mixin private OperationOptions options;
 
   @Option(
       names = "--snapshot",
@@ -42,7 +42,7 @@ final class RestoreSnapshot implements Runnable {
 
   @Override
   public void run() {
-    SnapshotClient client = options.connect(terminal);
+    OperationClient client = options.connect(terminal);
     ObjectNode cluster = options.readCluster(client);
     String name =
         client.list(KIND).stream()
@@ -66,7 +66,7 @@ final class RestoreSnapshot implements Runnable {
     return MovingObjects.name(running);
   }
 
-  private String begin(SnapshotClient client, ObjectNode cluster) {
+  private String begin(OperationClient client, ObjectNode cluster) {
     ObjectNode snapshot = chooseSnapshot(client, cluster);
     Instant taken = OperationObjects.takenAt(snapshot);
     PrintWriter out = terminal.out();
@@ -99,7 +99,7 @@ final class RestoreSnapshot implements Runnable {
     return name;
   }
 
-  private ObjectNode chooseSnapshot(SnapshotClient client, ObjectNode cluster) {
+  private ObjectNode chooseSnapshot(OperationClient client, ObjectNode cluster) {
     return OperationObjects.findNewest(
             client.list("EtcdSnapshot").stream()
                 .filter(

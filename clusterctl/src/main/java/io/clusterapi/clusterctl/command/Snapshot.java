@@ -2,7 +2,7 @@ package io.clusterapi.clusterctl.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.snapshot.SnapshotClient;
+import io.clusterapi.clusterctl.progress.OperationClient;
 import io.clusterapi.clusterctl.snapshot.SnapshotTables;
 import java.util.List;
 import java.util.function.Function;
@@ -65,7 +65,7 @@ final class Snapshot implements Runnable {
       Function<List<ObjectNode>, List<String>> table) {
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
-    List<ObjectNode> found = new SnapshotClient(api, namespace, cluster).list(kind);
+    List<ObjectNode> found = new OperationClient(api, namespace, cluster).list(kind);
     if (found.isEmpty()) {
       terminal
           .err()

@@ -2,7 +2,7 @@ package io.clusterapi.clusterctl.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.snapshot.SnapshotClient;
+import io.clusterapi.clusterctl.progress.OperationClient;
 import io.clusterapi.clusterctl.snapshot.SnapshotTables;
 import io.clusterapi.model.move.MovingObjects;
 import java.util.List;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 final class TakeSnapshot implements Runnable {
   private final Terminal terminal;
 
-  @Mixin private SnapshotOptions options;
+  @Mixin private OperationOptions options;
 
   @Option(
       names = "--store",
@@ -35,7 +35,7 @@ final class TakeSnapshot implements Runnable {
 
   @Override
   public void run() {
-    SnapshotClient client = options.connect(terminal);
+    OperationClient client = options.connect(terminal);
     ObjectNode spec =
         options.readCluster(client).objectNode().put("storeName", chooseStore(client));
     String snapshot = name == null ? client.nameAt(terminal.clock().instant()) : name;
@@ -52,7 +52,7 @@ final class TakeSnapshot implements Runnable {
                         SnapshotTables.size(ready), ready.at("/status/path").asText()));
   }
 
-  private String chooseStore(SnapshotClient client) {
+  private String chooseStore(OperationClient client) {
     List<String> stores = client.list("SnapshotStore").stream().map(MovingObjects::name).toList();
     if (stores.isEmpty()) {
       throw new Failure(

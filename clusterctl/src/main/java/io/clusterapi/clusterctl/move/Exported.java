@@ -3,17 +3,18 @@ package io.clusterapi.clusterctl.move;
 import static io.clusterapi.model.move.MovingObjects.owners;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.rollout.Standing;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.OperationKinds;
+import io.clusterapi.model.PlannerAnnotations;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.move.UpstreamLayout;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +88,12 @@ final class Exported {
           Optional.of(
               "the EtcdSnapshot objects are removed. Their files stay in the stores, and nothing prunes them.");
       case "DeletionRequest" -> Optional.of(key + " is called off.");
-      case "SnapshotStore", "EtcdRestore", "UpgradeCheck" -> Optional.empty();
+      case "CredentialRotation" ->
+          Optional.of(
+                  key
+                      + " ends halfway. Finish or undo it first: upstream cannot add a control-plane Machine meanwhile.")
+              .filter(loss -> OperationObjects.isUnfinishedRotation(object));
+      case "SnapshotStore", "EtcdRestore", "UpgradeCheck", "AccessGrant" -> Optional.empty();
       default ->
           Optional.of(key + " ends for the moved clusters.")
               .filter(loss -> OperationKinds.contains(MovingObjects.kind(object)));
@@ -150,7 +156,7 @@ final class Exported {
   /** A restriction stays, in case the cluster comes back. */
   private static boolean isOwn(String annotation) {
     return OWN_ANNOTATIONS.contains(annotation)
-        || RolloutAnnotations.ALL.contains(annotation)
+        || PlannerAnnotations.ALL.contains(annotation)
         || (annotation.startsWith("capi.clusterapi.io/")
             && !annotation.equals(UsedSecrets.RESTRICTED_BY));
   }

@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,8 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
   /** The annotation that {@code kubectl rollout restart} sets. */
   private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";
 
+  private static final String OWN_KEYS = "capi-installation";
+  private static final String INTERNAL_CA = "capi-internal-ca";
   private static final String API_SERVICES = "apiregistration.k8s.io/v1";
   private static final Duration CERTIFICATE_LIFE = Duration.ofDays(365);
   private static final Duration ISSUED_WITH_SECRET = Duration.ofMinutes(10);
@@ -56,12 +60,13 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
   public void ensure(boolean evaluationServers) {
     CertificateAuthority authority = authority("capi-ca");
     certificate(authority, "gateway-tls", "gateway", List.of("gateway"));
-    // A certificate of this authority lets its holder call the services behind the gateway.
-    certificate(authority("capi-internal-ca"), "capi-internal-tls", "capi-service", SERVICES);
+
+    certifyServices();
     // Never made anew while it exists: with another key, nobody can read the stored Secrets.
     secret(
-        "capi-installation",
-        Map.of("internal-token", () -> hex(32), "secrets-key", () -> base64(random(32))),
+        OWN_KEYS,
+        Map.of(
+            InstallationKeys.TOKEN, () -> hex(32), InstallationKeys.SEAL, () -> base64(random(32))),
         Map.of());
     if (evaluationServers) {
       certificate(authority, "kafka-tls", "kafka", List.of("kafka"));
@@ -74,6 +79,65 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     }
     haveTheApiServerTrust(authority);
     restartWhatUsesRenewedCertificates();
+  }
+
+  /**
+   * Takes the services' own keys through one phase of a rotation. It may be interrupted and run
+   * again.
+   */
+  public void rotate(InstallationKeys.Phase phase) {
+    advance(
+        OWN_KEYS,
+        phase,
+        stored -> InstallationKeys.advanceTokens(phase, stored, hex(32), base64(random(32))));
+    advance(
+        INTERNAL_CA,
+        phase,
+        stored ->
+            InstallationKeys.advanceAuthority(
+                phase, stored, () -> CertificateAuthority.create(INTERNAL_CA, now)));
+    certifyServices();
+    said.accept(
+        phase == InstallationKeys.Phase.Retire
+            ? "The old token and authority end once the Pods see the change. Back up the Secret "
+                + OWN_KEYS
+                + " again."
+            : "Wait five minutes, until all Pods see the change, before the next phase.");
+  }
+
+  private void advance(
+      String name,
+      InstallationKeys.Phase phase,
+      Function<UnaryOperator<String>, Map<String, String>> entries) {
+    ObjectNode stored =
+        read(name)
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "There is no Secret %s/%s.".formatted(namespace, name),
+                        "Name the installation's namespace with -n."));
+    String last = text(stored, InstallationKeys.PHASE);
+    String reached = last.isEmpty() ? InstallationKeys.Phase.Retire.name() : last;
+    if (reached.equals(phase.before().name())) {
+      change(stored, entries.apply(key -> text(stored, key)), true);
+    } else if (!last.equals(phase.name())) {
+      throw new Failure(
+          "The phase %s cannot begin: Secret %s has not passed %s."
+              .formatted(phase, name, phase.before()),
+          "Run trust, switch and retire in turn.");
+    }
+  }
+
+  /** A certificate of this authority lets its holder call the services behind the gateway. */
+  private void certifyServices() {
+    CertificateAuthority authority = authority(INTERNAL_CA);
+    String other = text(read(INTERNAL_CA).orElseThrow(), InstallationKeys.OTHER_CERTIFICATE);
+    certificate(
+        authority,
+        authority.certificatePem() + other,
+        "capi-internal-tls",
+        "capi-service",
+        SERVICES);
   }
 
   private CertificateAuthority authority(String name) {
@@ -107,12 +171,22 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     return Map.of("tls.crt", authority.certificatePem(), "tls.key", authority.keyPem());
   }
 
+  private void certificate(
+      CertificateAuthority authority, String name, String subject, List<String> services) {
+    certificate(authority, authority.certificatePem(), name, subject, services);
+  }
+
   /**
+   * @param trusted the authorities that its holder accepts
    * @param subject the common name
    * @param services whose host names it is for; none for a client
    */
   private void certificate(
-      CertificateAuthority authority, String name, String subject, List<String> services) {
+      CertificateAuthority authority,
+      String trusted,
+      String name,
+      String subject,
+      List<String> services) {
     List<String> hosts =
         services.stream()
             .flatMap(
@@ -122,7 +196,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
             .toList();
     Optional<ObjectNode> stored = read(name);
     if (stored.isPresent()
-        && text(stored.get(), "ca.crt").equals(authority.certificatePem())
+        && text(stored.get(), "ca.crt").equals(trusted)
         && authority.isGood(
             text(stored.get(), "tls.crt"), hosts, now.plus(CERTIFICATE_LIFE.dividedBy(3)))) {
       return;
@@ -131,7 +205,7 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
         authority.issue(
             "CN=" + subject, CertificateAuthority.Use.BOTH, hosts, CERTIFICATE_LIFE, now);
     Map<String, String> content = new TreeMap<>();
-    content.put("ca.crt", authority.certificatePem());
+    content.put("ca.crt", trusted);
     content.put("tls.crt", issued.certificate());
     content.put("tls.key", issued.key());
     // Kafka's brokers read both from one file.

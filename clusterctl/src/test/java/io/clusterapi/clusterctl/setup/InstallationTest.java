@@ -151,6 +151,39 @@ class InstallationTest {
   }
 
   @Test
+  void aRotationTrustsNewKeysBeforeItUsesThemAndEachPhaseCanRunAgain() throws Exception {
+    ensure(START);
+    String token = text("capi-installation", "internal-token");
+    String seal = text("capi-installation", "secrets-key");
+    String authority = text("capi-internal-ca", "tls.crt");
+    assertThatThrownBy(() -> rotate(InstallationKeys.Phase.Switch)).hasMessageContaining("Trust");
+
+    rotate(InstallationKeys.Phase.Trust);
+    assertThat(text("capi-installation", "internal-token").lines()).hasSize(2).startsWith(token);
+    assertThat(text("capi-internal-tls", "ca.crt")).startsWith(authority).isNotEqualTo(authority);
+
+    rotate(InstallationKeys.Phase.Switch);
+    assertThat(text("capi-installation", "internal-token").lines()).hasSize(2).endsWith(token);
+    assertThat(text("capi-internal-tls", "ca.crt")).endsWith(authority).isNotEqualTo(authority);
+
+    rotate(InstallationKeys.Phase.Retire);
+    assertThat(text("capi-installation", "internal-token")).hasSize(64).isNotEqualTo(token);
+    assertThat(text("capi-installation", "secrets-key").lines()).hasSize(2).endsWith(seal);
+    assertThat(text("capi-internal-tls", "ca.crt")).doesNotContain(authority);
+    certificate("capi-internal-tls", "tls.crt")
+        .verify(certificate("capi-internal-tls", "ca.crt").getPublicKey());
+  }
+
+  /** The second call and the weekly job must change nothing. */
+  private void rotate(InstallationKeys.Phase phase) {
+    new Installation(api, "capi-system", START, said::add).rotate(phase);
+    said.clear();
+    new Installation(api, "capi-system", START, said::add).rotate(phase);
+    ensure(START);
+    assertThat(said).noneMatch(line -> line.startsWith("Secret"));
+  }
+
+  @Test
   void refusesAnAuthorityItCannotRead() {
     ensure(START);
     server.object(SECRETS + "capi-ca").withObjectProperty("data").put("tls.key", "bm9uZQ==");

@@ -19,12 +19,15 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +47,20 @@ final class RealCluster implements AutoCloseable {
 
   /** On a busy machine, a control-plane node takes minutes to join. */
   static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  static final String FOLDER_STORE =
+      """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: main-keys, namespace: default}
+      stringData: {keys: '%s'}
+      ---
+      apiVersion: operations.clusterapi.io/v1alpha1
+      kind: SnapshotStore
+      metadata: {name: main, namespace: default}
+      spec: {folder: {name: main}, encryption: {secretName: main-keys}}
+      """
+          .formatted(Base64.getEncoder().encodeToString(new byte[32]));
 
   private static final String UNIX = "unix://";
 
@@ -121,6 +138,46 @@ final class RealCluster implements AutoCloseable {
 
   ApiClient workload() {
     return workload;
+  }
+
+  /** Fetches the workload cluster's kubeconfig again, as users do during a rotation. */
+  Path fetchKubeconfig() {
+    try {
+      Path file = Files.createTempFile(state.root(), name, ".kubeconfig");
+      Files.writeString(file, readSecret(name + "-kubeconfig", "value"));
+      workload = ApiClient.of(file);
+      return file;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  String readSecret(String secret, String key) {
+    return new String(
+        Base64.getDecoder()
+            .decode(
+                api.get("v1", "Secret", NAMESPACE, secret)
+                    .orElseThrow()
+                    .path("data")
+                    .path(key)
+                    .asText()),
+        StandardCharsets.UTF_8);
+  }
+
+  /** Gives controlplane-svc a folder for snapshots, and makes the store {@link #STORE} in it. */
+  void addFolderStore(Path folder) throws IOException {
+    String host = findHostAddress();
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(host))) {
+      port = free.getLocalPort();
+    }
+    restartControlPlaneService(
+        Map.of(
+            "CAPI_SNAPSHOTS_FOLDER",
+            folder.toString(),
+            "CAPI_RESTORE_URL",
+            "http://" + host + ":" + port));
+    apply(api, FOLDER_STORE);
   }
 
   Path adminKubeconfig() {

@@ -7,11 +7,8 @@ import static io.clusterapi.e2e.real.RealCluster.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -36,19 +33,6 @@ class RealRestoreTest {
   private static final String RESTORE = "EtcdRestore";
   private static final String HOOK =
       "metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/test: %s}}";
-  private static final String STORE =
-      """
-      apiVersion: v1
-      kind: Secret
-      metadata: {name: main-keys, namespace: default}
-      stringData: {keys: '%s'}
-      ---
-      apiVersion: operations.clusterapi.io/v1alpha1
-      kind: SnapshotStore
-      metadata: {name: main, namespace: default}
-      spec: {folder: {name: main}, encryption: {secretName: main-keys}}
-      """
-          .formatted(Base64.getEncoder().encodeToString(new byte[32]));
 
   @TempDir static Path folder;
   private RealCluster cluster;
@@ -59,18 +43,7 @@ class RealRestoreTest {
     cluster = new RealCluster("real-restore-");
     cluster.quickstart();
     cluster.awaitReady(1, 1);
-    String host = cluster.findHostAddress();
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-      port = free.getLocalPort();
-    }
-    cluster.restartControlPlaneService(
-        Map.of(
-            "CAPI_SNAPSHOTS_FOLDER",
-            folder.toString(),
-            "CAPI_RESTORE_URL",
-            "http://" + host + ":" + port));
-    RealCluster.apply(cluster.api(), STORE);
+    cluster.addFolderStore(folder);
     drill = new RestoreDrill(cluster);
   }
 
@@ -113,7 +86,7 @@ class RealRestoreTest {
 
     drill.createRestore("back");
     killDuring("Checking");
-    RealCluster.apply(cluster.api(), STORE);
+    RealCluster.apply(cluster.api(), RealCluster.FOLDER_STORE);
     killDuring("RemovingMachines");
     cluster.until(
         "only the living member is left", () -> listControlPlane().equals(List.of(survivor)));

@@ -1,28 +1,30 @@
 package io.clusterapi.http;
 
-import java.io.IOException;
+import io.clusterapi.certificates.ReloadedFiles;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The secret that the services of one installation share ({@code capi.internal.token-file}). A
- * client with this secret can make requests on behalf of any user.
+ * client with this secret can make requests on behalf of any user. The file has a token on each
+ * line: the first is sent, and all are accepted. It is read again when it changes.
  */
 public final class InternalToken {
   private static final int SHORTEST = 16;
 
-  private final byte[] token;
+  private final Supplier<List<String>> tokens;
 
-  private InternalToken(byte[] token) {
-    this.token = token;
+  private InternalToken(Supplier<List<String>> tokens) {
+    this.tokens = tokens;
   }
 
   /** A token given as text. */
   public static InternalToken of(String token) {
-    return new InternalToken(token.getBytes(StandardCharsets.UTF_8));
+    return new InternalToken(() -> List.of(token));
   }
 
   /**
@@ -41,29 +43,24 @@ public final class InternalToken {
                             + " services share (at least "
                             + SHORTEST
                             + " characters)"));
-    String text;
-    try {
-      text = Files.readString(Path.of(path)).strip();
-    } catch (IOException e) {
+    return new InternalToken(
+        new ReloadedFiles<>(
+            "capi.internal.token-file", List.of(Path.of(path)), texts -> parse(texts.get(0))));
+  }
+
+  private static List<String> parse(String text) {
+    List<String> tokens = text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    int shortest = tokens.stream().mapToInt(String::length).min().orElse(0);
+    if (shortest < SHORTEST) {
       throw new IllegalStateException(
-          "capi.internal.token-file: cannot read " + path + " (" + e.getMessage() + ")", e);
+          "a line holds %d characters, at least %d are wanted".formatted(shortest, SHORTEST));
     }
-    if (text.length() < SHORTEST) {
-      throw new IllegalStateException(
-          "capi.internal.token-file: "
-              + path
-              + " holds "
-              + text.length()
-              + " characters, at least "
-              + SHORTEST
-              + " are wanted");
-    }
-    return of(text);
+    return tokens;
   }
 
   /** Value of the Authorization header to send. */
   public String authorization() {
-    return "Bearer " + new String(token, StandardCharsets.UTF_8);
+    return "Bearer " + tokens.get().get(0);
   }
 
   /** Compares in time that does not depend on where the difference is. */
@@ -72,7 +69,8 @@ public final class InternalToken {
       return false;
     }
     byte[] shown = authorization.substring(7).strip().getBytes(StandardCharsets.UTF_8);
-    return MessageDigest.isEqual(token, shown);
+    return tokens.get().stream()
+        .anyMatch(token -> MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), shown));
   }
 
   @Override

@@ -6,6 +6,8 @@ import static io.clusterapi.model.KindEntry.condition;
 import static io.clusterapi.model.KindEntry.entry;
 import static io.clusterapi.model.KindEntry.wide;
 
+import io.clusterapi.model.operations.AccessGrant;
+import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.DeletionRequest;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshot;
@@ -56,6 +58,21 @@ public final class OperationKinds {
               CLUSTER,
               column("Snapshot", "string", ".spec.snapshotName"),
               column("Phase", "string", ".status.phase")),
+          row(
+              CredentialRotation.class,
+              "credentialrotations",
+              Owner.CONTROLPLANE,
+              CLUSTER,
+              column("Phase", "string", ".status.phase"),
+              column("Step", "string", ".status.step")),
+          row(
+              AccessGrant.class,
+              "accessgrants",
+              Owner.CONTROLPLANE,
+              CLUSTER,
+              column("User", "string", ".spec.user"),
+              column("Role", "string", ".spec.role"),
+              column("Expires", "string", ".status.expiresAt")),
           row(
               DeletionRequest.class,
               "deletionrequests",

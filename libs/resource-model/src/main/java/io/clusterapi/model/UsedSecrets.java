@@ -34,6 +34,7 @@ public final class UsedSecrets {
                   kind(Groups.BOOTSTRAP, "KubeadmConfig"),
                   kind(Groups.BOOTSTRAP, "KubeadmConfigTemplate"),
                   kind(Groups.OPERATIONS, "SnapshotStore"),
+                  kind(Groups.OPERATIONS, "CredentialRotation"),
                   kind(Groups.ADDONS, "ClusterResourceSet")),
               Kinds.all().stream().filter(kind -> providerReader(kind).isPresent()))
           .toList();
@@ -75,7 +76,7 @@ public final class UsedSecrets {
       case "MachineSet", "MachineDeployment", "MachinePool" ->
           Stream.of(
               UsedObject.secret(namespace, spec.at("/template/spec/bootstrap/dataSecretName")));
-      case "SnapshotStore" ->
+      case "SnapshotStore", "CredentialRotation" ->
           spec.findValues("secretName").stream().map(name -> UsedObject.secret(namespace, name));
       case "ClusterResourceSet" ->
           spec.path("resources")

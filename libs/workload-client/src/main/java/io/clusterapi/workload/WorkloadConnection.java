@@ -1,6 +1,7 @@
 package io.clusterapi.workload;
 
 import io.clusterapi.workload.api.ApiConnection;
+import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.apply.Apply;
 import io.clusterapi.workload.apply.ClonedObjects;
 import io.clusterapi.workload.apply.SystemObjects;
@@ -15,6 +16,7 @@ import io.clusterapi.workload.kubeadm.BootstrapTokens;
 import io.clusterapi.workload.kubeadm.KubeProxy;
 import io.clusterapi.workload.kubeadm.KubeadmConfigMap;
 import io.clusterapi.workload.kubeadm.KubeadmPermissions;
+import io.clusterapi.workload.kubeadm.PublishedTrust;
 import io.clusterapi.workload.node.Component;
 import io.clusterapi.workload.node.NodeWatch;
 import io.clusterapi.workload.node.Nodes;
@@ -115,6 +117,10 @@ public final class WorkloadConnection implements AutoCloseable {
 
   public KubeadmPermissions kubeadmPermissions() {
     return new KubeadmPermissions(api);
+  }
+
+  public PublishedTrust publishedTrust() {
+    return new PublishedTrust(api);
   }
 
   public KubeProxy kubeProxy() {

@@ -15,6 +15,7 @@ import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.page.PageRoutes;
 import io.clusterapi.gateway.plan.Checks;
 import io.clusterapi.gateway.plan.Plans;
+import io.clusterapi.gateway.reference.AccessRights;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.OperationRights;
 import io.clusterapi.gateway.reference.PoolRights;
@@ -87,6 +88,7 @@ public class GatewayRoutes {
     NamedSources naming = NamedSources.read(config);
     List<UserReview> reviews = new ArrayList<>();
     reviews.add(new OperationRights(authorization));
+    reviews.add(new AccessRights(authorization));
     reviews.add(
         new IdentityUsers(
             authorization,

@@ -6,6 +6,7 @@ import io.clusterapi.loop.messaging.Consumers;
 import io.clusterapi.loop.messaging.HistoryRelay;
 import io.clusterapi.loop.messaging.Relay;
 import io.clusterapi.loop.persistence.Journal;
+import io.clusterapi.loop.persistence.Resealing;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
@@ -23,10 +24,13 @@ class Leader {
   private static final Duration JOURNAL_KEPT = Duration.ofMinutes(15);
   private static final Duration PRUNE_EVERY = Duration.ofMinutes(5);
 
+  private static final Duration RESEAL_EVERY = Duration.ofMinutes(1);
+
   private final ServiceDefinition definition;
   private final Leadership leadership;
   private final LeaderAddress address;
   private final Journal journal;
+  private final Resealing resealing;
   private final Relay relay;
   private final HistoryRelay history;
   private final Consumers consumers;
@@ -37,6 +41,7 @@ class Leader {
       Leadership leadership,
       LeaderAddress address,
       Journal journal,
+      Resealing resealing,
       Relay relay,
       HistoryRelay history,
       Consumers consumers,
@@ -45,6 +50,7 @@ class Leader {
     this.leadership = leadership;
     this.address = address;
     this.journal = journal;
+    this.resealing = resealing;
     this.relay = relay;
     this.history = history;
     this.consumers = consumers;
@@ -58,6 +64,7 @@ class Leader {
     relay.start(positions[1]);
     history.start(positions[0]);
     vertx.setPeriodic(PRUNE_EVERY.toMillis(), timer -> prune());
+    vertx.setPeriodic(RESEAL_EVERY.toMillis(), timer -> reseal());
     leadership.setServing(true);
     consumers.lead();
     LOG.infof("%s is up at revision %d, and leads", definition.name(), positions[0]);
@@ -81,5 +88,14 @@ class Leader {
         .with(
             rowCount -> LOG.debugf("pruned %d journal entries", rowCount),
             failure -> LOG.warnf("the journal was not pruned: %s", failure.getMessage()));
+  }
+
+  private void reseal() {
+    resealing
+        .run()
+        .subscribe()
+        .with(
+            count -> {},
+            failure -> LOG.warnf("the Secrets were not sealed again: %s", failure.getMessage()));
   }
 }

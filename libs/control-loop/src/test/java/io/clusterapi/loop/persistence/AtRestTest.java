@@ -246,6 +246,24 @@ class AtRestTest {
   }
 
   @Test
+  void aFormerKeyOpensAndTheFirstSealsAgain() throws IOException {
+    ObjectNode sealed = seal("old", 1).seal(secret("uid-1", "canary"));
+    SecretSeal next = seal("new", 2);
+    Path both =
+        Files.writeString(
+            folder.resolve("both"),
+            Files.readString(folder.resolve("new"))
+                + "\n"
+                + Files.readString(folder.resolve("old")));
+    SecretSeal rotating = new SecretSeal(Optional.of(both.toString()));
+
+    ObjectNode resealed = rotating.reseal(sealed).orElseThrow();
+
+    assertThat(next.open(resealed)).isEqualTo(rotating.open(sealed));
+    assertThat(rotating.reseal(resealed)).isEmpty();
+  }
+
+  @Test
   void aMissingOrShortKeyIsNamed() throws IOException {
     assertThatThrownBy(() -> new SecretSeal(Optional.empty()).seal(secret("u", "x")))
         .hasMessageContaining("capi.secrets.key-file is not set");

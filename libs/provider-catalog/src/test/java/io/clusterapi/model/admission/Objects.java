@@ -242,6 +242,16 @@ final class Objects {
               metadata: {name: o1, namespace: default}
               spec: {clusterName: c1}
               ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: CredentialRotation
+              metadata: {name: o1, namespace: default}
+              spec: {clusterName: c1, targets: [ClusterCA]}
+              ---
+              apiVersion: operations.clusterapi.io/v1alpha1
+              kind: AccessGrant
+              metadata: {name: o1, namespace: default}
+              spec: {clusterName: c1, user: u1, role: view, publicKey: "-----BEGIN PUBLIC KEY-----MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEjLONUarXOK6W/O0AWyxCMUhInOS2c2hMASrSLsjq9I4lmvkboLSHWCxxI0AVm74UCpIN8UrubiuIaEu7uCBphQ==-----END PUBLIC KEY-----"}
+              ---
               apiVersion: runtime.cluster.x-k8s.io/v1beta2
               kind: ExtensionConfig
               metadata: {name: ext}

@@ -6,7 +6,7 @@ import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiFailure.Cause;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.PlannerAnnotations;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,7 +110,7 @@ final class Metadata {
     metadata.remove(SERVER_SET);
     metadata.remove("resourceVersion");
     if (metadata.get("annotations") instanceof ObjectNode annotations) {
-      annotations.remove(RolloutAnnotations.ALL);
+      annotations.remove(PlannerAnnotations.ALL);
     }
   }
 
@@ -157,7 +157,7 @@ final class Metadata {
     keep(from, to, "resourceVersion");
     keep(from, to, "name");
     keep(from, to, "namespace");
-    for (String annotation : RolloutAnnotations.ALL) {
+    for (String annotation : PlannerAnnotations.ALL) {
       JsonNode stored = from.path("annotations").get(annotation);
       if (stored != null && !to.hasNonNull("annotations")) {
         to.putObject("annotations");

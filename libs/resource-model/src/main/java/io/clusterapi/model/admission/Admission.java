@@ -51,6 +51,8 @@ public final class Admission {
           Map.entry("SnapshotStore", new SnapshotStoreRules()),
           Map.entry("EtcdSnapshotSchedule", new EtcdSnapshotScheduleRules()),
           Map.entry("EtcdSnapshot", new EtcdSnapshotRules()),
+          Map.entry("AccessGrant", new AccessGrantRules()),
+          Map.entry("CredentialRotation", new CredentialRotationRules()),
           Map.entry("EtcdRestore", new EtcdRestoreRules()),
           Map.entry("DeletionRequest", new DeletionRequestRules()),
           Map.entry("MaintenanceWindow", new MaintenanceWindowRules()),

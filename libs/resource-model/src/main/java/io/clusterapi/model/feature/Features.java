@@ -39,6 +39,8 @@ public record Features(List<Feature> all) {
               WORKER_METADATA,
               IN_PLACE_UPDATES,
               HELD_CREDENTIALS,
+              Feature.kind(2, "AccessGrant"),
+              Feature.kind(2, "CredentialRotation"),
               Feature.kind(2, "DeletionRequest"),
               Feature.kind(2, "EtcdRestore"),
               Feature.kind(2, "EtcdSnapshot"),

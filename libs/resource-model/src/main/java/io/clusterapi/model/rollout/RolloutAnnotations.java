@@ -3,16 +3,14 @@ package io.clusterapi.model.rollout;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.runtime.InPlaceMarks;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The annotations by which the services hold rollouts. Only planners write them: the API keeps the
- * stored values. They exist only while a RolloutPolicy or a MaintenanceWindow selects the Cluster.
+ * The annotations by which the services hold rollouts. They exist only while a RolloutPolicy or a
+ * MaintenanceWindow selects the Cluster.
  */
 public final class RolloutAnnotations {
   /** On a Cluster: its {@link ClusterRollout}. */
@@ -20,10 +18,6 @@ public final class RolloutAnnotations {
 
   /** On a control plane, MachineDeployment or MachinePool: the Machines that it would replace. */
   public static final String REPORT = Groups.OPERATIONS + "/rollout-report";
-
-  /** Also the mark of an updater: a write that dropped it would let Machines be replaced. */
-  public static final List<String> ALL =
-      List.of(STATE, REPORT, StageMember.ANNOTATION, InPlaceMarks.UPDATER);
 
   private RolloutAnnotations() {}
 

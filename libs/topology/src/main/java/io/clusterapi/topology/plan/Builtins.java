@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.PlannerAnnotations;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterSpec;
 import io.clusterapi.model.core.ClusterTopology;
 import io.clusterapi.model.core.ClusterTopology.Overrides;
 import io.clusterapi.model.core.ClusterTopology.VariableValue;
 import io.clusterapi.model.core.WorkerKind;
-import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.topology.extension.PendingHooks;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +102,7 @@ final class Builtins {
     }
     Map<String, String> visible = new TreeMap<>(annotations == null ? Map.of() : annotations);
     visible.keySet().removeAll(BOOKKEEPING);
-    RolloutAnnotations.ALL.forEach(visible::remove);
+    PlannerAnnotations.ALL.forEach(visible::remove);
     if (!visible.isEmpty()) {
       metadata.set("annotations", Mapper.json().valueToTree(visible));
     }

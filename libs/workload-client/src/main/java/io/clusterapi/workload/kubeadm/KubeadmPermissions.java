@@ -33,6 +33,11 @@ public final class KubeadmPermissions {
         "kube-apiserver-kubelet-client");
   }
 
+  /** Binds a group to a ClusterRole. An existing binding of the group's name stays as it is. */
+  public void bindGroup(String group, String role) {
+    bind(group, role, "Group", group);
+  }
+
   private void bind(String name, String role, String kind, String subject) {
     ClusterRoleBinding binding =
         new ClusterRoleBindingBuilder()

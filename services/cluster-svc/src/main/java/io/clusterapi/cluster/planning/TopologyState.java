@@ -14,13 +14,13 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.PlannerAnnotations;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
 import io.clusterapi.model.core.TopologyFinalizer;
 import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.topology.extension.ClassVariables;
@@ -148,7 +148,7 @@ public record TopologyState(
     annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
     annotations.remove(TopologyLabels.REVISION);
     ClusterRollout.of(annotations).ifPresent(state -> parts.put(PERMIT, permitOf(state)));
-    RolloutAnnotations.ALL.forEach(annotations::remove);
+    PlannerAnnotations.ALL.forEach(annotations::remove);
     parts.put("metadata", hash(List.of(sorted(cluster.getMetadata().getLabels()), annotations)));
     parts.put("spec.clusterNetwork", hash(cluster.getSpec().clusterNetwork));
     Mapper.valueToTree(cluster.getSpec().topology)

@@ -64,7 +64,7 @@ public final class BootstrapData {
     }
     InTreeCloudProviders.checkApiServer(
         input.spec().clusterConfiguration, input.kubernetesVersion());
-    JsonNode cluster =
+    ObjectNode cluster =
         KubeadmClusterConfiguration.tree(
             input.spec().clusterConfiguration,
             input.spec().initConfiguration,
@@ -75,11 +75,23 @@ public final class BootstrapData {
     List<BootstrapFile> files =
         new ArrayList<>(PkiFiles.of(input.spec().clusterConfiguration, input.certificates()));
     files.addAll(userFiles(input));
+    AuthorityBundle.of(input)
+        .ifPresent(
+            bundle -> {
+              files.add(bundle.signerFile());
+              bundle.adaptInit(cluster);
+            });
     if (restore.isPresent()) {
       files.add(restore.get().file());
       RestoreScript.adapt(init, cluster);
     }
-    return render(input, files, restore.isPresent(), "init", INIT_FILE, cluster, init);
+    String path = configurationPath(input, INIT_FILE);
+    String command = kubeadm("init", path, input);
+    if (restore.isPresent()) {
+      // After a failed restore, kubeadm would start an empty cluster that the workers trust.
+      command = onlyAfter(List.of("sh " + RestoreScript.PATH + " " + path), command, input);
+    }
+    return render(input, files, path, command, cluster, init);
   }
 
   /** Renders the data of a machine that joins the control plane. */
@@ -90,7 +102,7 @@ public final class BootstrapData {
             spec, input.cluster(), discovery, input.kubernetesVersion());
     List<BootstrapFile> files =
         new ArrayList<>(PkiFiles.of(input.spec().clusterConfiguration, input.certificates()));
-    return join(input, files, join);
+    return join(input, files, join, AuthorityBundle.of(input));
   }
 
   /** Renders the data of a worker. */
@@ -98,10 +110,11 @@ public final class BootstrapData {
     JsonNode join =
         KubeadmNodeConfiguration.joinWorker(
             input.spec().joinConfiguration, input.cluster(), discovery, input.kubernetesVersion());
-    return join(input, new ArrayList<>(), join);
+    return join(input, new ArrayList<>(), join, Optional.empty());
   }
 
-  private static String join(Input input, List<BootstrapFile> files, JsonNode join) {
+  private static String join(
+      Input input, List<BootstrapFile> files, JsonNode join, Optional<AuthorityBundle> bundle) {
     if (input.spec().joinConfiguration != null) {
       InTreeCloudProviders.check(
           "joinConfiguration",
@@ -117,34 +130,53 @@ public final class BootstrapData {
             .orElse("");
     DiscoveryKubeconfig.of(input.spec().joinConfiguration, input.cluster(), clusterCa)
         .ifPresent(files::add);
-    return render(input, files, false, "join", JOIN_FILE, join);
+    String path = configurationPath(input, JOIN_FILE);
+    String command = kubeadm("join", path, input);
+    if (bundle.isPresent()) {
+      files.add(bundle.get().signerFile());
+      files.add(bundle.get().script());
+      command =
+          onlyAfter(
+              AuthorityBundle.prepare(join, phase -> kubeadm(phase, path, input)),
+              command + AuthorityBundle.skipOption(join),
+              input);
+    }
+    return render(input, files, path, command, join);
+  }
+
+  private static boolean isIgnition(Input input) {
+    return format(input.spec()).equals(IGNITION);
   }
 
   /**
    * @param cloudInitFile where cloud-init puts kubeadm's configuration
    */
+  private static String configurationPath(Input input, String cloudInitFile) {
+    return isIgnition(input) ? IgnitionConfig.KUBEADM_FILE : cloudInitFile;
+  }
+
+  private static String kubeadm(String verb, String path, Input input) {
+    return "kubeadm "
+        + verb
+        + " --config "
+        + path
+        + (input.spec().verbosity == null ? "" : " --v " + input.spec().verbosity);
+  }
+
+  /** Ignition's script ends at a failed line, but not at a failure before "&&". */
+  private static String onlyAfter(List<String> first, String command, Input input) {
+    String then = isIgnition(input) ? "\n" : " && ";
+    return String.join(then, first) + then + command;
+  }
+
   private static String render(
       Input input,
       List<BootstrapFile> files,
-      boolean restores,
-      String verb,
-      String cloudInitFile,
+      String path,
+      String command,
       JsonNode... configuration) {
     KubeadmConfigSpec spec = input.spec();
-    boolean ignition = format(spec).equals(IGNITION);
-    String path = ignition ? IgnitionConfig.KUBEADM_FILE : cloudInitFile;
-    String command =
-        "kubeadm "
-            + verb
-            + " --config "
-            + path
-            + (spec.verbosity == null ? "" : " --v " + spec.verbosity);
-    if (restores) {
-      // After a failed restore, kubeadm would start an empty cluster that the workers trust.
-      // Ignition's script ends at a failed line, but not at a failure before "&&".
-      command = "sh " + RestoreScript.PATH + " " + path + (ignition ? "\n" : " && ") + command;
-    }
-    if (ignition) {
+    if (isIgnition(input)) {
       files.add(BootstrapFile.ofRoot(path, "0600", YamlText.documents(configuration)));
       return IgnitionConfig.render(spec, files, command, users(input));
     }

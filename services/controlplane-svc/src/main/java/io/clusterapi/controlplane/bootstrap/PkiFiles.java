@@ -22,10 +22,7 @@ final class PkiFiles {
    */
   static List<BootstrapFile> of(ClusterConfiguration spec, ClusterCertificates certificates) {
     ExternalEtcd external = spec == null || spec.etcd == null ? null : spec.etcd.external;
-    String directory =
-        spec == null || spec.certificatesDir == null || spec.certificatesDir.isEmpty()
-            ? DEFAULT_DIRECTORY
-            : spec.certificatesDir;
+    String directory = directory(spec);
     Set<CertificatePurpose> missing = certificates.missing(external != null);
     if (!missing.isEmpty()) {
       throw new BootstrapException("The cluster's certificates are incomplete: " + missing);
@@ -51,6 +48,12 @@ final class PkiFiles {
       }
     }
     return files;
+  }
+
+  static String directory(ClusterConfiguration spec) {
+    return spec == null || spec.certificatesDir == null || spec.certificatesDir.isEmpty()
+        ? DEFAULT_DIRECTORY
+        : spec.certificatesDir;
   }
 
   private static void add(

@@ -92,7 +92,7 @@ public record RestoreScript(SnapshotCopy copy, String clusterToken, long revisio
             + cluster.at("/etcd/local/dataDir").asText("/var/lib/etcd").replace('/', '-'));
   }
 
-  private static String quote(String word) {
+  static String quote(String word) {
     return "'" + word.replace("'", "'\\''") + "'";
   }
 }

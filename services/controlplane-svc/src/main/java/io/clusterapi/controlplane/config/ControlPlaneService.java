@@ -1,9 +1,11 @@
 package io.clusterapi.controlplane.config;
 
 import io.clusterapi.controlplane.messaging.ControlPlaneEvents;
+import io.clusterapi.controlplane.planning.AccessGrantController;
 import io.clusterapi.controlplane.planning.Adoption;
 import io.clusterapi.controlplane.planning.BootstrapCommands;
 import io.clusterapi.controlplane.planning.ControlPlaneForecast;
+import io.clusterapi.controlplane.planning.CredentialRotationController;
 import io.clusterapi.controlplane.planning.EtcdRestoreController;
 import io.clusterapi.controlplane.planning.EtcdSnapshotController;
 import io.clusterapi.controlplane.planning.KubeadmConfigController;
@@ -64,7 +66,9 @@ public class ControlPlaneService implements ServiceDefinition {
         new SnapshotStoreController(),
         new SnapshotScheduleController(),
         new EtcdSnapshotController(),
-        new EtcdRestoreController());
+        new EtcdRestoreController(),
+        new CredentialRotationController(),
+        new AccessGrantController());
   }
 
   @Override

@@ -94,7 +94,12 @@ class CopySnapshot implements OperationHandler {
       throws IOException {
     SnapshotManifest manifest = archive.manifest(request.cluster(), request.text("id"));
     SnapshotManifest.Source source = manifest.source();
-    SnapshotFit.check(manifest, request.text("clusterUID"), request.text("version"), existing);
+    SnapshotFit.check(
+        manifest,
+        request.text("clusterUID"),
+        request.text("version"),
+        existing,
+        request.texts("knownSigners"));
     refuseOwnHost(new ClusterCertificates(source.authorities()).with(existing));
 
     String name = Restores.copyName(request.scope().owner().getUid());

@@ -1,10 +1,12 @@
 package io.clusterapi.controlplane.operation;
 
 import io.clusterapi.controlplane.operation.WorkloadVisits.Visit;
+import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.planning.TokenUpkeep;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
+import io.clusterapi.model.Mapper;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -39,6 +41,9 @@ class CreateBootstrapToken implements OperationHandler {
             visit.joinToken(),
             clock.instant(),
             Duration.ofSeconds(visit.request().json().path("lifeSeconds").asLong()));
-    return OperationResult.done();
+    String authority =
+        visit.certificates().get(CertificatePurpose.CLUSTER_CA).orElseThrow().trustId();
+    return OperationResult.of(
+        Mapper.json().createObjectNode().put("authority", authority).toString());
   }
 }

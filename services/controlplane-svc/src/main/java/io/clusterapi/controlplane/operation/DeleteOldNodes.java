@@ -51,6 +51,10 @@ class DeleteOldNodes implements OperationHandler {
       throw OperationFailure.transientProblem(
           "NodeMissing", "its kubelet has not reported yet", null);
     }
+    if (request.json().path("rotated").asBoolean()) {
+      // The snapshot may list authorities that were retired since.
+      ResetClientAuthorities.reset(visit);
+    }
     Set<String> machines = Set.copyOf(request.texts("machines"));
     for (NodeObservation node : nodes) {
       String machine = node.annotations().get(MACHINE);

@@ -27,14 +27,10 @@ class GenerateCertificates extends KeyOperation {
   @Override
   OperationResult generate(Request request, ClusterCertificates existing) {
     try {
-      var settings =
-          ClusterCertificates.Settings.of(
-              request.text("algorithm"),
-              request.json().path("validityDays").asInt(0),
-              request.json().path("externalEtcd").asBoolean());
+
       List<HasMetadata> made = new ArrayList<>();
       existing
-          .generateMissing(settings, keys, clock.instant(), keys.random())
+          .generateMissing(request.settings(), keys, clock.instant(), keys.random())
           .byPurpose()
           .forEach(
               (purpose, credentials) ->

@@ -2,10 +2,10 @@ package io.clusterapi.controlplane.operation;
 
 import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.pki.AdminKubeconfig;
-import io.clusterapi.controlplane.pki.CertificateAuthority;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
+import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.pki.KeyAlgorithm;
 import io.clusterapi.controlplane.planning.KubeconfigUpkeep;
 import io.clusterapi.loop.operation.OperationFailure;
@@ -29,11 +29,10 @@ class IssueKubeconfig extends KeyOperation {
   @Override
   OperationResult generate(Request request, ClusterCertificates certificates) {
     try {
-      CertificateAuthority authority =
-          CertificateAuthority.from(
-              certificates
-                  .get(CertificatePurpose.CLUSTER_CA)
-                  .orElseThrow(() -> new PkiException("tls.crt: the Secret does not exist")));
+      Credentials authority =
+          certificates
+              .get(CertificatePurpose.CLUSTER_CA)
+              .orElseThrow(() -> new PkiException("tls.crt: the Secret does not exist"));
       String kubeconfig =
           AdminKubeconfig.create(
               request.cluster(),

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Reads Secrets from this service's store for operations. One statement reads all Secrets of a
@@ -52,6 +53,16 @@ public class OwnSecrets {
   /** The cluster's certificates that exist. */
   Uni<ClusterCertificates> certificates(String namespace, String cluster) {
     return find(namespace, certificateNames(cluster)).map(found -> certificates(cluster, found));
+  }
+
+  /** Those of these Secrets that exist, by name. */
+  Uni<Map<String, Secret>> named(String namespace, Set<String> names) {
+    return find(namespace, names)
+        .map(
+            found ->
+                found.entrySet().stream()
+                    .collect(
+                        Collectors.toMap(Map.Entry::getKey, entry -> secret(entry.getValue()))));
   }
 
   private Uni<Map<String, StoredResource>> find(String namespace, Set<String> names) {

@@ -2,6 +2,7 @@ package io.clusterapi.controlplane.operation;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationTry;
@@ -57,5 +58,13 @@ record Request(JsonNode json) {
             .withController(true)
             .withBlockOwnerDeletion(true)
             .build());
+  }
+
+  /** The settings for new certificates. */
+  ClusterCertificates.Settings settings() {
+    return ClusterCertificates.Settings.of(
+        text("algorithm"),
+        json.path("validityDays").asInt(0),
+        json.path("externalEtcd").asBoolean());
   }
 }

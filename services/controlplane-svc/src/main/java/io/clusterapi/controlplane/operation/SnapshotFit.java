@@ -5,6 +5,7 @@ import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.planning.Versions;
 import io.clusterapi.controlplane.storage.SnapshotManifest;
 import io.clusterapi.loop.operation.OperationFailure;
+import java.util.List;
 
 /** Refuses a snapshot that does not fit a cluster. It trusts only the store's sealed manifest. */
 final class SnapshotFit {
@@ -16,9 +17,15 @@ final class SnapshotFit {
   /**
    * @param version the control plane's spec.version
    * @param existing the authorities whose Secrets exist
+   * @param knownSigners those that rotations have replaced. The restored cluster keeps the current
+   *     keys, so the old ones stay worthless
    */
   static void check(
-      SnapshotManifest manifest, String clusterUid, String version, ClusterCertificates existing) {
+      SnapshotManifest manifest,
+      String clusterUid,
+      String version,
+      ClusterCertificates existing,
+      List<String> knownSigners) {
     SnapshotManifest.Source source = manifest.source();
     if (!source.clusterUID().equals(clusterUid)) {
       throw refusal(
@@ -31,7 +38,8 @@ final class SnapshotFit {
         .authorities()
         .forEach(
             (purpose, saved) -> {
-              if (existing.get(purpose).filter(current -> !isSame(current, saved)).isPresent()) {
+              if (!knownSigners.contains(saved.signerId())
+                  && existing.get(purpose).filter(current -> !isSame(current, saved)).isPresent()) {
                 throw refusal(
                     "AuthoritiesDiffer",
                     "has another key than Secret "

@@ -48,6 +48,18 @@ public class WorkloadVisits {
 
   /** The inputs of one call. */
   record Visit(Request request, WorkloadConnection connection, ClusterCertificates certificates) {
+    /**
+     * @throws PkiException if its Secret does not exist
+     */
+    Credentials credentials(CertificatePurpose purpose) {
+      return certificates
+          .get(purpose)
+          .orElseThrow(
+              () ->
+                  new PkiException(
+                      "Secret " + purpose.secretName(request.cluster()) + " does not exist"));
+    }
+
     /** The bootstrap token of the KubeadmConfig that made the request. */
     BootstrapToken joinToken() {
       Credentials authority =

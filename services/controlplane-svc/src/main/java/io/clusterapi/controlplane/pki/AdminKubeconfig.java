@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The administrator's kubeconfig of a workload cluster: user kubernetes-admin of group
@@ -52,14 +53,15 @@ public final class AdminKubeconfig {
       String clusterName,
       String server,
       String serverName,
-      CertificateAuthority clusterCa,
+      Credentials clusterCa,
       KeyAlgorithm algorithm,
       KeySource keys,
       Instant now,
       SecureRandom random) {
     Credentials admin =
-        clusterCa.issueClient(
-            "kubernetes-admin", List.of("system:masters"), keys.next(algorithm), now, random);
+        CertificateAuthority.from(clusterCa)
+            .issueClient(
+                "kubernetes-admin", List.of("system:masters"), keys.next(algorithm), now, random);
     String user = clusterName + "-admin";
     String context = user + "@" + clusterName;
     ObjectNode config = JsonNodeFactory.instance.objectNode();
@@ -70,7 +72,7 @@ public final class AdminKubeconfig {
             .addObject()
             .put("name", clusterName)
             .putObject("cluster")
-            .put("certificate-authority-data", base64(Pem.encode(clusterCa.certificate())))
+            .put("certificate-authority-data", base64(authorities(clusterCa)))
             .put("server", server);
     if (!serverName.isEmpty()) {
       cluster.put("tls-server-name", serverName);
@@ -119,6 +121,25 @@ public final class AdminKubeconfig {
   /** The API server's URL in a kubeconfig that {@link #create} has written. */
   public static String readServer(String kubeconfig) {
     return read(kubeconfig).at("/clusters/0/cluster/server").asText();
+  }
+
+  public static String readServerName(String kubeconfig) {
+    return read(kubeconfig).at("/clusters/0/cluster/tls-server-name").asText();
+  }
+
+  /** Whether {@link #create} has written the kubeconfig with this signer and these authorities. */
+  public static boolean follows(String kubeconfig, Credentials clusterCa) {
+    return read(kubeconfig)
+        .at("/clusters/0/cluster/certificate-authority-data")
+        .asText()
+        .equals(base64(authorities(clusterCa)));
+  }
+
+  /** All certificates of the authority's Secret, without any text between them. */
+  public static String authorities(Credentials clusterCa) {
+    return Pem.certificates(clusterCa.certificate()).stream()
+        .map(Pem::encode)
+        .collect(Collectors.joining());
   }
 
   private static JsonNode read(String kubeconfig) {

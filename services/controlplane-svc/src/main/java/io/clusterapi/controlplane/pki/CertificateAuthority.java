@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
+import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -129,24 +131,38 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
       KeyPair keys,
       Instant now,
       SecureRandom random) {
+    X509Certificate issued =
+        certify(commonName, organizations, keys.getPublic(), now.plus(CLIENT_VALIDITY), random);
+    return new Credentials(
+        Pem.encode(issued), KubeadmKeys.encode(keys.getPrivate(), keys.getPublic()));
+  }
+
+  /** A client certificate for a key whose private half stays with its owner. */
+  public X509Certificate certify(
+      String commonName,
+      List<String> organizations,
+      PublicKey publicKey,
+      Instant end,
+      SecureRandom random) {
     X500NameBuilder subject = new X500NameBuilder();
     organizations.forEach(o -> subject.addRDN(BCStyle.O, o));
-    subject.addRDN(BCStyle.CN, commonName);
+    // As a plain value, a name is neither parsed nor limited to 64 characters.
+    subject.addRDN(BCStyle.CN, new DERUTF8String(commonName));
     try {
       var builder =
           new JcaX509v3CertificateBuilder(
               X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
               serial(random),
               certificate.getNotBefore(),
-              Date.from(now.plus(CLIENT_VALIDITY)),
+              Date.from(end),
               subject.build(),
-              keys.getPublic());
+              publicKey);
       builder.addExtension(
           Extension.keyUsage,
           true,
           new KeyUsage(
               KeyUsage.digitalSignature
-                  | (keys.getPublic() instanceof RSAPublicKey ? KeyUsage.keyEncipherment : 0)));
+                  | (publicKey instanceof RSAPublicKey ? KeyUsage.keyEncipherment : 0)));
       builder.addExtension(
           Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth));
       // Other programs derive the identifier in other ways, and Java and OpenSSL compare it.
@@ -159,9 +175,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
             false,
             new AuthorityKeyIdentifier(identifier.getKeyIdentifier()));
       }
-      X509Certificate issued = Signing.sign(builder, key, certificate.getPublicKey());
-      return new Credentials(
-          Pem.encode(issued), KubeadmKeys.encode(keys.getPrivate(), keys.getPublic()));
+      return Signing.sign(builder, key, certificate.getPublicKey());
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("Cannot issue a client certificate to " + commonName, e);
     }

@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.pki;
 
+import io.clusterapi.model.operations.CredentialRotationSpec;
+
 /** The purpose of a cluster's certificate Secret, whose name is {@code <cluster>-<suffix>}. */
 public enum CertificatePurpose {
   CLUSTER_CA("ca", "kubernetes", "ca.crt", "ca.key"),
@@ -19,6 +21,21 @@ public enum CertificatePurpose {
     this.commonName = commonName;
     this.certificateFile = certificateFile;
     this.keyFile = keyFile;
+  }
+
+  /** The purpose of one of a CredentialRotation's targets. */
+  public static CertificatePurpose ofTarget(String target) {
+    return switch (target) {
+      case CredentialRotationSpec.CLUSTER_CA -> CLUSTER_CA;
+      case CredentialRotationSpec.ETCD_CA -> ETCD_CA;
+      case CredentialRotationSpec.FRONT_PROXY_CA -> FRONT_PROXY_CA;
+      case CredentialRotationSpec.SERVICE_ACCOUNT_KEY -> SERVICE_ACCOUNT;
+      default -> throw new IllegalArgumentException(target + " is no target");
+    };
+  }
+
+  public String suffix() {
+    return suffix;
   }
 
   public String secretName(String clusterName) {

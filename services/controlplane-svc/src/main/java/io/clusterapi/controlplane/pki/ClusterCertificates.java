@@ -103,22 +103,25 @@ public record ClusterCertificates(Map<CertificatePurpose, Credentials> byPurpose
                 + " is missing: with external etcd you supply it; create it with tls.crt"
                 + (purpose == CertificatePurpose.ETCD_CA ? "" : " and tls.key"));
       }
-      KeyPair pair = keys.next(settings.algorithm());
-      if (purpose == CertificatePurpose.SERVICE_ACCOUNT) {
-        made.put(
-            purpose,
-            new Credentials(
-                Pem.encode(pair.getPublic()),
-                KubeadmKeys.encode(pair.getPrivate(), pair.getPublic())));
-      } else {
-        made.put(
-            purpose,
-            CertificateAuthority.selfSigned(
-                    purpose.commonName(), pair, settings.caValidityDays(), now, random)
-                .credentials());
-      }
+      made.put(purpose, generate(purpose, settings, keys, now, random));
     }
     return new ClusterCertificates(made);
+  }
+
+  /** A new authority, or a new key pair for service accounts. */
+  public static Credentials generate(
+      CertificatePurpose purpose,
+      Settings settings,
+      KeySource keys,
+      Instant now,
+      SecureRandom random) {
+    KeyPair pair = keys.next(settings.algorithm());
+    return purpose == CertificatePurpose.SERVICE_ACCOUNT
+        ? new Credentials(
+            Pem.encode(pair.getPublic()), KubeadmKeys.encode(pair.getPrivate(), pair.getPublic()))
+        : CertificateAuthority.selfSigned(
+                purpose.commonName(), pair, settings.caValidityDays(), now, random)
+            .credentials();
   }
 
   /** Merges two sets. The argument wins where both have a certificate. */

@@ -109,11 +109,23 @@ public final class ClusterSecrets {
     }
   }
 
+  /** A copy of a certificate Secret with other credentials. Its other entries stay. */
+  public static Secret withCredentials(Secret secret, Credentials credentials) {
+    Base64.Encoder encoder = Base64.getEncoder();
+    return new SecretBuilder(secret)
+        .addToData(
+            TLS_CRT,
+            encoder.encodeToString(credentials.certificate().getBytes(StandardCharsets.UTF_8)))
+        .addToData(
+            TLS_KEY, encoder.encodeToString(credentials.key().getBytes(StandardCharsets.UTF_8)))
+        .build();
+  }
+
   private static String describe(Secret secret) {
     return "Secret " + secret.getMetadata().getNamespace() + "/" + secret.getMetadata().getName();
   }
 
-  private static Secret secret(Scope scope, String name, Map<String, String> content) {
+  static Secret secret(Scope scope, String name, Map<String, String> content) {
     Map<String, String> data = new LinkedHashMap<>();
     content.forEach(
         (k, v) ->

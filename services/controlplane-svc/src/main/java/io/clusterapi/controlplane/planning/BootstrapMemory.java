@@ -1,5 +1,10 @@
 package io.clusterapi.controlplane.planning;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.clusterapi.controlplane.pki.Credentials;
+import io.clusterapi.loop.plan.Operation;
+import io.clusterapi.loop.plan.OperationState;
+
 /**
  * The stored memory of a KubeadmConfig's planner.
  *
@@ -7,20 +12,37 @@ package io.clusterapi.controlplane.planning;
  * @param tokenMadeAt epoch milliseconds when the token was last made or refreshed; 0 before
  * @param tokenDeletedAt epoch milliseconds when the token was deleted; 0 before
  * @param initializes its stand-alone Machine was chosen to run {@code kubeadm init}
+ * @param tokenAuthority the trust ID of the authority from which the token was derived; null if an
+ *     older release made the token
  */
 public record BootstrapMemory(
-    long tokenOrdinal, long tokenMadeAt, long tokenDeletedAt, boolean initializes) {
-  static final BootstrapMemory NOTHING = new BootstrapMemory(0, 0, 0, false);
+    long tokenOrdinal,
+    long tokenMadeAt,
+    long tokenDeletedAt,
+    boolean initializes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String tokenAuthority) {
+  static final BootstrapMemory NOTHING = new BootstrapMemory(0, 0, 0, false, null);
 
-  BootstrapMemory withToken(long madeAt) {
-    return new BootstrapMemory(tokenOrdinal + 1, madeAt, 0, initializes);
+  BootstrapMemory withToken(long madeAt, Operation creation) {
+    String authority =
+        Requests.parse(creation.state().flatMap(OperationState::result).orElse("{}"))
+            .path("authority")
+            .textValue();
+    return new BootstrapMemory(tokenOrdinal + 1, madeAt, 0, initializes, authority);
+  }
+
+  /** Whether the token must be made anew, since a rotation has changed the authority. */
+  boolean isTokenOutdated(Credentials authority) {
+    return tokenAuthority == null
+        ? authority.isBundle()
+        : !tokenAuthority.equals(authority.trustId());
   }
 
   BootstrapMemory withoutToken(long deletedAt) {
-    return new BootstrapMemory(tokenOrdinal, tokenMadeAt, deletedAt, initializes);
+    return new BootstrapMemory(tokenOrdinal, tokenMadeAt, deletedAt, initializes, tokenAuthority);
   }
 
   BootstrapMemory initializing() {
-    return new BootstrapMemory(tokenOrdinal, tokenMadeAt, tokenDeletedAt, true);
+    return new BootstrapMemory(tokenOrdinal, tokenMadeAt, tokenDeletedAt, true, tokenAuthority);
   }
 }

@@ -1,6 +1,5 @@
 package io.clusterapi.controlplane.planning;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Operation;
@@ -133,11 +132,7 @@ public final class CertificateExpiry {
 
   private static Instant parseExpiry(Operation read) {
     String result = read.state().orElseThrow().result().orElse("{}");
-    try {
-      return Instant.parse(Mapper.json().readTree(result).path("end").asText());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the result of " + read.id() + " is no JSON", e);
-    }
+    return Instant.parse(Requests.parse(result).path("end").asText());
   }
 
   private static int port(KubeadmConfig config) {

@@ -50,6 +50,18 @@ public final class Certificates {
     return new ClusterCertificates(found);
   }
 
+  /** Empty if the Secret is missing or unreadable. */
+  static Optional<String> findTrustId(String secret, ClusterSnapshot snapshot) {
+    try {
+      return snapshot
+          .sharedNamed(Secret.class, secret)
+          .map(ClusterSecrets::read)
+          .map(Credentials::trustId);
+    } catch (PkiException unreadable) {
+      return Optional.empty();
+    }
+  }
+
   static boolean externalEtcd(ClusterConfiguration configuration) {
     return configuration != null
         && configuration.etcd != null
@@ -130,7 +142,7 @@ public final class Certificates {
       scope.wakeAfter(Requests.AFTER_FAILURE);
     } else if (!generation.isUnderWay()) {
       generation.begin(
-          request(request, configuration),
+          describe(request, configuration).toString(),
           Note.of(ControlPlaneReason.GeneratingCertificates, "creating Secrets %s", names));
     }
     return new State(found, false, generation.problem().orElse("Generating " + names));
@@ -147,13 +159,13 @@ public final class Certificates {
         .forEach(Operation::forget);
   }
 
-  private static String request(ObjectNode request, ClusterConfiguration configuration) {
+  /** Adds the settings for new certificates to a request. */
+  static ObjectNode describe(ObjectNode request, ClusterConfiguration configuration) {
     algorithm(configuration).ifPresent(name -> request.put("algorithm", name));
     if (configuration != null && configuration.caCertificateValidityPeriodDays != null) {
       request.put("validityDays", configuration.caCertificateValidityPeriodDays);
     }
-    request.put("externalEtcd", externalEtcd(configuration));
-    return request.toString();
+    return request.put("externalEtcd", externalEtcd(configuration));
   }
 
   static Optional<String> algorithm(ClusterConfiguration configuration) {

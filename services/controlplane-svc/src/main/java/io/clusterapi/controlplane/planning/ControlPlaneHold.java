@@ -14,6 +14,7 @@ import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -68,14 +69,25 @@ final class ControlPlaneHold {
             ? Distance.HALFWAY
             : Distance.of(!old.isEmpty(), available >= Scaling.replicas(controlPlane)),
         ReplacingFields.fingerprint(controlPlane),
-        old.stream().allMatch(edits.only(UpToDate.TOO_OLD::equals)::test)
-            ? null
-            : controlPlane.getSpec().rollout.after,
+        findRestart(controlPlane, old, edits),
         old.size(),
         old.stream().anyMatch(machine -> !machine.pending() && !machine.version().equals(version))
             ? version
             : null,
         findModel(machines).map(ControlPlaneMachine::version).orElse(null));
+  }
+
+  /** The times that outdate Machines without an edit of their template; null if none does. */
+  private static String findRestart(
+      KubeadmControlPlane controlPlane, List<ControlPlaneMachine> old, UpToDate edits) {
+    List<String> times = new ArrayList<>();
+    if (!old.stream().allMatch(edits.only(UpToDate.TOO_OLD::equals)::test)) {
+      times.add(controlPlane.getSpec().rollout.after);
+    }
+    if (!old.stream().allMatch(edits.only(UpToDate.ROTATED::equals)::test)) {
+      times.add(Rotations.stepOf(controlPlane));
+    }
+    return times.isEmpty() ? null : String.join(",", times);
   }
 
   /** A copy with the version, template and configuration of the newest Machine that has joined. */

@@ -147,6 +147,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
             .put("clusterUID", scope.cluster().uid())
             .put("version", scope.controlPlane().getSpec().version);
     request.set("controlPlane", Requests.of(scope.cluster(), scope.controlPlane()));
+    Rotations.knownSigners(scope.snapshot()).forEach(request.putArray("knownSigners")::add);
     if (!scope.run(copying, request, "Checking and copying EtcdSnapshot " + name)) {
       return false;
     }
@@ -222,6 +223,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
         scope
             .request()
             .put("kubeSystemUID", copy.kubeSystemUID())
+            .put("rotated", !Rotations.knownSigners(scope.snapshot()).isEmpty())
             .put("revision", Restores.revisionAt(Restores.createdAt(scope.object()), copy));
     ArrayNode machines = request.putArray("machines");
     scope

@@ -17,6 +17,7 @@ import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.InheritedMetadata;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -291,6 +292,9 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
         },
         () -> scope.effect(new Effect.Create(secret, because)));
     scope.because(because);
+    if (role != BootstrapScope.Role.JOIN_WORKER) {
+      Rotations.stamp(config, snapshot);
+    }
     markCreated(config, name);
     conditions.setAvailable();
   }

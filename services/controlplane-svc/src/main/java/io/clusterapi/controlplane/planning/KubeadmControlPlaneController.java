@@ -16,6 +16,7 @@ import io.clusterapi.model.bootstrap.KubeadmConfigTemplate;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
+import io.clusterapi.model.operations.AccessGrant;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
           .orElse(true);
     }
     return !(change instanceof KubeadmConfigTemplate
+        || change instanceof AccessGrant
         || change instanceof ControlPlaneMachinesObserved);
   }
 
@@ -79,6 +81,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       return planPaused(controlPlane, cluster, snapshot);
     }
     updateInitialized(controlPlane, snapshot);
+    Rotations.annotate(controlPlane, snapshot);
     ControlPlaneScope scope = new ControlPlaneScope(controlPlane, cluster, snapshot);
     Set<String> uids =
         scope.machines().stream().map(ControlPlaneMachine::uid).collect(Collectors.toSet());
@@ -104,6 +107,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     MachineRequests.resendUnanswered(scope);
     conditions.update();
     SnapshotHealth.report(scope, cluster);
+    CertificateReport.publish(scope);
     MachineReports.publish(scope);
     return scope.build();
   }
@@ -156,6 +160,7 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     Defragmentation.cancel(scope);
     MemberRemoval.cancel(scope);
     SnapshotHealth.report(scope, cluster);
+    CertificateReport.observe(scope);
     return scope.build();
   }
 

@@ -3,8 +3,11 @@ package io.clusterapi.controlplane.planning;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.certificates.PkiException;
 import io.clusterapi.controlplane.pki.AdminKubeconfig;
+import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
+import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.events.Endpoint;
+import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.planning.ChildNames;
@@ -50,7 +53,9 @@ public final class KubeconfigUpkeep {
     // The Secret is read again when it is due, because the user may have taken it over.
     if (secret.isEmpty()) {
       scope.remember(scope.memory().withKubeconfigRenewAt(0));
-    } else if (isDue(scope) || PublishedEndpoint.findServer(scope.snapshot()).isPresent()) {
+    } else if (isDue(scope)
+        || PublishedEndpoint.findServer(scope.snapshot()).isPresent()
+        || isRotated(scope)) {
       scope.remember(scope.memory().withKubeconfigRenewAt(renewAt(secret.get(), scope)));
     }
     if (!isDue(scope)) {
@@ -68,6 +73,17 @@ public final class KubeconfigUpkeep {
         && scope.operations(ISSUE).stream().noneMatch(Operation::isUnderWay)) {
       begin(endpoint.get(), secret.isPresent(), scope);
     }
+  }
+
+  /** While another writer's change stalls a rotation, the kubeconfig stays as it works. */
+  private static boolean isRotated(ControlPlaneScope scope) {
+    String name = CertificatePurpose.CLUSTER_CA.secretName(scope.cluster().name());
+    return Rotations.findRunning(scope.snapshot())
+        .map(rotation -> Rotations.memory(rotation, scope.snapshot()).written().get(name))
+        .filter(
+            written ->
+                Certificates.findTrustId(name, scope.snapshot()).equals(Optional.of(written)))
+        .isPresent();
   }
 
   /** Whether a kubeconfig must be issued; also true while there is none. */
@@ -106,10 +122,30 @@ public final class KubeconfigUpkeep {
           && !published.get().equals(AdminKubeconfig.readServer(kubeconfig))) {
         return AT_ONCE;
       }
+      if (isRotated(scope) && !followsAuthority(scope.snapshot())) {
+        return AT_ONCE;
+      }
       return AdminKubeconfig.renewAt(kubeconfig).map(Instant::toEpochMilli).orElse(NEVER);
     } catch (PkiException unreadable) {
       // Our own kubeconfig is damaged.
       return AT_ONCE;
+    }
+  }
+
+  /** Whether the kubeconfig has the signer and the authorities of the cluster's Secret. */
+  static boolean followsAuthority(ClusterSnapshot snapshot) {
+    try {
+      Optional<Credentials> authority =
+          Certificates.read(snapshot.cluster(), snapshot).get(CertificatePurpose.CLUSTER_CA);
+      return authority.isPresent()
+          && snapshot
+              .sharedNamed(Secret.class, ClusterSecrets.kubeconfigName(snapshot.cluster()))
+              .filter(
+                  secret ->
+                      AdminKubeconfig.follows(ClusterSecrets.readValue(secret), authority.get()))
+              .isPresent();
+    } catch (PkiException unreadable) {
+      return false;
     }
   }
 

@@ -87,4 +87,11 @@ record MachineAdoption(List<MachineDesired> machines, List<String> refusals) {
     }
     return Optional.empty();
   }
+
+  /** The KubeadmControlPlane that the Cluster refers to. */
+  static Optional<KubeadmControlPlane> findControlPlane(ClusterSnapshot snapshot) {
+    return snapshot.all(KubeadmControlPlane.class).stream()
+        .filter(found -> isReferredTo(found, snapshot))
+        .findFirst();
+  }
 }

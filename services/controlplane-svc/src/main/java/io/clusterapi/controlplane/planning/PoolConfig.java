@@ -115,7 +115,9 @@ final class PoolConfig {
             ? Optional.of("Waiting for spec.template.spec.version of the MachinePool to be set")
             : KubeadmConfigController.unmetPrecondition(
                     BootstrapScope.Role.JOIN_WORKER, authority.isPresent(), scope)
-                .or(() -> withToken ? renewToken(scope) : Optional.empty());
+                .or(
+                    () ->
+                        withToken ? renewToken(authority.orElseThrow(), scope) : Optional.empty());
     if (waiting.isPresent()) {
       scope.conditions().setWaiting(waiting.get());
       return;
@@ -124,7 +126,9 @@ final class PoolConfig {
     String spec = sortedText(config.getSpec());
     // Running instances are marked with this revision, so its inputs must never change.
     String revision = ChildNames.token(scope.uid(), spec, scope.version());
-    String name = ChildNames.child(Metadata.name(config), 10, revision, ordinal);
+    // Data without a token names the authority, so a rotation must render it again.
+    String edition = withToken ? ordinal : authority.orElseThrow().trustId();
+    String name = ChildNames.child(Metadata.name(config), 10, revision, edition);
     if (name.equals(config.getStatus().dataSecretName)
         && scope.snapshot().named(Secret.class, name).isPresent()) {
       scope.conditions().setAvailable();
@@ -151,19 +155,20 @@ final class PoolConfig {
   /**
    * @return why there is no valid token; empty if there is one
    */
-  private static Optional<String> renewToken(BootstrapScope scope) {
+  private static Optional<String> renewToken(Credentials authority, BootstrapScope scope) {
     String ordinal = Long.toString(scope.memory().tokenOrdinal());
     Operation creation = scope.operation(TokenUpkeep.CREATE, ordinal);
     Operation.Progress progress = creation.take(Requests.AFTER_FAILURE);
     if (progress == Operation.Progress.SUCCEEDED) {
-      scope.remember(scope.memory().withToken(scope.now().toEpochMilli()));
+      scope.remember(scope.memory().withToken(scope.now().toEpochMilli(), creation));
     }
     Instant madeAt = Instant.ofEpochMilli(scope.memory().tokenMadeAt());
     // A time in the future means that the clock was set back.
     boolean due =
         !scope.now().isBefore(madeAt.plus(RENEWAL))
             || scope.now().plus(RENEWAL).isBefore(madeAt)
-            || scope.memory().tokenMadeAt() == 0;
+            || scope.memory().tokenMadeAt() == 0
+            || scope.memory().isTokenOutdated(authority);
     if (!due) {
       scope.wakeAt(madeAt.plus(RENEWAL));
       return Optional.empty();
@@ -180,7 +185,9 @@ final class PoolConfig {
               "a bootstrap token of %d hours lets the pool's instances join",
               TOKEN_LIFE.toHours()));
     }
-    if (scope.memory().tokenMadeAt() != 0 && scope.now().isBefore(madeAt.plus(TOKEN_LIFE))) {
+    if (scope.memory().tokenMadeAt() != 0
+        && !scope.memory().isTokenOutdated(authority)
+        && scope.now().isBefore(madeAt.plus(TOKEN_LIFE))) {
       scope.wakeAt(madeAt.plus(TOKEN_LIFE));
       return Optional.empty();
     }

@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.planning;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -36,5 +38,14 @@ final class Requests {
         .put("name", owner.getName())
         .put("uid", owner.getUid());
     return request;
+  }
+
+  /** Reads the result of an operation. */
+  static JsonNode parse(String result) {
+    try {
+      return Mapper.json().readTree(result);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the result of an operation is no JSON", e);
+    }
   }
 }

@@ -23,9 +23,7 @@ final class RestoreScope extends PlanningScope<EtcdRestore, RestoreMemory> {
   }
 
   Optional<KubeadmControlPlane> findControlPlane() {
-    return snapshot().all(KubeadmControlPlane.class).stream()
-        .filter(found -> MachineAdoption.isReferredTo(found, snapshot()))
-        .findFirst();
+    return MachineAdoption.findControlPlane(snapshot());
   }
 
   /** Exists once {@link RestoreChecks#findLostTarget} has found nothing. */

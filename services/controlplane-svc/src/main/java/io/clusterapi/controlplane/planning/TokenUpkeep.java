@@ -1,6 +1,7 @@
 package io.clusterapi.controlplane.planning;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.planning.ChildNames;
@@ -44,7 +45,8 @@ public final class TokenUpkeep {
     for (Operation creation : scope.operations(CREATE)) {
       switch (creation.take(Requests.AFTER_FAILURE)) {
         case UNDER_WAY -> running = Optional.of(creation);
-        case SUCCEEDED -> scope.remember(scope.memory().withToken(scope.now().toEpochMilli()));
+        case SUCCEEDED ->
+            scope.remember(scope.memory().withToken(scope.now().toEpochMilli(), creation));
         case FAILED -> {
           return step(creation.problem(), scope);
         }
@@ -67,7 +69,7 @@ public final class TokenUpkeep {
     // A creation time in the future means that the clock was set back. The token would expire long
     // before its refresh.
     boolean setBack = scope.now().plus(LIFE.dividedBy(3)).isBefore(madeAt);
-    if (setBack || !scope.now().isBefore(due)) {
+    if (setBack || isOutdated(scope) || !scope.now().isBefore(due)) {
       begin(scope);
     } else {
       scope.wakeAt(due);
@@ -94,7 +96,16 @@ public final class TokenUpkeep {
   }
 
   private static Step step(Optional<String> problem, BootstrapScope scope) {
-    return new Step(scope.memory().tokenMadeAt() != 0, problem.orElse(""));
+    return new Step(scope.memory().tokenMadeAt() != 0 && !isOutdated(scope), problem.orElse(""));
+  }
+
+  /** The data must get the token that exists. Once there is data, a new token would not help. */
+  private static boolean isOutdated(BootstrapScope scope) {
+    return !KubeadmConfigController.hasData(scope.object())
+        && Certificates.read(scope.cluster().name(), scope.snapshot())
+            .get(CertificatePurpose.CLUSTER_CA)
+            .filter(scope.memory()::isTokenOutdated)
+            .isPresent();
   }
 
   private static void begin(BootstrapScope scope) {

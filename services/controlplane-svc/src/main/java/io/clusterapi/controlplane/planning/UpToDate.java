@@ -24,6 +24,8 @@ record UpToDate(Map<String, List<String>> differences) {
   static final String EXPIRING = "Certificates will expire soon";
   static final String TOO_OLD = "KubeadmControlPlane spec.rollout.after expired";
 
+  static final String ROTATED = "A CredentialRotation has changed the credentials";
+
   static UpToDate of(
       KubeadmControlPlane controlPlane,
       ControlPlaneMemory memory,
@@ -92,6 +94,9 @@ record UpToDate(Map<String, List<String>> differences) {
     if (isTooOld(machine, rolloutAfter(controlPlane), now)) {
       found.add(TOO_OLD);
     }
+    if (Rotations.isOutdated(machine, Rotations.stepOf(controlPlane))) {
+      found.add(ROTATED);
+    }
     if (InPlaceUpdates.isUpdating(machine)) {
       found.add(InPlaceMarks.MESSAGE);
     }
@@ -101,7 +106,7 @@ record UpToDate(Map<String, List<String>> differences) {
   /** Whether it is outdated by its age, which no update in place changes. */
   boolean needsNewHost(ControlPlaneMachine machine) {
     List<String> found = differences.getOrDefault(machine.name(), List.of());
-    return found.contains(EXPIRING) || found.contains(TOO_OLD);
+    return found.contains(EXPIRING) || found.contains(TOO_OLD) || found.contains(ROTATED);
   }
 
   /** The template of the hosts, as {@code Kind.group/name}. */

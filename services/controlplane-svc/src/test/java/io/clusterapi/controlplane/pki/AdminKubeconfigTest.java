@@ -96,7 +96,7 @@ class AdminKubeconfigTest {
         cluster,
         AdminKubeconfig.server("10.0.0.1", 6443),
         "",
-        authority,
+        authority.credentials(),
         KeyAlgorithm.ECDSA_P256,
         KeySource.generating(RANDOM),
         NOW,

@@ -3,10 +3,10 @@ package io.clusterapi.controlplane.planning;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.controlplane.pki.CertificateAuthority;
 import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
+import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.pki.KeyAlgorithm;
 import io.clusterapi.controlplane.pki.KeySource;
 import io.clusterapi.events.AnnotateMachine;
@@ -53,11 +53,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** The neighbours of controlplane-svc, played: machine-svc, hosts, the workload cluster, etcd. */
 final class FakeCluster {
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final KeySource KEYS = algorithm -> KeyAlgorithm.ECDSA_P256.generate(RANDOM);
+  static final KeySource KEYS = algorithm -> KeyAlgorithm.ECDSA_P256.generate(RANDOM);
   static final ClusterCertificates CERTIFICATES =
       ClusterCertificates.none()
           .generateMissing(
@@ -138,6 +139,9 @@ final class FakeCluster {
 
   /** Types of operations that do not end. */
   final Set<String> stalled = new TreeSet<>();
+
+  /** Operations that a test runs itself, by their type. */
+  final Map<String, Consumer<OperationIntent>> handlers = new HashMap<>();
 
   /** Why the extension cannot update a Machine in place; empty if it can. */
   String obstacle = "";
@@ -447,6 +451,8 @@ final class FakeCluster {
         full &= !request.has("quota");
         table.succeed(intent, "{}", List.of());
       }
+      case TokenUpkeep.CREATE ->
+          table.succeed(intent, "{\"authority\":\"" + authority().trustId() + "\"}", List.of());
       case TokenUpkeep.DELETE -> {
         revoked.add(request.at("/owner/name").asText());
         table.succeed(intent, "{}", List.of());
@@ -455,7 +461,10 @@ final class FakeCluster {
         Instant end = certificates.get(request.path("node").asText());
         table.succeed(intent, "{\"end\":\"" + end + "\"}", List.of());
       }
-      default -> table.succeed(intent, "{}", List.of());
+      default ->
+          handlers
+              .getOrDefault(intent.type(), any -> table.succeed(intent, "{}", List.of()))
+              .accept(intent);
     }
   }
 
@@ -493,7 +502,7 @@ final class FakeCluster {
     return result.toString();
   }
 
-  private static ClusterSecrets.Scope scope(JsonNode request) {
+  static ClusterSecrets.Scope scope(JsonNode request) {
     JsonNode owner = request.path("owner");
     OwnerReference reference =
         Metadata.controllerReference(
@@ -514,16 +523,21 @@ final class FakeCluster {
     return made;
   }
 
+  private Credentials authority() {
+    return Certificates.read("c1", table)
+        .get(CertificatePurpose.CLUSTER_CA)
+        .orElse(CERTIFICATES.get(CertificatePurpose.CLUSTER_CA).orElseThrow());
+  }
+
   private Secret kubeconfig(JsonNode request) {
-    CertificateAuthority authority =
-        CertificateAuthority.from(CERTIFICATES.get(CertificatePurpose.CLUSTER_CA).orElseThrow());
+
     return ClusterSecrets.kubeconfig(
         scope(request),
         io.clusterapi.controlplane.pki.AdminKubeconfig.create(
             "c1",
             request.path("server").asText(),
             request.path("serverName").asText(),
-            authority,
+            authority(),
             KeyAlgorithm.ECDSA_P256,
             KEYS,
             table.now,

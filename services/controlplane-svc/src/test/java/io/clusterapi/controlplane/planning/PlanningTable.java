@@ -12,6 +12,7 @@ import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.loop.testing.KnownConditions;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -50,6 +51,8 @@ final class PlanningTable implements ClusterSnapshot {
           new KubeadmControlPlaneController(),
           new KubeadmConfigController(),
           new EtcdRestoreController(),
+          new CredentialRotationController(),
+          new AccessGrantController(),
           new EtcdSnapshotController());
   private int uids;
 
@@ -80,7 +83,9 @@ final class PlanningTable implements ClusterSnapshot {
           if (controller.type().isInstance(object)) {
             again |= step(object, skipIdle, seen -> plan(controller, object, seen));
             // The runtime would not make this second plan.
-            if (objects.get(id) instanceof EtcdRestore next && plan(controller, next, this)) {
+            HasMetadata next = objects.get(id);
+            if ((next instanceof EtcdRestore || next instanceof CredentialRotation)
+                && plan(controller, next, this)) {
               throw new AssertionError(id + " needs a second plan");
             }
           }

@@ -1,12 +1,11 @@
 package io.clusterapi.gateway.access;
 
+import io.clusterapi.certificates.ReloadedFiles;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -31,7 +30,7 @@ public final class Authentication {
   public static final String AUTHENTICATED = "system:authenticated";
 
   /** Users by the SHA-256 of their token, so that the time of a look-up reveals no token. */
-  private final Map<String, User> byTokenHash;
+  private final Supplier<Map<String, User>> byTokenHash;
 
   private Supplier<Authorities> clients = () -> Authorities.NONE;
   private Vertx vertx;
@@ -39,7 +38,7 @@ public final class Authentication {
   private Optional<HostUsers> host = Optional.empty();
   private Optional<SessionUsers> sessions = Optional.empty();
 
-  private Authentication(Map<String, User> byTokenHash) {
+  private Authentication(Supplier<Map<String, User>> byTokenHash) {
     this.byTokenHash = byTokenHash;
   }
 
@@ -70,24 +69,23 @@ public final class Authentication {
 
   /**
    * Reads the tokens file ({@code capi.gateway.tokens-file}): lines {@code
-   * token,user,uid,"group1,group2"}; empty lines and lines that begin with # are skipped.
+   * token,user,uid,"group1,group2"}; empty lines and lines that begin with # are skipped. It is
+   * read again when it changes.
    *
    * @throws IllegalStateException with the number of the wrong line, never with its token
    */
   public static Authentication read(Optional<String> tokensFile) {
     if (tokensFile.isEmpty() || tokensFile.get().isBlank()) {
-      return new Authentication(Map.of());
+      return new Authentication(Map::of);
     }
-    try {
-      return parse(tokensFile.get(), Files.readAllLines(Path.of(tokensFile.get())));
-    } catch (IOException e) {
-      throw new IllegalStateException(
-          "capi.gateway.tokens-file: cannot read " + tokensFile.get() + " (" + e.getMessage() + ")",
-          e);
-    }
+    return new Authentication(
+        new ReloadedFiles<>(
+            "capi.gateway.tokens-file",
+            List.of(Path.of(tokensFile.get())),
+            texts -> parse(tokensFile.get(), texts.get(0).lines().toList())));
   }
 
-  static Authentication parse(String file, List<String> lines) {
+  static Map<String, User> parse(String file, List<String> lines) {
     Map<String, User> users = new HashMap<>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
@@ -112,7 +110,7 @@ public final class Authentication {
           hash(parts[0].strip()),
           new User(parts[1].strip(), parts[2].strip(), List.copyOf(groups)));
     }
-    return new Authentication(users);
+    return users;
   }
 
   /**
@@ -170,7 +168,7 @@ public final class Authentication {
   /** The user of a bearer token; fails with 401, or 503 if it cannot be checked now. */
   public Future<User> findByToken(String token) {
     String hash = hash(token);
-    User user = byTokenHash.get(hash);
+    User user = byTokenHash.get().get(hash);
     if (user != null) {
       return Future.succeededFuture(user);
     }

@@ -1,10 +1,14 @@
 package io.clusterapi.gateway.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.clusterapi.certificates.ReloadedFiles;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.operations.AccessGrant;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The rights of the gateway's own users. A request needs a grant; members of {@link User#ADMINS}
@@ -25,6 +30,7 @@ import java.util.Set;
  *   namespaces: [team-a]    # or ["*"], which also covers cluster-scoped objects
  *   role: edit              # view, edit or admin
  *   secrets: none           # none, read or write; default none, for admin write
+ *   access: [view, edit]    # the roles that they may take in workload clusters
  * - users: [flux]
  *   namespaces: [team-a]
  *   impersonate:            # the identities that the user may take; "*" for all
@@ -53,6 +59,7 @@ public final class Roles {
       Set<String> namespaces,
       Role role,
       SecretAccess secrets,
+      Set<String> access,
       Map<String, Set<String>> impersonate) {
     boolean appliesTo(User user) {
       return users.contains(user.name()) || user.groups().stream().anyMatch(groups::contains);
@@ -63,6 +70,9 @@ public final class Roles {
     }
 
     boolean allows(Right right) {
+      if (allowsAccess(right)) {
+        return true;
+      }
       if (role == Role.NONE) {
         return false;
       }
@@ -70,6 +80,19 @@ public final class Roles {
         return secrets == SecretAccess.WRITE || (secrets == SecretAccess.READ && right.readOnly());
       }
       return right.readOnly() || (right.writes() && role != Role.VIEW);
+    }
+
+    /** A user with roles in workload clusters may also create and follow AccessGrants. */
+    private boolean allowsAccess(Right right) {
+      if (access.isEmpty()
+          || !right.group().equals(Groups.OPERATIONS)
+          || !right.subresource().isEmpty()) {
+        return false;
+      }
+      return right.resource().equals(AccessGrant.ROLES)
+          ? right.verb().equals(AccessGrant.ASSUME) && access.contains(right.name())
+          : right.resource().equals("accessgrants")
+              && (right.readOnly() || right.verb().equals("create"));
     }
 
     /** The grant's namespaces limit service accounts. All other identities go by name alone. */
@@ -88,30 +111,34 @@ public final class Roles {
   private static final List<String> IMPERSONATED =
       List.of("users", "groups", "serviceaccounts", "uids");
 
-  private final List<Grant> grants;
+  private final Supplier<List<Grant>> grants;
 
-  private Roles(List<Grant> grants) {
-    this.grants = List.copyOf(grants);
+  private Roles(Supplier<List<Grant>> grants) {
+    this.grants = grants;
   }
 
   /**
-   * Reads the file; without a file, only administrators have rights.
+   * Reads the file, and again when it changes. Without a file, only administrators have rights.
    *
    * @throws IllegalStateException with the grant and the field that is wrong
    */
   public static Roles read(Optional<String> file) {
     if (file.isEmpty() || file.get().isBlank()) {
-      return new Roles(List.of());
+      return new Roles(List::of);
     }
-    try {
-      return parse(file.get(), Files.readAllBytes(Path.of(file.get())));
-    } catch (IOException e) {
-      throw new IllegalStateException(
-          "capi.gateway.roles-file: cannot read " + file.get() + " (" + e.getMessage() + ")", e);
-    }
+    return new Roles(
+        new ReloadedFiles<>(
+            "capi.gateway.roles-file",
+            List.of(Path.of(file.get())),
+            texts -> readGrants(file.get(), texts.get(0).getBytes(UTF_8))));
   }
 
   static Roles parse(String file, byte[] yaml) throws IOException {
+    List<Grant> grants = readGrants(file, yaml);
+    return new Roles(() -> grants);
+  }
+
+  private static List<Grant> readGrants(String file, byte[] yaml) throws IOException {
     JsonNode root = new ObjectMapper(new YAMLFactory()).readTree(yaml);
     List<Grant> grants = new ArrayList<>();
     int index = 0;
@@ -129,17 +156,18 @@ public final class Roles {
         throw new IllegalStateException(
             where + ".namespaces: wanted names or \"*\", found nothing");
       }
+      Set<String> access = readStrings(node, "access", where);
       Role role =
-          node.has("role") || impersonate.isEmpty()
+          node.has("role") || (impersonate.isEmpty() && access.isEmpty())
               ? parseEnum(Role.values(), node.path("role").asText(""), where + ".role")
               : Role.NONE;
       SecretAccess secrets =
           node.has("secrets")
               ? parseEnum(SecretAccess.values(), node.path("secrets").asText(), where + ".secrets")
               : role == Role.ADMIN ? SecretAccess.WRITE : SecretAccess.NONE;
-      grants.add(new Grant(users, groups, namespaces, role, secrets, impersonate));
+      grants.add(new Grant(users, groups, namespaces, role, secrets, access, impersonate));
     }
-    return new Roles(grants);
+    return List.copyOf(grants);
   }
 
   public boolean allows(User user, Right right) {
@@ -147,7 +175,7 @@ public final class Roles {
       return true;
     }
     if (right.verb().equals(Impersonation.VERB)) {
-      return grants.stream()
+      return grants.get().stream()
           .anyMatch(grant -> grant.appliesTo(user) && grant.allowsToImpersonate(right));
     }
     // A Namespace object is outside namespaces, but users with rights in a namespace may read it.
@@ -155,13 +183,13 @@ public final class Roles {
         right.resource().equals("namespaces") && right.group().isEmpty() && right.readOnly()
             ? right.name()
             : right.namespace();
-    return grants.stream()
+    return grants.get().stream()
         .anyMatch(grant -> grant.appliesTo(user) && grant.covers(namespace) && grant.allows(right));
   }
 
   /** The grants that apply to a user. */
   List<Grant> grants(User user) {
-    return grants.stream().filter(grant -> grant.appliesTo(user)).toList();
+    return grants.get().stream().filter(grant -> grant.appliesTo(user)).toList();
   }
 
   private static Map<String, Set<String>> readImpersonation(JsonNode node, String where) {

@@ -1,17 +1,18 @@
 package io.clusterapi.gateway.reference;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.access.Right;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.UserReview;
 import io.clusterapi.gateway.api.WriteReview;
+import io.clusterapi.gateway.api.WriteReview.Change;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.Machine;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,8 @@ public final class OperationRights implements UserReview {
           List.of(Power.READ_KEYS),
           "EtcdRestore",
           List.of(Power.DESTROY_CONTROL_PLANE, Power.READ_KEYS),
+          "CredentialRotation",
+          List.of(Power.REPLACE_KEYS),
           "DeletionRequest",
           List.of(Power.DELETE_CLUSTER),
           "RolloutPolicy",
@@ -50,6 +53,7 @@ public final class OperationRights implements UserReview {
     READ_ALL_KEYS("spec decides where the keys of the namespace's Clusters are stored"),
     READ_KEYS("a snapshot holds the keys of the Cluster in spec.clusterName"),
     DESTROY_CONTROL_PLANE("it destroys the control plane of the Cluster in spec.clusterName"),
+    REPLACE_KEYS("it replaces the keys and the Machines of the Cluster in spec.clusterName"),
     DELETE_CLUSTER("it deletes the Cluster in spec.clusterName"),
     HOLD_CLUSTERS("spec decides when the namespace's Clusters take their changes"),
     PREPARE_UPGRADE("it inspects the Cluster in spec.clusterName as an upgrade does");
@@ -72,6 +76,12 @@ public final class OperationRights implements UserReview {
                 : Stream.of("-ca", "-etcd", "-proxy", "-sa")
                     .map(suffix -> Source.secret(namespace, cluster + suffix).rightToRead())
                     .toList();
+        case REPLACE_KEYS ->
+            Stream.concat(
+                    READ_KEYS.rights(namespace, cluster).stream()
+                        .map(read -> to("update", Kinds.of(Secret.class), namespace, read.name())),
+                    Stream.of(to("patch", Kinds.of(Cluster.class), namespace, cluster)))
+                .toList();
         case DESTROY_CONTROL_PLANE ->
             List.of(
                 to("delete", Kinds.of(KubeadmControlPlane.class), namespace, ""),
@@ -132,6 +142,12 @@ public final class OperationRights implements UserReview {
             power.why, right.refusal(user), right.name().isEmpty() ? "all of them" : right.name());
   }
 
+  static boolean keepsSpecAndStatus(WriteReview.Change change) {
+    return change.oldObject() != null
+        && Stream.of("spec", "status")
+            .allMatch(part -> change.object().path(part).equals(change.oldObject().path(part)));
+  }
+
   private final class Review implements WriteReview {
     @Override
     public boolean appliesTo(ApiCall write) {
@@ -140,13 +156,10 @@ public final class OperationRights implements UserReview {
 
     @Override
     public Future<Void> validate(Change change) {
-      ObjectNode object = change.object();
-      if (change.oldObject() != null
-          && Stream.of("spec", "status")
-              .allMatch(part -> object.path(part).equals(change.oldObject().path(part)))) {
+      if (keepsSpecAndStatus(change)) {
         return Future.succeededFuture();
       }
-      return findRefusal(change.call(), object.at("/spec/clusterName").asText())
+      return findRefusal(change.call(), change.object().at("/spec/clusterName").asText())
           .compose(
               refusal ->
                   refusal.isEmpty()

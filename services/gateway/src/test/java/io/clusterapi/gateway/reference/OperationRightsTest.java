@@ -26,6 +26,7 @@ class OperationRightsTest {
         "EtcdSnapshotSchedule | get secrets",
         "EtcdSnapshot | " + KEYS,
         "EtcdRestore | delete kubeadmcontrolplanes,delete machines," + KEYS,
+        "CredentialRotation | patch clusters web,update secrets web-ca,update secrets web-etcd,update secrets web-proxy,update secrets web-sa",
         "RolloutPolicy | patch clusters",
         "MaintenanceWindow | patch clusters",
         "UpgradeCheck | patch clusters web",
@@ -65,6 +66,8 @@ class OperationRightsTest {
   void everyKindOfTheGroupHasItsRow() {
     assertThat(Kinds.all().stream().map(Kind::kind).filter(OperationKinds::contains))
         .isNotEmpty()
+        .filteredOn(kind -> !kind.equals("AccessGrant"))
+        .as("AccessRights reviews the grants")
         .noneMatch(kind -> refusal(List.of(), order(kind, "web"), null).isEmpty());
   }
 

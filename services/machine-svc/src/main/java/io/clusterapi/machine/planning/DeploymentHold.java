@@ -105,7 +105,7 @@ final class DeploymentHold {
         Distance.of(outdated, available),
         ReplacingFields.fingerprint(deployment),
         old.stream().anyMatch(set -> RolloutPlanner.isOverdue(deployment, set, snapshot.now()))
-            ? deployment.getSpec().rollout.after
+            ? RolloutPlanner.findRestart(deployment, snapshot.now()).orElseThrow()
             : null,
         machines,
         version != null

@@ -17,6 +17,7 @@ import io.clusterapi.events.Reference;
 import io.clusterapi.events.WorkloadObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.PlanningScope;
@@ -93,6 +94,7 @@ public final class MachineController implements Controller<Machine> {
       // A new template makes the Machine outdated, even while its MachineSet does not change.
       return isOf(machine, deployment)
           && (deployment.getStatus() == null
+              || RotatedWorkers.outdates(deployment, machine)
               || !deployment
                   .getMetadata()
                   .getGeneration()

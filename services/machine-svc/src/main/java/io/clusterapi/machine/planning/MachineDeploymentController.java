@@ -6,6 +6,7 @@ import io.clusterapi.events.ControlPlaneDesired;
 import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -47,6 +48,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || change instanceof Gone
+        || (change instanceof ControlPlaneDesired controlPlane
+            && RotatedWorkers.findNewer(deployment, controlPlane).isPresent())
         || (isOfControlPlane(change)
             && (DeploymentHold.isHeld(deployment) || InPlaceRollout.isBlocked(deployment)))
         || (change instanceof Machine machine && isOf(machine, deployment))
@@ -96,6 +99,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                 new Note(MachineReason.ClusterDeleting, "the Cluster is being deleted")));
       }
     }
+    RotatedWorkers.follow(deployment, snapshot);
     List<MachineSet> sets = claimSets(scope, cluster);
     RolloutGate gate = DeploymentHold.gate(deployment, sets, snapshot);
     gate.writeReport(deployment);
@@ -103,9 +107,10 @@ public final class MachineDeploymentController implements Controller<MachineDepl
       deleteSets(sets, scope);
     } else if (cluster.isPresent() && !cluster.get().deleting()) {
       syncSets(sets, gate, inPlace, scope);
-      RolloutPlanner.rolloutAfter(deployment)
+      RolloutPlanner.restartTimes(deployment)
+          .map(RolloutPlanner::toInstant)
           .filter(scope.now()::isBefore)
-          .ifPresent(scope::wakeAt);
+          .forEach(scope::wakeAt);
     }
     List<Machine> machines =
         snapshot.all(Machine.class).stream().filter(machine -> isOf(machine, deployment)).toList();

@@ -9,9 +9,9 @@ import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
+import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.Groups;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
@@ -95,6 +95,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
    * @return why missing instances are not requested yet
    */
   private static List<String> maintain(List<Machine> machines, PoolScope scope) {
+    RotatedWorkers.follow(scope.object(), scope.snapshot());
     Optional<MachineSet> held = new PoolHold(scope, machines).findHeldVersion();
     List<String> failing =
         PreflightChecks.failing(
@@ -130,14 +131,10 @@ public final class MachinePoolController implements Controller<MachinePool> {
 
   /** A restart is a new revision, so each provider reports its instances as outdated. */
   private static PoolMemory.Launch addRestart(PoolMemory.Launch launch, PoolScope scope) {
-    return Objects.annotation(scope.object(), Groups.RESTARTED_AT_ANNOTATION)
-        .map(
-            at ->
-                new PoolMemory.Launch(
-                    launch.version(),
-                    launch.dataSecretName(),
-                    ChildNames.token(launch.bootstrapRevision(), at)))
-        .orElse(launch);
+    String revision =
+        PoolHold.restartTimes(scope.object())
+            .reduce(launch.bootstrapRevision(), (before, time) -> ChildNames.token(before, time));
+    return new PoolMemory.Launch(launch.version(), launch.dataSecretName(), revision);
   }
 
   private static Optional<PoolMemory.Launch> currentLaunch(PoolScope scope) {

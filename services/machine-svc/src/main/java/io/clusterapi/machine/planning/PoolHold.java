@@ -115,12 +115,20 @@ final class PoolHold {
     return new RolloutGate.Facts(
         Distance.of(isOutdated(), available),
         ReplacingFields.combine(target),
-        Objects.annotation(scope.object(), Groups.RESTARTED_AT_ANNOTATION)
+        restartTimes(scope.object())
             .filter(time -> old.stream().anyMatch(machine -> isFromBefore(machine, time)))
+            .reduce((first, second) -> first + "," + second)
             .orElse(null),
         old.size(),
         isUpgradeDue() ? scope.template().version : null,
         null);
+  }
+
+  /** The times of the user's restart and of a CredentialRotation. */
+  static Stream<String> restartTimes(MachinePool pool) {
+    return Stream.concat(
+        Objects.annotation(pool, Groups.RESTARTED_AT_ANNOTATION).stream(),
+        RotatedWorkers.find(pool).stream());
   }
 
   private boolean isOutdated() {

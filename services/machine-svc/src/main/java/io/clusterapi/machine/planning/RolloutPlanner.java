@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Computes the replicas of each MachineSet of a MachineDeployment. It runs after every change of a
@@ -48,11 +49,13 @@ final class RolloutPlanner {
         equal.stream()
             .filter(
                 set ->
-                    rolloutAfter(deployment).filter(time -> created(set).isBefore(time)).isEmpty())
+                    rolloutAfter(deployment, now)
+                        .filter(time -> created(set).isBefore(time))
+                        .isEmpty())
             .toList();
     // A set that is newer than that time proves that the time has passed, even if the clock was set
     // back.
-    boolean due = rolloutAfter(deployment).filter(now::isBefore).isEmpty();
+    boolean due = rolloutAfter(deployment, now).filter(now::isBefore).isEmpty();
     return (due || !renewed.isEmpty() ? renewed : equal)
         .stream()
             .min(
@@ -61,18 +64,37 @@ final class RolloutPlanner {
                     .thenComparing(set -> set.getMetadata().getName()));
   }
 
-  /** Whether spec.rollout.after has passed and the set is older than that time. */
+  /** Whether the time of a restart has passed and the set is older than that time. */
   static boolean isOverdue(MachineDeployment deployment, MachineSet set, Instant now) {
-    return rolloutAfter(deployment)
+    return rolloutAfter(deployment, now)
         .filter(time -> !now.isBefore(time) && created(set).isBefore(time))
         .isPresent();
   }
 
-  /** spec.rollout.after, in whole seconds like the creation time of a set. */
-  static Optional<Instant> rolloutAfter(MachineDeployment deployment) {
-    return Optional.ofNullable(deployment.getSpec().rollout)
-        .map(rollout -> rollout.after)
-        .map(after -> OffsetDateTime.parse(after).toInstant().truncatedTo(ChronoUnit.SECONDS));
+  /** spec.rollout.after, and the time of a CredentialRotation. */
+  static Stream<String> restartTimes(MachineDeployment deployment) {
+    return Stream.concat(
+        Stream.ofNullable(deployment.getSpec().rollout)
+            .flatMap(rollout -> Stream.ofNullable(rollout.after)),
+        RotatedWorkers.find(deployment).stream());
+  }
+
+  /** The latest of those times that has passed; else the next. */
+  static Optional<String> findRestart(MachineDeployment deployment, Instant now) {
+    Comparator<String> byTime = Comparator.comparing(RolloutPlanner::toInstant);
+    return restartTimes(deployment)
+        .filter(time -> !now.isBefore(toInstant(time)))
+        .max(byTime)
+        .or(() -> restartTimes(deployment).min(byTime));
+  }
+
+  private static Optional<Instant> rolloutAfter(MachineDeployment deployment, Instant now) {
+    return findRestart(deployment, now).map(RolloutPlanner::toInstant);
+  }
+
+  /** In whole seconds, like the creation time of a set. */
+  static Instant toInstant(String time) {
+    return OffsetDateTime.parse(time).toInstant().truncatedTo(ChronoUnit.SECONDS);
   }
 
   private static Instant created(MachineSet set) {

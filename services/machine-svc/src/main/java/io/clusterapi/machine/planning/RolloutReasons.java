@@ -37,7 +37,10 @@ final class RolloutReasons {
           "Failure domain %s, %s required".formatted(current.failureDomain, wanted.failureDomain));
     }
     if (RolloutPlanner.isOverdue(deployment, set, now)) {
-      reasons.add("MachineDeployment spec.rollout.after expired");
+      reasons.add(
+          RolloutPlanner.findRestart(deployment, now).equals(RotatedWorkers.find(deployment))
+              ? "A CredentialRotation has changed the credentials"
+              : "MachineDeployment spec.rollout.after expired");
     }
     return List.copyOf(reasons);
   }

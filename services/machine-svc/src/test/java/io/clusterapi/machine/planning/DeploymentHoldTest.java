@@ -100,6 +100,23 @@ class DeploymentHoldTest {
   }
 
   @Test
+  void aRotationOfCredentialsWaitsForItsPermitBesideALaterRestart() {
+    heldUpgrade(1, 0);
+    edit(spec -> spec.rollout.after = "2099-01-01T00:00:00Z");
+    tell(Permits.open(world.deployment()));
+    settle();
+    List<String> before = names();
+    world.publish(
+        ControlPlaneDesired.newBuilder(world.rotateCredentials()).setVersion(NEW).build());
+    settle();
+    assertThat(names()).isEqualTo(before);
+
+    tell(Permits.open(world.deployment()));
+    settle();
+    assertThat(names()).hasSize(3).doesNotContainAnyElementsOf(before);
+  }
+
+  @Test
   void aRestartIsHeldEvenIfTheTemplateIsAdmitted() {
     heldUpgrade(1, 0);
     tell(Permits.open(world.deployment()));

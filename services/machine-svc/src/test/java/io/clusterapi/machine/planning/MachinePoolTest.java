@@ -138,6 +138,17 @@ class MachinePoolTest {
   }
 
   @Test
+  void aRotationOfCredentialsReplacesEachInstanceOnce() {
+    PoolWorld pool = running(2);
+
+    pool.world.publish(pool.world.rotateCredentials());
+    pool.settle();
+
+    assertThat(pool.started).isEqualTo(4);
+    assertThat(drains(pool)).isEqualTo(2);
+  }
+
+  @Test
   void aRestartReplacesEachInstanceOnce() {
     PoolWorld pool = running(2);
 

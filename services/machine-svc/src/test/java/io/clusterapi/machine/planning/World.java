@@ -25,6 +25,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
+import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
@@ -437,5 +438,13 @@ final class World {
         ControlPlaneDesired.newBuilder().setMeta(meta).setReplicas(0).setVersion("v1.34.0").build();
     cluster.publish(state);
     return state;
+  }
+
+  /** Publishes a control plane whose CredentialRotation outdates the present workers. */
+  ControlPlaneDesired rotateCredentials() {
+    cluster.advance(Duration.ofHours(1));
+    Meta meta = meta("KubeadmControlPlane", "kcp", "uid-kcp", null);
+    meta.setAnnotations(Map.of(CredentialRotation.WORKERS_AFTER, cluster.now().toString()));
+    return ControlPlaneDesired.newBuilder().setMeta(meta).setReplicas(0).setVersion("").build();
   }
 }

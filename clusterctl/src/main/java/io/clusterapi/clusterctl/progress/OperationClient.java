@@ -1,10 +1,9 @@
-package io.clusterapi.clusterctl.snapshot;
+package io.clusterapi.clusterctl.progress;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
-import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.OperationKinds;
@@ -21,11 +20,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Lists, orders and follows the snapshots and restores of a cluster.
+ * Lists, orders and follows the snapshots, restores and rotations of a cluster.
  *
  * @param cluster empty to list those of all clusters
  */
-public record SnapshotClient(ApiClient api, String namespace, String cluster) {
+public record OperationClient(ApiClient api, String namespace, String cluster) {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -71,7 +70,7 @@ public record SnapshotClient(ApiClient api, String namespace, String cluster) {
         .until(
             objects -> {
               seen.set(api.get(OperationObjects.API_VERSION, kind, namespace, name));
-              return seen.get().filter(SnapshotClient::isUnderWay).map(OperationObjects::describe);
+              return seen.get().filter(OperationClient::isUnderWay).map(OperationObjects::describe);
             },
             steps);
     String title = kind + " " + namespace + "/" + name;
@@ -87,6 +86,8 @@ public record SnapshotClient(ApiClient api, String namespace, String cluster) {
   /** A stalled restore that has not ended goes on when its cause is gone. */
   private static boolean isUnderWay(ObjectNode object) {
     return OperationObjects.isRunningRestore(object)
+        || object.at("/status/observedGeneration").asLong()
+            < object.at("/metadata/generation").asLong()
         || OperationObjects.progress(object).state().equals(Progress.RECONCILING);
   }
 }

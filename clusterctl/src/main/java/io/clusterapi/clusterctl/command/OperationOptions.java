@@ -2,15 +2,15 @@ package io.clusterapi.clusterctl.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.snapshot.SnapshotClient;
+import io.clusterapi.clusterctl.progress.OperationClient;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options of the commands that order a snapshot or a restore, and wait for it. */
-final class SnapshotOptions {
+/** The options of the commands that order a snapshot, a restore or a rotation, and wait for it. */
+final class OperationOptions {
   @Mixin private Management management;
 
   @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the cluster.")
@@ -32,19 +32,19 @@ final class SnapshotOptions {
       description = "How long to wait for one step. Default: 1800.")
   private long timeoutSeconds;
 
-  SnapshotClient connect(Terminal terminal) {
+  OperationClient connect(Terminal terminal) {
     ApiClient api = management.connect(terminal);
-    return new SnapshotClient(api, management.namespace(api), cluster);
+    return new OperationClient(api, management.namespace(api), cluster);
   }
 
-  ObjectNode readCluster(SnapshotClient client) {
+  ObjectNode readCluster(OperationClient client) {
     return client
         .findCluster()
         .orElseThrow(() -> Management.noCluster(client.namespace(), cluster));
   }
 
   /** The object once it is ready; empty if the user does not wait. */
-  Optional<ObjectNode> await(Terminal terminal, SnapshotClient client, String kind, String name) {
+  Optional<ObjectNode> await(Terminal terminal, OperationClient client, String kind, String name) {
     return wait
         ? Optional.of(
             client.await(

@@ -1,0 +1,2 @@
+/** Short-lived credentials for workload clusters, and the end dates of certificates. */
+package io.clusterapi.clusterctl.access;

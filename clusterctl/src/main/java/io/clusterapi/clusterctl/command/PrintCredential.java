@@ -1,0 +1,24 @@
+package io.clusterapi.clusterctl.command;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code credential}. */
+@Command(
+    name = "credential",
+    description = "Prints a credential for kubectl, which runs this command by itself.",
+    footer = {"", "clusterctl get access prints the kubeconfig that uses it."})
+final class PrintCredential implements Runnable {
+  private final Terminal terminal;
+
+  @Mixin private AccessOptions options;
+
+  PrintCredential(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public void run() {
+    terminal.out().println(options.find(terminal).toExecCredential());
+  }
+}

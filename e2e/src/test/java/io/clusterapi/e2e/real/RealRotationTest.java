@@ -1,0 +1,278 @@
+package io.clusterapi.e2e.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.e2e.Caller;
+import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.model.operations.CredentialRotationSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One cluster of real nodes gets new keys while a client and a Pod call it. */
+@Tag("long")
+@Tag("real")
+@Timeout(value = 90, unit = TimeUnit.MINUTES)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RealRotationTest {
+  private static final String ROTATION = "CredentialRotation";
+  private static final int CONTROL_PLANE = Integer.getInteger("capi.e2e.control-plane", 3);
+
+  // Like a client library, the Pod reads the authority once and its token each time. It borrows
+  // the node's curl, since busybox checks no certificate.
+  private static final String SHOP =
+      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: shop, namespace: default}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: shop}}
+        template:
+          metadata: {labels: {app: shop}}
+          spec:
+            terminationGracePeriodSeconds: 5
+            volumes: [{name: host, hostPath: {path: /}}]
+            containers:
+            - name: shop
+              image: busybox:1.35.0
+              volumeMounts: [{name: host, mountPath: /host}]
+              readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
+              command:
+              - sh
+              - -c
+              - |
+                account=/var/run/secrets/kubernetes.io/serviceaccount
+                cp $account/ca.crt /host/root/$HOSTNAME.crt
+                echo open >/tmp/index.html; httpd -p 8080 -h /tmp
+                api() { chroot /host curl -fsS -m 5 -o /root/answer --cacert /root/$HOSTNAME.crt -H "Authorization: Bearer `cat $account/token`" https://$KUBERNETES_SERVICE_HOST/api; }
+                shop() { wget -q -T 5 -O /dev/null http://$SHOP_SERVICE_HOST:8080; }
+                until api && shop; do sleep 1; done
+                while sleep 1; do
+                  for call in api shop; do if $call; then echo $call ok; elif sleep 1 && $call; then echo $call retried; else echo $call failed; fi; done
+                done
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: shop, namespace: default}
+      spec: {minAvailable: 1, selector: {matchLabels: {app: shop}}}
+      """;
+
+  private static final String SERVICE =
+      "{apiVersion: v1, kind: Service, metadata: {name: shop, namespace: default}, spec: {selector: {app: shop}, ports: [{port: 8080}]}}";
+
+  @TempDir static Path folder;
+  private final Map<String, String> podLogs = new TreeMap<>();
+  private RealCluster cluster;
+  private Shell shell;
+  private Path original;
+
+  @BeforeAll
+  void createCluster() throws Exception {
+    shell = Shell.in(folder);
+    cluster = new RealCluster("real-rotation-");
+    cluster.quickstart();
+    cluster.awaitReady(1, 1);
+    cluster.addFolderStore(Files.createDirectory(folder.resolve("store")));
+    original = cluster.fetchKubeconfig();
+    RealCluster.apply(cluster.workload(), SERVICE);
+    RealCluster.apply(cluster.workload(), SHOP);
+    Files.writeString(
+        folder.resolve("etcd.pem"),
+        cluster.readSecret("demo-etcd", "tls.crt") + cluster.readSecret("demo-etcd", "tls.key"));
+    shell.run(
+        "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=old -CA etcd.pem -CAkey etcd.pem -keyout old.key -out old.crt;"
+            + " kubectl --kubeconfig '%s' create token default --duration 8h >old.token"
+                .formatted(original));
+  }
+
+  @AfterAll
+  void stop() {
+    if (cluster != null) {
+      cluster.close();
+      cluster.removeContainers();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void aRotationIsUndoneInItsSecondPhase() {
+    String authority = cluster.readSecret("demo-ca", "tls.crt");
+    create("undone", "Switch");
+    awaitStep("undone", "Trust", "Workers");
+    awaitStep("undone", "Switch", "Workers");
+
+    steer("undone", "Undo");
+    awaitStep("undone", "DropNew", "ControlPlane");
+    awaitStep("undone", "Undone", "");
+
+    assertThat(cluster.readSecret("demo-ca", "tls.crt")).isEqualTo(authority);
+    cluster.fetchKubeconfig();
+    cluster.awaitReady(1, 1);
+    assertOldCredentials(true);
+  }
+
+  @Test
+  @Order(2)
+  void aFullRotationGoesOnAfterAKillInEachPhaseAndNoCallFailsTwice() throws IOException {
+    cluster.patch(
+        RealCluster.CONTROL_PLANE,
+        "KubeadmControlPlane",
+        "demo-control-plane",
+        "spec: {replicas: " + CONTROL_PLANE + "}");
+    cluster.awaitReady(CONTROL_PLANE, 1);
+    Commands.clusterctl(cluster.adminKubeconfig(), 0, "snapshot take demo");
+    assertOldCredentials(true);
+    podLogs.clear();
+    List<Caller> callers = new ArrayList<>();
+
+    create("full", "Trust");
+    for (String phase : List.of("Trust", "Switch", "Retire")) {
+      try (Caller client =
+          Caller.start(
+              Files.readString(callers.isEmpty() ? original : cluster.fetchKubeconfig()))) {
+        callers.add(client);
+        steer("full", phase);
+        awaitStep("full", phase, "ControlPlane");
+        cluster.restartControlPlaneService(Map.of());
+        awaitStep("full", phase, "Workers");
+        awaitStep(
+            "full",
+            phase.equals("Retire") ? "Completed" : phase,
+            phase.equals("Retire") ? "" : "Done");
+        System.out.printf(
+            "%s: %d calls of the client, failed: [%s]%n", phase, client.calls(), client.failures());
+      }
+    }
+
+    Map<String, Long> calls =
+        podLogs.values().stream()
+            .flatMap(String::lines)
+            .filter(line -> line.matches("\\w+ (ok|retried|failed)"))
+            .collect(Collectors.groupingBy(line -> line, TreeMap::new, Collectors.counting()));
+    System.out.println("calls of the Pods: " + calls);
+    assertOldCredentials(false);
+    cluster.patch(RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: 2}");
+    cluster.awaitReady(CONTROL_PLANE, 2);
+    assertThat(calls)
+        .containsKeys("api ok", "shop ok")
+        .doesNotContainKeys("api failed", "shop failed");
+    assertThat(callers).allMatch(client -> client.calls() > 100 && client.mostFailuresInARow() < 2);
+  }
+
+  @Test
+  @Order(3)
+  void aSnapshotFromBeforeTheRotationIsRestoredWithTheNewKeys() {
+    cluster.patch(
+        RealCluster.CONTROL_PLANE,
+        "KubeadmControlPlane",
+        "demo-control-plane",
+        "spec: {replicas: 1}");
+    RealCluster.apply(
+        cluster.workload(),
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: late, namespace: default}}");
+    Commands.clusterctl(cluster.adminKubeconfig(), 0, "snapshot restore demo --yes");
+
+    assertThat(cluster.workload().names("v1", "ConfigMap", RealCluster.NAMESPACE))
+        .doesNotContain("late");
+    assertThat(cluster.workload().names("v1", "Service", RealCluster.NAMESPACE)).contains("shop");
+    assertOldCredentials(false);
+    assertThat(
+            cluster
+                .workload()
+                .get("v1", "ConfigMap", "kube-system", "extension-apiserver-authentication")
+                .orElseThrow()
+                .at("/data/client-ca-file")
+                .asText())
+        .isEqualTo(cluster.readSecret("demo-ca", "tls.crt"));
+  }
+
+  private void assertOldCredentials(boolean accepted) {
+    String expect = accepted ? "" : "! ";
+    String kubectl =
+        "kubectl --kubeconfig '%s' --insecure-skip-tls-verify get --raw /api".formatted(original);
+    String etcd =
+        cluster.nodes().stream()
+            .filter(
+                node -> node.at("/metadata/labels").has("node-role.kubernetes.io/control-plane"))
+            .findFirst()
+            .orElseThrow()
+            .at("/status/addresses/0/address")
+            .asText();
+    String[] refusals = {"Unauthorized", "provide credentials"};
+    assertThat(shell.run(expect + kubectl))
+        .containsAnyOf(accepted ? new String[] {"APIVersions"} : refusals);
+    assertThat(
+            shell.run(
+                expect
+                    + "kubectl --server %s --insecure-skip-tls-verify --token $(cat old.token) get --raw /api"
+                        .formatted(cluster.workload().server())))
+        .containsAnyOf(accepted ? new String[] {"APIVersions"} : refusals);
+    assertThat(
+            shell.run(
+                expect
+                    + "curl -sSk --noproxy '*' --cert old.crt --key old.key https://%s:2379/version"
+                        .formatted(etcd)))
+        .contains(accepted ? "etcdserver" : "alert");
+  }
+
+  private void create(String name, String goal) {
+    RealCluster.apply(
+        cluster.api(),
+        "{apiVersion: %s, kind: %s, metadata: {name: %s, namespace: default}, spec: {clusterName: demo, advanceTo: %s, targets: %s}}"
+            .formatted(
+                RestoreDrill.OPERATIONS, ROTATION, name, goal, CredentialRotationSpec.TARGETS));
+  }
+
+  private void steer(String name, String goal) {
+    cluster.patch(RestoreDrill.OPERATIONS, ROTATION, name, "spec: {advanceTo: " + goal + "}");
+  }
+
+  /** Prints each message on the way, and keeps the logs of Pods that are about to go. */
+  private void awaitStep(String name, String phase, String step) {
+    Set<String> seen = new HashSet<>();
+    cluster.until(
+        "%s reaches %s %s".formatted(name, phase, step),
+        () -> {
+          JsonNode rotation =
+              cluster
+                  .api()
+                  .get(RestoreDrill.OPERATIONS, ROTATION, RealCluster.NAMESPACE, name)
+                  .orElseThrow();
+          String message = RealCluster.condition(rotation, "Ready").path("message").asText();
+          if (seen.add(message)) {
+            System.out.println(
+                Instant.now() + " " + rotation.at("/status/phase").asText() + ": " + message);
+          }
+          if (rotation.at("/status/phase").asText().equals(phase)
+              && rotation.at("/status/step").asText().equals(step)) {
+            return true;
+          }
+          for (String pod : cluster.workload().names("v1", "Pod", RealCluster.NAMESPACE)) {
+            podLogs.put(pod, cluster.workload().log(RealCluster.NAMESPACE, pod, 100_000));
+          }
+          return false;
+        });
+  }
+}

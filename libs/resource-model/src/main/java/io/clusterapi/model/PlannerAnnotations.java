@@ -1,0 +1,23 @@
+package io.clusterapi.model;
+
+import io.clusterapi.model.operations.CertificateEnds;
+import io.clusterapi.model.operations.CredentialRotation;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.model.rollout.StageMember;
+import io.clusterapi.model.runtime.InPlaceMarks;
+import java.util.List;
+
+/** The annotations that only planners write. The API keeps their stored values. */
+public final class PlannerAnnotations {
+  public static final List<String> ALL =
+      List.of(
+          RolloutAnnotations.STATE,
+          RolloutAnnotations.REPORT,
+          StageMember.ANNOTATION,
+          InPlaceMarks.UPDATER,
+          CredentialRotation.STEP,
+          CredentialRotation.WORKERS_AFTER,
+          CertificateEnds.ANNOTATION);
+
+  private PlannerAnnotations() {}
+}

@@ -1,0 +1,41 @@
+package io.clusterapi.model.operations;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+
+/** Who gets which role in which Cluster. It cannot be changed. */
+public class AccessGrantSpec {
+  public static final int DEFAULT_SECONDS = 3600;
+
+  @JsonPropertyDescription("Name of the Cluster, in this namespace.")
+  @Required
+  @Size(min = 1, max = 63)
+  public String clusterName;
+
+  @JsonPropertyDescription(
+      "The creator's name, which the gateway fills in. The Cluster sees it as capi:NAME.")
+  @Required
+  @Size(min = 1, max = 256)
+  public String user;
+
+  @JsonPropertyDescription(
+      "view, edit, admin, or a role of your own. The Cluster sees the group capi:role:ROLE.")
+  @Required
+  @Size(min = 1, max = 40)
+  @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+  public String role;
+
+  @JsonPropertyDescription(
+      "The user's public key as PEM: RSA of 2048 bits or more, P-256 or P-384.")
+  @Required
+  public String publicKey;
+
+  @JsonPropertyDescription("Life of the certificate, from the grant's creation. Default 3600.")
+  @Min(60)
+  @Max(43200)
+  public Integer expirationSeconds;
+}
