@@ -26,7 +26,7 @@ final class DnsResources {
 
   private static final String SEQUENCE = "dns-sequence";
   private static final Pattern ADDRESS =
-      Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]+");
+      Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+");
   private static final Pattern LABEL = Pattern.compile("[a-z0-9_]([-a-z0-9_]{0,61}[a-z0-9])?");
 
   private final LoopbackAddresses fronts;

@@ -7,6 +7,7 @@ import io.clusterapi.model.Mapper;
 import java.time.Duration;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -44,6 +45,11 @@ class ParsersFuzzTest {
     if (Cidrs.valid(text)) {
       assertThat(text).matches("[0-9A-Fa-f:.]+/[0-9]{1,3}");
     }
+  }
+
+  @Example
+  void aRangeOfManyColonsIsRefusedAtOnce() {
+    atOnce(() -> assertThat(Cidrs.valid(":".repeat(50_000) + "x/8")).isFalse());
   }
 
   @Property
