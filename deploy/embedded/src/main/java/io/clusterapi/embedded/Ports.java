@@ -7,8 +7,10 @@ import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
@@ -19,13 +21,24 @@ public final class Ports {
   private static final int LOWEST = 20_000;
   private static final int HIGHEST = 32_000;
 
+  private static final int REMEMBERED = 1_000;
+
+  /** The latest answers of {@link #free}. Their programs may not listen yet. */
+  private static final Set<Integer> CHOSEN = new LinkedHashSet<>();
+
   private Ports() {}
 
-  /** A port nobody listens on at this moment; another program may still take it first. */
-  public static int free() {
+  /**
+   * A port that nobody listens on, and that no recent call has chosen. Another program may still
+   * take it first.
+   */
+  public static synchronized int free() {
     for (int attempt = 0; attempt < 500; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
-      if (isFree(port)) {
+      if (isFree(port) && CHOSEN.add(port)) {
+        if (CHOSEN.size() > REMEMBERED) {
+          CHOSEN.remove(CHOSEN.iterator().next());
+        }
         return port;
       }
     }

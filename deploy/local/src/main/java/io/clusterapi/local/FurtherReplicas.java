@@ -22,14 +22,10 @@ public final class FurtherReplicas {
   }
 
   static void startMissing(Collection<Component> components, Options options) {
-    // A chosen port stays free until its program listens.
+
     Map<Replica, Integer> ports = new HashMap<>();
     for (Replica replica : missing(components, options)) {
-      int port = Ports.free();
-      while (ports.containsValue(port)) {
-        port = Ports.free();
-      }
-      ports.put(replica, port);
+      ports.put(replica, Ports.free());
     }
     Together.all(
         ports.keySet().stream().map(Replica::service).distinct().toList(),

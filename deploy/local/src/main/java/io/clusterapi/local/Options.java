@@ -4,7 +4,6 @@ import io.clusterapi.embedded.Ports;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -113,13 +112,9 @@ public record Options(
 
   private static Map<Component, Integer> freePorts() {
     Map<Component, Integer> ports = new TreeMap<>();
-    Set<Integer> chosen = new HashSet<>();
+
     for (Component component : Component.values()) {
-      int port = Ports.free();
-      while (!chosen.add(port)) {
-        port = Ports.free();
-      }
-      ports.put(component, port);
+      ports.put(component, Ports.free());
     }
     return ports;
   }
