@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.workload;
 
 import io.clusterapi.simulator.workload.api.ApiServer;
+import io.clusterapi.simulator.workload.pki.Authority;
 import io.clusterapi.simulator.workload.pki.TlsIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -41,6 +42,7 @@ final class ClusterListener {
   private HttpServer server;
   private volatile String servedBy = "";
   private volatile String failure = "";
+  private volatile List<X509Certificate> trusted = List.of();
 
   /**
    * @param host the address to listen on, asked each time: a name has none while nothing is behind
@@ -67,6 +69,11 @@ final class ClusterListener {
     return servedBy;
   }
 
+  /** The authorities of the API server that serves, or served last. */
+  List<X509Certificate> trusted() {
+    return trusted;
+  }
+
   /** Why it could not listen, empty when it could. */
   String failure() {
     return failure;
@@ -91,6 +98,7 @@ final class ClusterListener {
     if (machine.equals(servedBy)) {
       return Future.succeededFuture();
     }
+    instance.ifPresent(next -> trusted = Authority.bundle(next.api().clientAuthority()));
     if (server != null && instance.isPresent()) {
       return takeOver(instance.get()).onComplete(done -> changed.run());
     }

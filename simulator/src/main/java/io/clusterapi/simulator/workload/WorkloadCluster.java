@@ -444,8 +444,14 @@ final class WorkloadCluster implements ServedCluster {
   }
 
   @Override
-  public X509Certificate clientAuthority() {
-    return authority;
+  public List<X509Certificate> clientAuthorities() {
+    return listener.trusted().isEmpty() ? List.of(authority) : listener.trusted();
+  }
+
+  List<ControlPlaneInstance> runningInstances() {
+    synchronized (etcd) {
+      return machines.instances().stream().filter(machines::serves).toList();
+    }
   }
 
   @Override

@@ -149,6 +149,8 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
                 switch (arguments.command()) {
                   case "init" -> init(machine, arguments.config());
                   case "join" -> join(machine, arguments.config());
+                  case "join phase preflight", "join phase control-plane-prepare all" ->
+                      blocking(() -> validate(machine, arguments.config()));
                   case "version" -> done(version(machine, arguments.output()));
                   case "config validate" -> blocking(() -> validate(machine, arguments.config()));
                   default ->
@@ -247,14 +249,15 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   }
 
   private static void checkReplaceable(WorkloadCluster existing, InitPlan plan) {
-    boolean otherAuthority = !existing.clientAuthority().equals(plan.pki().cluster().certificate());
+    boolean otherAuthority =
+        !existing.clientAuthorities().contains(plan.pki().cluster().certificate());
     if (otherAuthority) {
       throw new KubeadmException(
           "error execution phase wait-control-plane: x509: certificate signed by unknown authority:"
               + " the endpoint "
               + plan.endpoint()
               + " serves a cluster whose CA is "
-              + Authority.publicKeyHash(existing.clientAuthority())
+              + Authority.publicKeyHash(existing.clientAuthorities().get(0))
               + ", the CA on this machine is "
               + plan.pki().cluster().publicKeyHash());
     }
@@ -335,7 +338,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     if (cluster == null || !cluster.served() || !cluster.initialized()) {
       return Optional.empty();
     }
-    plan.checkAuthority(cluster.clientAuthority());
+    plan.checkAuthority(cluster.store());
     boolean joinable =
         cluster.etcd().hasQuorum()
             && plan.tokenProblem(cluster.store(), around.clock().instant()).isEmpty();
@@ -366,7 +369,8 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     note(plan.machine().id(), cluster);
     plan.checkVersion(cluster.store());
     if (plan.controlPlane()) {
-      var part = plan.controlPlanePart(cluster.store(), cluster.clientAuthority());
+      var part = plan.controlPlanePart(cluster.store());
+      cluster.runningInstances().forEach(peer -> part.checkTrust(peer.api(), peer.etcd()));
       synchronized (cluster) { // members join one at a time, as etcd allows one learner
         cluster.join(part);
       }

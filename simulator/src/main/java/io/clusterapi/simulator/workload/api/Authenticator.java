@@ -2,6 +2,7 @@ package io.clusterapi.simulator.workload.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.simulator.machine.HostedCluster;
+import io.clusterapi.simulator.workload.pki.Authority;
 import io.clusterapi.simulator.workload.store.BootstrapToken;
 import io.clusterapi.simulator.workload.store.Json;
 import io.clusterapi.simulator.workload.store.ObjectStore;
@@ -23,14 +24,14 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 final class Authenticator {
   private final ObjectStore store;
   private final ServedCluster cluster;
-  private final X509Certificate authority;
+
   private final Clock clock;
   private final Optional<ServiceAccountTokens> accounts;
 
   Authenticator(ServedCluster cluster, Clock clock, Optional<ServiceAccountTokens> accounts) {
     this.cluster = cluster;
     this.store = cluster.store();
-    this.authority = cluster.clientAuthority();
+
     this.clock = clock;
     this.accounts = accounts;
   }
@@ -65,8 +66,10 @@ final class Authenticator {
   }
 
   private User byCertificate(X509Certificate certificate) {
+    if (!Authority.isSigned(certificate, cluster.clientAuthorities())) {
+      throw ApiException.unauthorized();
+    }
     try {
-      certificate.verify(authority.getPublicKey());
       certificate.checkValidity(java.util.Date.from(clock.instant()));
       List<String> uses = certificate.getExtendedKeyUsage();
       if (uses != null && !uses.contains("1.3.6.1.5.5.7.3.2")) {

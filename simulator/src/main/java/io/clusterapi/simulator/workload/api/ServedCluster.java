@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.net.SocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 
 /** What an API server serves and stands on. */
@@ -24,8 +25,8 @@ public interface ServedCluster {
   /** The Kubernetes version the API server answers with, such as {@code v1.35.3}. */
   String version();
 
-  /** The authority that client certificates must be signed by. */
-  X509Certificate clientAuthority();
+  /** The authorities of client certificates. A rotation changes them. */
+  List<X509Certificate> clientAuthorities();
 
   /** With what it shows others who it is; empty for a cluster of an earlier simulator. */
   Optional<ClusterKeys> keys();

@@ -67,13 +67,27 @@ public record ControlPlanePart(
     cluster.at("/apiServer/certSANs").forEach(name -> names.add(name.asText()));
     // Port-forwarding reaches the server on the loopback address.
     names.addAll(List.of("127.0.0.1", "localhost"));
-    TlsIdentity api = pki.cluster().server("kube-apiserver", names);
+    TlsIdentity api = pki.cluster().server("kube-apiserver", names).trusting(pki.caPem());
     TlsIdentity etcd =
         pki.etcd()
             .server(
-                node.name(), List.of(node.name(), "localhost", "127.0.0.1", machine.privateIp()));
+                node.name(), List.of(node.name(), "localhost", "127.0.0.1", machine.privateIp()))
+            .trusting(pki.etcdCaPem());
     int port = endpoint.path("bindPort").asInt(6443);
     return new ControlPlanePart(machine, node, pki, port, api, etcd);
+  }
+
+  /**
+   * @throws KubeadmException unless this machine and a running one accept each other's certificates
+   */
+  public void checkTrust(TlsIdentity otherApi, TlsIdentity otherEtcd) {
+    if (!api.fits(otherApi) || !etcd.fits(otherEtcd)) {
+      throw new KubeadmException(
+          "error execution phase control-plane-prepare/certs: the certificate authority in "
+              + pki.directory()
+              + (api.fits(otherApi) ? "/etcd/ca.crt" : "/ca.crt")
+              + " is not that of the cluster");
+    }
   }
 
   public String peerUrl() {

@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A checked {@code kubeadm join}: what it will look for and how the machine registers.
@@ -88,25 +90,44 @@ public record JoinPlan(
   }
 
   /**
-   * @throws KubeadmException when none of the pinned hashes is that of the cluster's CA
+   * @throws KubeadmException when none of the pinned hashes is that of a CA in cluster-info
    */
-  public void checkAuthority(X509Certificate authority) {
+  public void checkAuthority(ObjectStore store) {
     if (token().path("unsafeSkipCAVerification").asBoolean()) {
       return;
     }
-    String found = Authority.publicKeyHash(authority);
+    List<String> found =
+        publishedAuthorities(store).stream().map(Authority::publicKeyHash).toList();
     boolean pinned =
         Json.stream(token().path("caCertHashes"))
-            .anyMatch(hash -> hash.asText().equalsIgnoreCase(found));
+            .anyMatch(hash -> found.contains(hash.asText().toLowerCase(Locale.ROOT)));
     if (!pinned) {
       List<String> wanted =
           Json.stream(token().path("caCertHashes")).map(JsonNode::asText).toList();
       throw new KubeadmException(
           "error execution phase preflight: couldn't validate the identity of the API Server:"
               + " cluster CA found in cluster-info ConfigMap is invalid: none of the public keys \""
-              + found
+              + String.join(":", found)
               + "\" are pinned; pinned are "
               + wanted);
+    }
+  }
+
+  private static List<X509Certificate> publishedAuthorities(ObjectStore store) {
+    String kubeconfig =
+        store
+            .get(ObjectKey.core("configmaps", "kube-public", "cluster-info"))
+            .map(map -> map.node().at("/data/kubeconfig").asText())
+            .orElse("");
+    try {
+      String data =
+          Json.read(kubeconfig.getBytes(StandardCharsets.UTF_8), true)
+              .at("/clusters/0/cluster/certificate-authority-data")
+              .asText();
+      return Authority.bundle(new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new KubeadmException(
+          "error execution phase preflight: unable to decode the cluster-info ConfigMap");
     }
   }
 
@@ -135,25 +156,14 @@ public record JoinPlan(
   }
 
   /**
-   * The control plane part this machine would run, checked against the cluster it joins.
+   * The control plane part this machine would run.
    *
-   * @throws KubeadmException when files are missing or of another cluster, or versions do not fit
+   * @throws KubeadmException when files are missing, or versions do not fit
    */
-  public ControlPlanePart controlPlanePart(ObjectStore store, X509Certificate authority) {
+  public ControlPlanePart controlPlanePart(ObjectStore store) {
     JsonNode cluster = clusterConfiguration(store);
-    ControlPlanePart part =
-        ControlPlanePart.read(
-            machine, cluster, configuration, configuration.path("controlPlane"), host);
-    if (!part.pki().cluster().certificate().equals(authority)) {
-      throw new KubeadmException(
-          "error execution phase control-plane-prepare/certs: the certificate authority in "
-              + part.pki().directory()
-              + "/ca.crt is not that of the cluster at "
-              + host
-              + ":"
-              + port);
-    }
-    return part;
+    return ControlPlanePart.read(
+        machine, cluster, configuration, configuration.path("controlPlane"), host);
   }
 
   /** Checks that the machine's version may join the cluster. */

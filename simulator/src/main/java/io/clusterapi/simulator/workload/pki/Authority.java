@@ -1,10 +1,12 @@
 package io.clusterapi.simulator.workload.pki;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
@@ -15,6 +17,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPrivateKey;
 import java.security.interfaces.RSAPublicKey;
@@ -58,7 +61,7 @@ public final class Authority {
   private static final Duration VALIDITY = Duration.ofDays(365);
   private static final Duration BACKDATE = Duration.ofMinutes(5);
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
+  private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
 
   private final X509Certificate certificate;
   private final PrivateKey key;
@@ -159,6 +162,33 @@ public final class Authority {
       throw new InvalidKeyException("the certificate is not readable");
     }
     throw new InvalidKeyException("no certificate found");
+  }
+
+  /** All certificates of a bundle that was read or written before. */
+  public static List<X509Certificate> bundle(String pem) {
+    try {
+      return CertificateFactory.getInstance("X.509")
+          .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
+          .stream()
+          .map(X509Certificate.class::cast)
+          .toList();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("a bundle of certificates is unreadable", e);
+    }
+  }
+
+  /** Whether one of the authorities has signed the certificate. */
+  public static boolean isSigned(X509Certificate certificate, List<X509Certificate> authorities) {
+    return authorities.stream().anyMatch(authority -> isSigned(certificate, authority));
+  }
+
+  private static boolean isSigned(X509Certificate certificate, X509Certificate authority) {
+    try {
+      certificate.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException other) {
+      return false;
+    }
   }
 
   /**

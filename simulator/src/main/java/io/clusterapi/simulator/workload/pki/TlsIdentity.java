@@ -11,7 +11,7 @@ import java.security.InvalidKeyException;
  *
  * @param certificate the server's certificate
  * @param key its private key, PKCS #8
- * @param clientAuthority the CA certificate
+ * @param clientAuthority the certificates of the trusted authorities
  */
 public record TlsIdentity(String certificate, String key, String clientAuthority) {
   @JsonIgnore
@@ -27,6 +27,20 @@ public record TlsIdentity(String certificate, String key, String clientAuthority
   @JsonIgnore
   public PemTrustOptions authority() {
     return new PemTrustOptions().addCertValue(Buffer.buffer(clientAuthority));
+  }
+
+  public TlsIdentity trusting(String authorities) {
+    return new TlsIdentity(certificate, key, authorities);
+  }
+
+  /** Whether each of the two accepts the other's certificate. */
+  public boolean fits(TlsIdentity other) {
+    return accepts(other) && other.accepts(this);
+  }
+
+  private boolean accepts(TlsIdentity other) {
+    return Authority.isSigned(
+        Authority.bundle(other.certificate).get(0), Authority.bundle(clientAuthority));
   }
 
   /** Leaves the key out: it must not reach a log. */
