@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster's protection, pending deletions, snapshots, running restore and hold, as {@code
- * describe} shows them below the tree. A cluster that has none of them gets no line.
+ * A cluster's protection, pending deletions, snapshots, running restore, rotation and hold, as
+ * {@code describe} shows them below the tree. A cluster that has none of them gets no line.
  */
 public final class Safeguards {
   private static final List<String> KINDS =
-      List.of("DeletionRequest", "EtcdSnapshot", "EtcdRestore", "UpgradeCheck");
+      List.of(
+          "DeletionRequest", "EtcdSnapshot", "EtcdRestore", "CredentialRotation", "UpgradeCheck");
 
   private final ClusterObjects objects;
   private final List<ObjectNode> related;
@@ -87,6 +88,9 @@ public final class Safeguards {
     related.stream()
         .filter(OperationObjects::isRunningRestore)
         .forEach(restore -> fill(facts.withArray("/restores").addObject(), restore));
+    related.stream()
+        .filter(OperationObjects::isUnfinishedRotation)
+        .forEach(rotation -> fill(facts.withArray("/rotations").addObject(), rotation));
     rollout.addTo(facts);
     return facts;
   }
@@ -107,6 +111,7 @@ public final class Safeguards {
       lines.add("Warning:    " + facts.path("snapshotProblem").asText());
     }
     facts.path("restores").forEach(restore -> lines.add("Restore:    " + text(restore)));
+    facts.path("rotations").forEach(rotation -> lines.add("Rotation:   " + text(rotation)));
     if (!lines.isEmpty()) {
       lines.add(0, "");
     }
