@@ -91,3 +91,10 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} does not manage the clusters that a restore has held."
         description: "See clusterctl restore --status."
+    - alert: CapiCertificateEnds
+      expr: capi_certificate_end_timestamp_seconds - time() < 30 * 24 * 3600
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "A certificate of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} ends within 30 days."
+        description: "See clusterctl get certificates -A --within 30."
