@@ -1,5 +1,5 @@
 // Cases for the page's pure modules. PageTest runs this text as the body of an async function in the browser.
-const names = ["changes", "faults", "filters", "objects", "parts", "rollouts", "route", "safeguards", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
+const names = ["certificates", "changes", "faults", "filters", "objects", "parts", "rollouts", "route", "safeguards", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
 const model = Object.assign({}, ...(await Promise.all(names.map((name) => import(`/page/model/${name}.js`)))));
 
 const results = [];
@@ -357,6 +357,14 @@ test("a skip keeps the others, and an approval covers only what the user saw", (
     }
   };
   same([approve("new"), approve("old")], [["new"], []]);
+});
+
+test("certificates are listed by their ends, and a damaged date is left out", () => {
+  const labels = { "cluster.x-k8s.io/cluster-name": "shop" };
+  const annotations = { [`${OPS}/certificate-ends`]: "ca=2030-01-01T00:00:00Z,etcd=never,kubeconfig=2026-01-01T00:00:00Z" };
+  const machines = [object("Machine", "m1", {}, [], { labels }, { certificatesExpiryDate: "2026-01-21T13:00:00Z" }), object("Machine", "new")];
+  const found = model.certificatesOf([object("KubeadmControlPlane", "cp", {}, [], { labels, annotations })], machines);
+  same(found.map(({ holder, end }) => [holder, model.timeLeft(end, NOW).tone]), [["Secret shop-kubeconfig", "bad"], ["Machine m1", "warn"], ["Secret shop-ca", "good"]]);
 });
 
 return results;

@@ -30,9 +30,13 @@ public final class Caller implements AutoCloseable {
     executor.scheduleWithFixedDelay(this::call, 0, 100, TimeUnit.MILLISECONDS);
   }
 
+  public static Caller start(Callable<?> request) {
+    return new Caller(request, () -> {});
+  }
+
   /** Reads a page. */
   static Caller start(URI page) {
-    return new Caller(
+    return start(
         () -> {
           var connection = page.toURL().openConnection();
           connection.setConnectTimeout(5_000);
@@ -40,8 +44,7 @@ public final class Caller implements AutoCloseable {
           try (InputStream body = connection.getInputStream()) {
             return body.readAllBytes();
           }
-        },
-        () -> {});
+        });
   }
 
   /** Asks an API server for its Namespaces. */

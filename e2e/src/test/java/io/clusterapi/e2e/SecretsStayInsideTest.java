@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -159,16 +158,7 @@ class SecretsStayInsideTest {
 
   /** A part of each secret that is long enough to be found nowhere by chance. */
   private Map<String, String> canaries() throws IOException {
-    Map<String, String> canaries = new LinkedHashMap<>();
-    for (String purpose : List.of("ca", "etcd", "proxy", "sa")) {
-      String pem = cluster.secret(cluster.name() + "-" + purpose, "tls.key").orElseThrow();
-      canaries.put(purpose, pem.lines().skip(2).findFirst().orElseThrow());
-    }
-    Matcher key =
-        Pattern.compile("client-key-data: \"?([A-Za-z0-9+/=]+)").matcher(cluster.kubeconfig());
-    assertThat(key.find()).isTrue();
-    // From its middle: how a private key begins is the same for every key.
-    canaries.put("kubeconfig", key.group(1).substring(100, 160));
+    Map<String, String> canaries = cluster.keys();
     Path state = stack.local().options().state().root();
     StateFolder folder = new StateFolder(state);
     canaries.put("internal token", Files.readString(folder.internalToken()).strip());

@@ -368,7 +368,7 @@ class PageTest {
     }
     user.seesCount(".outage", 0);
 
-    // The gateway reads its tokens when it starts. The next test needs this user.
+    // The next test needs this user.
     Files.writeString(
         stack.local().options().state().apiTokens(),
         "%s,%s,viewer,page-viewers%n".formatted(viewerToken, MARKUP),

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.EventTap;
+import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.model.Mapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +26,10 @@ class RealAccessTest {
         kubeadmConfigSpec:
           files:
           - path: /etc/kubernetes/pki/audit.yaml
-            content: '{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata, userGroups: ["capi:role:view"]}]}'
+            content: |
+              apiVersion: audit.k8s.io/v1
+              kind: Policy
+              rules: [{level: Metadata, userGroups: ["capi:role:view"]}]
           clusterConfiguration:
             apiServer:
               extraArgs:
@@ -34,18 +41,20 @@ class RealAccessTest {
 
   @Test
   void aViewerGetsItsOwnNameAndRoleForAMinute() throws Exception {
-    Files.writeString(
-        folder.resolve("tokens.csv"),
-        "token-of-the-viewer,viewer,1\ntoken-of-a-stranger,stranger,2\n");
+
     Files.writeString(
         folder.resolve("roles.yaml"),
         "grants: [{users: [viewer], namespaces: [default], access: [view]}, {users: [stranger], namespaces: [other], role: admin, access: [view]}]");
     Shell shell = Shell.in(folder);
     RealCluster cluster = new RealCluster("real-access-");
-    cluster.setVariable("CAPI_GATEWAY_TOKENS_FILE", folder.resolve("tokens.csv").toString());
+
     cluster.setVariable("CAPI_GATEWAY_ROLES_FILE", folder.resolve("roles.yaml").toString());
     try (cluster) {
       cluster.quickstart();
+      Files.writeString(
+          cluster.state().apiTokens(),
+          "\ntoken-of-the-viewer,viewer,1\ntoken-of-a-stranger,stranger,2\n",
+          StandardOpenOption.APPEND);
       String first = RealCluster.name(cluster.controlPlane().get(0));
       cluster.patch(RealCluster.CONTROL_PLANE, "KubeadmControlPlane", "demo-control-plane", AUDIT);
       cluster.until(
@@ -81,7 +90,8 @@ class RealAccessTest {
           .contains("stranger", "cannot create");
       String apiServer =
           "kube-apiserver-" + cluster.controlPlane().get(0).at("/status/nodeRef/name").asText();
-      assertThat(cluster.workload().log("kube-system", apiServer, 10_000))
+      cluster.fetchKubeconfig();
+      assertThat(cluster.readLog("kube-system", apiServer))
           .contains("\"username\":\"capi:viewer\"");
 
       Instant end = Instant.parse(credential.path("expirationTimestamp").asText());
@@ -94,6 +104,18 @@ class RealAccessTest {
           .contains("viewer has the role view");
       assertThat(Commands.clusterctl(cluster.adminKubeconfig(), 0, "get certificates"))
           .contains("Secret demo-ca", "Machine demo-control-plane");
+      Leaks leaks =
+          new Leaks(
+              Map.of("the viewer's key", Leaks.keyPart(credential.path("clientKeyData").asText())));
+      try (EventTap events = cluster.tapEvents()) {
+        cluster.until(
+            "the grant is on a topic",
+            () ->
+                !new Leaks(Map.of("note", "viewer has the role view"))
+                    .inRecords(events.records())
+                    .isEmpty());
+        assertThat(leaks.inStack(cluster.state(), events)).isEmpty();
+      }
     } finally {
       cluster.removeContainers();
     }

@@ -9,12 +9,14 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.e2e.Caller;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.local.cluster.Bundle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +36,9 @@ class RealBootstrapTest {
   private static final String SYSTEM = "capi-system";
   private static final String SERVICE = "machine-svc";
   private static final String AFTER = "node.cluster.x-k8s.io/after";
+
+  /** A kubelet needs up to 90 s, and a service 5 s more. */
+  private static final Duration KUBELET_SYNC = Duration.ofSeconds(100);
 
   private static final String POLICY =
       """
@@ -171,9 +176,46 @@ class RealBootstrapTest {
     }
   }
 
-  /** The setting stays, so the move that follows leaves from active replicas. */
+  /** The later tests start new Pods, which have only the new token and the new authority. */
   @Test
   @Order(5)
+  void theInstallationGetsNewKeysAndNoRequestFails() {
+    List<String> before = readInstallationKeys();
+    try (Caller user = Caller.start(() -> cluster.machines(""))) {
+      for (String phase : List.of("trust", "switch", "retire")) {
+        Commands.clusterctl(
+            cluster.bootstrapFolder().kubeconfig(), 0, "rotate installation --to " + phase);
+        // No object tells when a kubelet has updated a Pod's files.
+        await()
+            .during(KUBELET_SYNC)
+            .atMost(KUBELET_SYNC.multipliedBy(2))
+            .untilAsserted(() -> assertThat(user.failures()).isEmpty());
+      }
+      System.out.println(user.calls() + " calls during the rotation");
+    }
+    assertThat(readInstallationKeys()).doesNotContainAnyElementsOf(before);
+  }
+
+  private static List<String> readInstallationKeys() {
+    BinaryOperator<String> entry =
+        (secret, key) ->
+            cluster
+                .api()
+                .get("v1", "Secret", SYSTEM, secret)
+                .orElseThrow()
+                .path("data")
+                .get(key)
+                .asText();
+    return List.of(
+        entry.apply("capi-installation", "internal-token"),
+        entry.apply("capi-installation", "secrets-key"),
+        entry.apply("capi-internal-tls", "ca.crt"),
+        entry.apply("capi-internal-tls", "tls.crt"));
+  }
+
+  /** The setting stays, so the move that follows leaves from active replicas. */
+  @Test
+  @Order(6)
   void twoActiveReplicasOfMachineSvcWorkOnWhileEachIsReplaced() {
     ObjectNode deployment =
         cluster.api().get("apps/v1", "Deployment", SYSTEM, SERVICE).orElseThrow();
@@ -222,7 +264,7 @@ class RealBootstrapTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void aPlaneOnThisMachineTakesTheClusterBackAndDeletesIt() {
     cluster.moveToThisMachine();
 

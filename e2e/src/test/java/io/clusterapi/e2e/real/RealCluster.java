@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.EventTap;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.StackRecords;
@@ -17,6 +18,10 @@ import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -70,6 +75,7 @@ final class RealCluster implements AutoCloseable {
   private String name = "demo";
   private ApiClient api;
   private ApiClient workload;
+  private KubernetesClient logReader;
 
   /** Skips the test unless it runs beside an engine that is meant for it. */
   RealCluster(String folder) throws IOException {
@@ -146,10 +152,21 @@ final class RealCluster implements AutoCloseable {
       Path file = Files.createTempFile(state.root(), name, ".kubeconfig");
       Files.writeString(file, readSecret(name + "-kubeconfig", "value"));
       workload = ApiClient.of(file);
+      Optional.ofNullable(logReader).ifPresent(KubernetesClient::close);
+      logReader =
+          new KubernetesClientBuilder()
+              .withHttpClientFactory(new VertxHttpClientFactory())
+              .withConfig(Config.fromKubeconfig(Files.readString(file)))
+              .build();
       return file;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A Pod's whole log, after {@link #fetchKubeconfig}. {@link ApiClient#log} cuts it at 4 KiB. */
+  String readLog(String namespace, String pod) {
+    return logReader.pods().inNamespace(namespace).withName(pod).getLog();
   }
 
   String readSecret(String secret, String key) {
@@ -178,6 +195,16 @@ final class RealCluster implements AutoCloseable {
             "CAPI_RESTORE_URL",
             "http://" + host + ":" + port));
     apply(api, FOLDER_STORE);
+  }
+
+  StateFolder state() {
+    return state;
+  }
+
+  /** Listens to the plane's topics. */
+  EventTap tapEvents() {
+    return EventTap.start(
+        "127.0.0.1:" + new StackRecords(state).read(Component.KAFKA).orElseThrow().port());
   }
 
   Path adminKubeconfig() {
@@ -388,6 +415,7 @@ final class RealCluster implements AutoCloseable {
   /** Prints the services' warnings, and stops the stack. */
   @Override
   public void close() {
+    Optional.ofNullable(logReader).ifPresent(KubernetesClient::close);
     try {
       capi(List.of("logs"));
     } finally {

@@ -1,22 +1,30 @@
 package io.clusterapi.e2e.real;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.Caller;
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.EventTap;
+import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.model.operations.CredentialRotationSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RealRotationTest {
   private static final String ROTATION = "CredentialRotation";
   private static final int CONTROL_PLANE = Integer.getInteger("capi.e2e.control-plane", 3);
+
+  private static final Pattern REFUSAL = Pattern.compile("certificate|alert|error: 40[13]");
 
   // Like a client library, the Pod reads the authority once and its token each time. It borrows
   // the node's curl, since busybox checks no certificate.
@@ -67,7 +77,7 @@ class RealRotationTest {
                 cp $account/ca.crt /host/root/$HOSTNAME.crt
                 echo open >/tmp/index.html; httpd -p 8080 -h /tmp
                 api() { chroot /host curl -fsS -m 5 -o /root/answer --cacert /root/$HOSTNAME.crt -H "Authorization: Bearer `cat $account/token`" https://$KUBERNETES_SERVICE_HOST/api; }
-                shop() { wget -q -T 5 -O /dev/null http://$SHOP_SERVICE_HOST:8080; }
+                shop() { chroot /host curl -fsS -m 5 -o /root/answer http://$SHOP_SERVICE_HOST:8080; }
                 until api && shop; do sleep 1; done
                 while sleep 1; do
                   for call in api shop; do if $call; then echo $call ok; elif sleep 1 && $call; then echo $call retried; else echo $call failed; fi; done
@@ -84,6 +94,8 @@ class RealRotationTest {
 
   @TempDir static Path folder;
   private final Map<String, String> podLogs = new TreeMap<>();
+  private final Map<String, String> keys = new TreeMap<>();
+  private EventTap events;
   private RealCluster cluster;
   private Shell shell;
   private Path original;
@@ -93,6 +105,7 @@ class RealRotationTest {
     shell = Shell.in(folder);
     cluster = new RealCluster("real-rotation-");
     cluster.quickstart();
+    events = cluster.tapEvents();
     cluster.awaitReady(1, 1);
     cluster.addFolderStore(Files.createDirectory(folder.resolve("store")));
     original = cluster.fetchKubeconfig();
@@ -109,6 +122,7 @@ class RealRotationTest {
 
   @AfterAll
   void stop() {
+    Optional.ofNullable(events).ifPresent(EventTap::close);
     if (cluster != null) {
       cluster.close();
       cluster.removeContainers();
@@ -135,7 +149,7 @@ class RealRotationTest {
 
   @Test
   @Order(2)
-  void aFullRotationGoesOnAfterAKillInEachPhaseAndNoCallFailsTwice() throws IOException {
+  void aFullRotationGoesOnAfterAKillInEachPhaseAndNoCallIsRefused() throws IOException {
     cluster.patch(
         RealCluster.CONTROL_PLANE,
         "KubeadmControlPlane",
@@ -144,7 +158,14 @@ class RealRotationTest {
     cluster.awaitReady(CONTROL_PLANE, 1);
     Commands.clusterctl(cluster.adminKubeconfig(), 0, "snapshot take demo");
     assertOldCredentials(true);
-    podLogs.clear();
+    cluster.until(
+        "the Pods get answers",
+        () -> {
+          podLogs.clear();
+          keepPodLogs();
+          return podLogs.values().stream().filter(log -> log.contains("shop ok")).count() == 2;
+        });
+    Map<String, Long> before = countPodCalls();
     List<Caller> callers = new ArrayList<>();
 
     create("full", "Trust");
@@ -166,18 +187,20 @@ class RealRotationTest {
       }
     }
 
-    Map<String, Long> calls =
-        podLogs.values().stream()
-            .flatMap(String::lines)
-            .filter(line -> line.matches("\\w+ (ok|retried|failed)"))
-            .collect(Collectors.groupingBy(line -> line, TreeMap::new, Collectors.counting()));
+    Map<String, Long> calls = countPodCalls();
+    before.forEach((outcome, count) -> calls.merge(outcome, -count, Long::sum));
+    calls.values().removeIf(count -> count == 0);
     System.out.println("calls of the Pods: " + calls);
     assertOldCredentials(false);
     cluster.patch(RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: 2}");
     cluster.awaitReady(CONTROL_PLANE, 2);
-    assertThat(calls)
-        .containsKeys("api ok", "shop ok")
-        .doesNotContainKeys("api failed", "shop failed");
+    assertThat(calls).containsKeys("api ok", "shop ok").doesNotContainKey("shop failed");
+    // The Service "kubernetes" keeps a removed API server for some seconds, so a retry may hit it
+    // too.
+    assertThat(calls.getOrDefault("api failed", 0L)).isLessThan(calls.get("api ok") / 200);
+    assertThat(podLogs.values().stream().flatMap(String::lines))
+        .filteredOn(line -> line.startsWith("curl: "))
+        .noneMatch(REFUSAL.asPredicate());
     assertThat(callers).allMatch(client -> client.calls() > 100 && client.mostFailuresInARow() < 2);
   }
 
@@ -206,6 +229,42 @@ class RealRotationTest {
                 .at("/data/client-ca-file")
                 .asText())
         .isEqualTo(cluster.readSecret("demo-ca", "tls.crt"));
+
+    // The snapshot's cluster-info names the old authority, and its Nodes are gone.
+    List<ObjectNode> workers = cluster.workers();
+    cluster.patch(RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: 1}");
+    workers.forEach(
+        worker ->
+            cluster
+                .api()
+                .delete(
+                    RealCluster.CORE, "Machine", RealCluster.NAMESPACE, RealCluster.name(worker)));
+    cluster.awaitReady(1, 1);
+  }
+
+  @Test
+  @Order(4)
+  void noKeyOfAnyPhaseIsInARecordALogOrTheHistory() throws IOException, SQLException {
+    assertThat(Set.copyOf(keys.values())).as("old and new keys").hasSizeGreaterThanOrEqualTo(10);
+    Leaks leaks = new Leaks(keys);
+    String history =
+        cluster
+            .api()
+            .read(
+                "/apis/" + RealCluster.CORE + "/namespaces/default/clusterhistories/demo?limit=500",
+                "read")
+            .toString();
+
+    assertThat(history).contains(ROTATION);
+    assertThat(leaks.finds(history.getBytes(UTF_8))).isEmpty();
+    assertThat(leaks.inStack(cluster.state(), events)).isEmpty();
+  }
+
+  private Map<String, Long> countPodCalls() {
+    return podLogs.values().stream()
+        .flatMap(String::lines)
+        .filter(line -> line.matches("\\w+ (ok|retried|failed)"))
+        .collect(Collectors.groupingBy(line -> line, TreeMap::new, Collectors.counting()));
   }
 
   private void assertOldCredentials(boolean accepted) {
@@ -249,30 +308,50 @@ class RealRotationTest {
     cluster.patch(RestoreDrill.OPERATIONS, ROTATION, name, "spec: {advanceTo: " + goal + "}");
   }
 
-  /** Prints each message on the way, and keeps the logs of Pods that are about to go. */
+  /** Follows the rotation's messages until it has reached a step, and keeps that phase's keys. */
   private void awaitStep(String name, String phase, String step) {
-    Set<String> seen = new HashSet<>();
-    cluster.until(
-        "%s reaches %s %s".formatted(name, phase, step),
-        () -> {
-          JsonNode rotation =
-              cluster
-                  .api()
-                  .get(RestoreDrill.OPERATIONS, ROTATION, RealCluster.NAMESPACE, name)
-                  .orElseThrow();
-          String message = RealCluster.condition(rotation, "Ready").path("message").asText();
-          if (seen.add(message)) {
-            System.out.println(
-                Instant.now() + " " + rotation.at("/status/phase").asText() + ": " + message);
-          }
-          if (rotation.at("/status/phase").asText().equals(phase)
-              && rotation.at("/status/step").asText().equals(step)) {
-            return true;
-          }
-          for (String pod : cluster.workload().names("v1", "Pod", RealCluster.NAMESPACE)) {
-            podLogs.put(pod, cluster.workload().log(RealCluster.NAMESPACE, pod, 100_000));
-          }
-          return false;
-        });
+    Predicate<JsonNode> reached =
+        rotation ->
+            rotation.at("/status/phase").asText().equals(phase)
+                && rotation.at("/status/step").asText().equals(step);
+    AtomicReference<JsonNode> seen = new AtomicReference<>(readRotation(name));
+    while (!reached.test(seen.get())) {
+      String waiting = describe(seen.get());
+      cluster.until(
+          Instant.now() + " " + waiting + "; went on",
+          () -> {
+            keepPodLogs();
+            seen.set(readRotation(name));
+            return reached.test(seen.get()) || !describe(seen.get()).equals(waiting);
+          });
+    }
+    Leaks.keysOfCluster((suffix, entry) -> cluster.readSecret("demo-" + suffix, entry))
+        .forEach((key, part) -> keys.put(String.join(" ", name, phase, key), part));
+  }
+
+  private JsonNode readRotation(String name) {
+    return cluster
+        .api()
+        .get(RestoreDrill.OPERATIONS, ROTATION, RealCluster.NAMESPACE, name)
+        .orElseThrow();
+  }
+
+  private static String describe(JsonNode rotation) {
+    return rotation.at("/status/phase").asText()
+        + ": "
+        + RealCluster.condition(rotation, "Ready").path("message").asText();
+  }
+
+  /** Each phase replaces the Pods, and their logs go with them. */
+  private void keepPodLogs() {
+    try {
+      for (ObjectNode pod :
+          cluster.workload().list("v1", "Pod", RealCluster.NAMESPACE, "app=shop").items()) {
+        podLogs.put(
+            RealCluster.name(pod), cluster.readLog(RealCluster.NAMESPACE, RealCluster.name(pod)));
+      }
+    } catch (RuntimeException notNow) {
+      // A Pod has no log until it starts, and the first kubeconfig fails during Switch.
+    }
   }
 }

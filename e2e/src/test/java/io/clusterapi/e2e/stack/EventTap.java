@@ -35,7 +35,7 @@ public final class EventTap implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  static EventTap start(String address) {
+  public static EventTap start(String address) {
     EventTap tap = new EventTap(address);
     tap.thread.start();
     return tap;

@@ -1,8 +1,13 @@
 package io.clusterapi.e2e.stack;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.ManagementPki;
+import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.StateFolder;
+import io.clusterapi.schemas.Topics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +23,8 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -31,6 +38,34 @@ public final class Leaks {
    */
   public Leaks(Map<String, String> canaries) {
     canaries.forEach((name, secret) -> shapes.put(name, shapes(secret)));
+  }
+
+  /**
+   * A part of each private key of a cluster, by the suffix of its Secret.
+   *
+   * @param entry reads an entry of the Secret with a suffix
+   */
+  public static Map<String, String> keysOfCluster(BinaryOperator<String> entry) {
+    Map<String, String> canaries = new LinkedHashMap<>();
+    for (String purpose : List.of("ca", "etcd", "proxy", "sa")) {
+      canaries.put(purpose, keyPart(entry.apply(purpose, "tls.key")));
+    }
+    String client =
+        Pattern.compile("client-key-data: \"?([A-Za-z0-9+/=]+)")
+            .matcher(entry.apply("kubeconfig", "value"))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    canaries.put(
+        "kubeconfig",
+        keyPart(new String(Base64.getDecoder().decode(client), StandardCharsets.UTF_8)));
+    return canaries;
+  }
+
+  /** The second line of a key's Base64. The first is much the same for every key. */
+  public static String keyPart(String pem) {
+    return pem.lines().skip(2).findFirst().orElseThrow();
   }
 
   private static List<String> shapes(String secret) {
@@ -86,11 +121,25 @@ public final class Leaks {
     return found;
   }
 
+  /** The finds in a stack's records, logs and tables. The history is in the first and the last. */
+  public List<String> inStack(StateFolder state, EventTap events) throws IOException, SQLException {
+    assertThat(events.records(Topics.HISTORY.name())).as("records of the history").isNotEmpty();
+    return Stream.of(inRecords(events.records()), inFiles(state.logs()), inDatabase(state))
+        .flatMap(List::stream)
+        .toList();
+  }
+
   /** Which rows of the services' tables show which secret, every column as text. */
   public List<String> inDatabase(LocalStack local) throws SQLException {
+    return inDatabase(local.options().state());
+  }
+
+  private List<String> inDatabase(StateFolder state) throws SQLException {
     List<String> found = new ArrayList<>();
-    String password = ManagementPki.secret(local.options().state().postgresPassword());
-    String url = "jdbc:postgresql://127.0.0.1:%d/capi".formatted(local.port(Component.POSTGRES));
+    String password = ManagementPki.secret(state.postgresPassword());
+    String url =
+        "jdbc:postgresql://127.0.0.1:%d/capi"
+            .formatted(new StackRecords(state).read(Component.POSTGRES).orElseThrow().port());
     try (Connection connection = DriverManager.getConnection(url, "capi", password);
         Statement statement = connection.createStatement()) {
       List<String> tables = new ArrayList<>();

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -155,6 +156,12 @@ public final class TestCluster {
   }
 
   /** The administrator's kubeconfig of the workload cluster. */
+  /** What {@link Leaks} looks for. */
+  public Map<String, String> keys() {
+    return Leaks.keysOfCluster(
+        (suffix, entry) -> secret(name() + "-" + suffix, entry).orElseThrow());
+  }
+
   public String kubeconfig() {
     return secret(name + "-kubeconfig", "value")
         .orElseThrow(() -> new AssertionError("there is no Secret " + name + "-kubeconfig"));

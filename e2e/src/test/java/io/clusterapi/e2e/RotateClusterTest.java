@@ -1,0 +1,117 @@
+package io.clusterapi.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.Leaks;
+import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * clusterctl takes a simulated cluster with a pool through a rotation, and part of the way back.
+ */
+@Tag("long")
+@OnTheStack
+class RotateClusterTest {
+  private final Stack stack;
+  private final TestCluster cluster;
+
+  RotateClusterTest(Stack stack) {
+    this.stack = stack;
+    this.cluster = new TestCluster(stack, "rotated", "rotated");
+  }
+
+  @Test
+  void eachPhaseReplacesAllMachinesAndTheLastEndsTheOldKubeconfig() throws Exception {
+    cluster.apply(1, 1);
+    for (ManifestObject object :
+        Manifests.read(MachinePoolTest.example("aws", cluster.name()), Limits.DEFAULT)) {
+      object.tree().withObject("/metadata").put("namespace", cluster.namespace());
+      stack.api().apply(object.tree());
+    }
+    cluster.awaitReady(1, 3);
+    String leaked = cluster.kubeconfig();
+    Map<String, String> keys = cluster.keys();
+
+    assertThat(rotate(1, "--to undo")).contains("no rotation to undo");
+    assertThat(rotate(1, "--targets ClusterKey")).contains("spec.targets", "ClusterCA");
+
+    assertThat(replaceAll("trust")).contains("trusts both");
+    assertThat(rotate(1, "--targets EtcdCA")).contains("targets cannot change");
+    assertThat(ask(leaked)).isEqualTo(200);
+    String oldKeyWithBothAuthorities = cluster.kubeconfig();
+    assertThat(replaceAll("switch")).contains("still trusts the old");
+    assertThat(ask(oldKeyWithBothAuthorities)).isEqualTo(200);
+    assertThat(replaceAll("retire")).contains("refuses the old credentials");
+
+    assertThat(ask(oldKeyWithBothAuthorities)).isEqualTo(401);
+    assertThat(ask(cluster.kubeconfig())).isEqualTo(200);
+    assertThat(cluster.keys().values()).doesNotContainAnyElementsOf(keys.values());
+    cluster.keys().forEach((name, part) -> keys.put("new " + name, part));
+    assertThat(new Leaks(keys).inStack(stack.local().options().state(), stack.events())).isEmpty();
+
+    List<String> workers = hosts(cluster.workerMachines());
+    Optional<String> etcd = cluster.secret("rotated-etcd", "tls.crt");
+    rotate(0, "--targets EtcdCA --to trust");
+    assertThat(rotate(0, "--to undo")).contains("only its old credentials");
+    assertThat(cluster.secret("rotated-etcd", "tls.crt")).isEqualTo(etcd);
+    assertThat(hosts(cluster.workerMachines())).containsExactlyInAnyOrderElementsOf(workers);
+
+    cluster.deleteAndAwaitGone(cluster.builtIn(1, 1));
+    assertThat(stack.ledger().live(cluster.name())).isEmpty();
+  }
+
+  private String replaceAll(String phase) throws InterruptedException {
+    List<String> before = hosts(cluster.machines());
+    String output = rotate(0, "--to " + phase);
+    cluster.await(
+        "four new hosts",
+        () ->
+            cluster.machines().size() == 4
+                && Collections.disjoint(before, hosts(cluster.machines())));
+    return output;
+  }
+
+  private String rotate(int exitCode, String options) {
+    return Commands.clusterctl(
+        stack.local().kubeconfig(),
+        exitCode,
+        "rotate cluster rotated -n rotated --timeout %d %s"
+            .formatted(Settings.patience().toSeconds(), options));
+  }
+
+  private static List<String> hosts(List<ObjectNode> machines) {
+    return machines.stream().map(machine -> machine.at("/spec/providerID").asText()).toList();
+  }
+
+  /** The status with which the cluster answers a kubeconfig. */
+  private static int ask(String kubeconfig) {
+    try (KubernetesClient client =
+        new KubernetesClientBuilder()
+            .withHttpClientFactory(new VertxHttpClientFactory())
+            .withConfig(Config.fromKubeconfig(kubeconfig))
+            .build()) {
+      client.nodes().list();
+      return 200;
+    } catch (KubernetesClientException refused) {
+      return refused.getCode();
+    }
+  }
+}
