@@ -406,7 +406,7 @@ class PageTest {
     assertThat(user.texts(".actions button")).isEmpty();
     user.open("/#/");
     user.sees("h1", "Fleet");
-    assertThat(user.texts(".actions")).containsExactly("Rollouts");
+    assertThat(user.texts(".actions")).containsExactly("Certificates Rollouts");
     assertThat(user.takeConsole()).as("the page asks for nothing that is forbidden").isEmpty();
 
     user.open("/#/clusters/" + ELSEWHERE + "/foreign");

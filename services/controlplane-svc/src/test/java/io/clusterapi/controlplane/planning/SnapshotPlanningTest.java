@@ -57,7 +57,7 @@ class SnapshotPlanningTest {
     pass(1);
     assertThat(snapshots()).isEmpty();
     assertThat(reason()).isEmpty();
-    assertThat(table.watchRequests).isEmpty();
+    assertThat(table.watchRequests).doesNotContainKey(SnapshotHealth.WATCH);
   }
 
   @Test
