@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.machine;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** What Kubernetes does on a machine: kubeadm, and the processes it leaves running there. */
@@ -21,6 +22,11 @@ public interface Kubeadm {
 
   /** True when a process of the machine answers on the port: what a health check would find. */
   boolean listens(Machine machine, int port);
+
+  /** With what machines restore etcd; empty if they cannot. */
+  default Optional<NodeTools> tools() {
+    return Optional.empty();
+  }
 
   /** Starts the control plane, or gives a running one its new state. Repeated after a restart. */
   default void host(HostedCluster cluster) {}

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * A machine's file system: absolute path to file. Kept in a journal of one line per change, so that
@@ -23,6 +24,9 @@ import java.util.TreeSet;
  */
 public final class MachineFiles {
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** A larger file, such as a snapshot, lies beside the journal and leaves no trace in it. */
+  private static final int MOST_JOURNALED_BYTES = 512 * 1024;
 
   private final Path journal;
   private final Map<String, MachineFile> unjournaled;
@@ -67,6 +71,27 @@ public final class MachineFiles {
     return found;
   }
 
+  /** The file at this path, or the files in this folder and below. */
+  public synchronized Set<String> listTree(String path) {
+    return exists(path) ? Set.of(path) : list(path + "/");
+  }
+
+  /**
+   * Renames a file or folder, or moves it into a folder whose path ends with a slash.
+   *
+   * @return whether there was anything to move
+   */
+  public synchronized boolean move(String from, String to) {
+    String target = to.endsWith("/") ? to + from.substring(from.lastIndexOf('/') + 1) : to;
+    Set<String> paths = listTree(from);
+    for (String path : paths) {
+      MachineFile file = read(path).orElseThrow();
+      delete(path);
+      write(target + path.substring(from.length()), file);
+    }
+    return !paths.isEmpty();
+  }
+
   public synchronized void write(String path, MachineFile file) {
     if (!path.startsWith("/")) {
       throw new IllegalArgumentException("the path of a file must be absolute, found: " + path);
@@ -74,8 +99,11 @@ public final class MachineFiles {
     loaded().put(path, file);
     ObjectNode line = JSON.createObjectNode().put("path", path);
     line.put("owner", file.owner()).put("permissions", file.permissions());
-    line.put("content", file.content());
-    append(line);
+    if (file.content().length > MOST_JOURNALED_BYTES) {
+      append(line, file.content());
+    } else {
+      append(line.put("content", file.content()), null);
+    }
   }
 
   public void write(String path, String text) {
@@ -84,16 +112,29 @@ public final class MachineFiles {
 
   public synchronized void delete(String path) {
     if (loaded().remove(path) != null) {
-      append(JSON.createObjectNode().put("path", path).put("deleted", true));
+      append(JSON.createObjectNode().put("path", path).put("deleted", true), null);
     }
   }
 
-  private void append(ObjectNode line) {
+  private Path besideJournal(JsonNode line) {
+    byte[] path = line.path("path").asText().getBytes(StandardCharsets.UTF_8);
+    return journal.resolveSibling(UUID.nameUUIDFromBytes(path) + ".content");
+  }
+
+  /**
+   * @param large the content of a file that is too large for the journal, else null
+   */
+  private void append(ObjectNode line, byte[] large) {
     if (journal == null) {
       return;
     }
     try {
       Files.createDirectories(journal.getParent());
+      if (large != null) {
+        Files.write(besideJournal(line), large);
+      } else if (line.has("deleted")) {
+        Files.deleteIfExists(besideJournal(line));
+      }
       byte[] bytes = (JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
       Files.write(journal, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
@@ -126,13 +167,15 @@ public final class MachineFiles {
           break; // the last line of a process that was killed while writing it
         }
         String path = line.path("path").asText();
-        if (line.path("deleted").asBoolean()) {
+        if (line.has("deleted") || (!line.has("content") && !Files.exists(besideJournal(line)))) {
           files.remove(path);
         } else {
           files.put(
               path,
               new MachineFile(
-                  line.path("content").binaryValue(),
+                  line.has("content")
+                      ? line.path("content").binaryValue()
+                      : Files.readAllBytes(besideJournal(line)),
                   line.path("owner").asText(),
                   line.path("permissions").asText()));
         }

@@ -1,5 +1,6 @@
 package io.clusterapi.simulator.machine;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,11 +15,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs commands on a simulated machine. kubeadm is run for real; a few file commands act on the
  * machine's files; every other command is only noted, and ends with 0 unless it runs a file that is
- * not there.
+ * not there. A script with compound commands runs only if it restores etcd, and then with {@link
+ * RestorePrograms}.
  */
 final class Shell {
   private static final Set<String> IMAGE_FOLDERS =
@@ -27,9 +30,10 @@ final class Shell {
   /** A script that is one line with one {@code if} around one list of commands. */
   private static final Pattern CONDITIONAL = Pattern.compile("if ([^;\\n]+); then ([^;\\n]+); fi");
 
-  private static final int NESTING = 8;
+  private static final String RESTORE = "snapshot restore";
+  private static final List<String> NO_ARGUMENTS = List.of("sh");
   private static final int NOT_FOUND = 127;
-  private static final int NOT_UNDERSTOOD = 2;
+  private static final int KILLED = 137;
 
   private final Machine machine;
   private final Kubeadm kubeadm;
@@ -57,43 +61,70 @@ final class Shell {
 
   /** Runs a script text that reads and sets these variables. */
   CompletionStage<CommandResult> script(String text, Map<String, String> variables) {
-    return script(text, variables, 0);
+    return script(text, variables, NO_ARGUMENTS, 0);
   }
 
   /** Runs one command given as its arguments. */
   CompletionStage<CommandResult> command(List<String> arguments) {
-    return execute(arguments, new HashMap<>(), 0);
+    return execute(arguments, 0);
   }
 
   private CompletionStage<CommandResult> script(String text, int depth) {
-    return script(text, new HashMap<>(), depth);
+    return script(text, new HashMap<>(), NO_ARGUMENTS, depth);
   }
 
   private CompletionStage<CommandResult> script(
-      String text, Map<String, String> variables, int depth) {
-    if (depth > NESTING) {
-      return done(NOT_UNDERSTOOD, "scripts call each other more than " + NESTING + " deep");
+      String text, Map<String, String> variables, List<String> arguments, int depth) {
+    if (depth > ScriptRun.NESTING) {
+      return done(
+          ScriptRun.BROKEN, "scripts call each other more than " + ScriptRun.NESTING + " deep");
     }
     Matcher conditional = CONDITIONAL.matcher(text.strip());
     if (conditional.matches() && isUnderstood(conditional.group(1))) {
-      return script(conditional.group(1), variables, depth + 1)
+      return script(conditional.group(1), variables, arguments, depth + 1)
           .thenCompose(
               test ->
                   test.succeeded()
-                      ? script(conditional.group(2), variables, depth + 1)
+                      ? script(conditional.group(2), variables, arguments, depth + 1)
                       : done(0, ""));
     }
-    List<ShellScript.Command> commands;
+    Optional<NodeTools> tools = kubeadm.tools().filter(any -> text.contains(RESTORE));
+    List<ShellScript.Step> steps;
     try {
-      commands = ShellScript.parse(text);
+      steps = tools.isPresent() ? ShellScript.parseCompound(text) : ShellScript.parseSimple(text);
     } catch (ShellScript.NotUnderstood e) {
-      boolean matters = text.contains("kubeadm init") || text.contains("kubeadm join");
+      boolean matters = Stream.of("kubeadm init", "kubeadm join", RESTORE).anyMatch(text::contains);
       String noted =
           "the simulated shell does not interpret " + e.getMessage() + ": script not run";
       log.accept(noted);
-      return done(matters ? NOT_UNDERSTOOD : 0, noted);
+      return done(matters ? ScriptRun.BROKEN : 0, noted);
     }
-    return steps(commands, 0, CommandResult.success(""), variables, depth);
+    ScriptRun.Programs usual = usualPrograms(depth);
+    ScriptRun.Programs programs =
+        tools.isPresent() ? new RestorePrograms(machine, tools.get(), usual, executor, log) : usual;
+    return new ScriptRun(
+            machine.files(), whileOn(programs), executor, log, tools.isPresent(), variables)
+        .run(steps, arguments);
+  }
+
+  private ScriptRun.Programs usualPrograms(int depth) {
+    return (words, input, output) ->
+        execute(words, depth)
+            .thenApply(
+                result -> {
+                  output.writeBytes(result.output().getBytes(StandardCharsets.UTF_8));
+                  return result.exitCode();
+                });
+  }
+
+  /** A script ends with its machine's power. */
+  private ScriptRun.Programs whileOn(ScriptRun.Programs programs) {
+    return (words, input, output) -> {
+      if (!poweredOn.getAsBoolean()) {
+        throw new ScriptRun.Exit(KILLED);
+      }
+      return programs.run(words, input, output);
+    };
   }
 
   /** Whether a condition only tests for files. Any other command would count as successful. */
@@ -102,91 +133,20 @@ final class Shell {
         .allMatch(test -> test.strip().matches("(test|\\[) -[fe] [\\w./-]+( ])?"));
   }
 
-  private CompletionStage<CommandResult> steps(
-      List<ShellScript.Command> commands,
-      int from,
-      CommandResult last,
-      Map<String, String> variables,
-      int depth) {
-    for (int i = from; i < commands.size(); i++) {
-      ShellScript.Command command = commands.get(i);
-      boolean runs =
-          switch (command.join()) {
-            case ALWAYS -> true;
-            case ON_SUCCESS -> last.succeeded();
-            case ON_FAILURE -> !last.succeeded();
-          };
-      if (!runs) {
-        continue;
-      }
-      int next = i + 1;
-      return step(command, variables, depth)
-          .thenComposeAsync(
-              result ->
-                  result.output().equals(EXIT)
-                      ? done(result.exitCode(), "")
-                      : steps(commands, next, result, variables, depth),
-              executor);
-    }
-    return CompletableFuture.completedFuture(last);
-  }
-
-  /** Output by which {@code exit} ends its script; no real command prints it. */
-  private static final String EXIT = "\u0000exit";
-
-  private CompletionStage<CommandResult> step(
-      ShellScript.Command command, Map<String, String> variables, int depth) {
-    List<String> words = new ArrayList<>();
-    for (ShellScript.Word word : command.words()) {
-      words.add(word.expand(variables));
-    }
-    while (!words.isEmpty() && words.get(0).matches("[A-Za-z_][A-Za-z0-9_]*=(?s).*")) {
-      String assignment = words.remove(0);
-      int equals = assignment.indexOf('=');
-      variables.put(assignment.substring(0, equals), assignment.substring(equals + 1));
-    }
-    if (words.isEmpty()) {
-      return done(0, "");
-    }
-    return execute(words, variables, depth)
-        .thenApply(
-            result -> {
-              command
-                  .output()
-                  .map(word -> word.expand(variables))
-                  .filter(path -> path.startsWith("/") && !path.startsWith("/dev/"))
-                  .ifPresent(path -> write(path, result.output(), command.append()));
-              return result;
-            });
-  }
-
-  private void write(String path, String output, boolean append) {
-    String before = append ? machine.files().readText(path).orElse("") : "";
-    machine.files().write(path, before + output);
-  }
-
-  private CompletionStage<CommandResult> execute(
-      List<String> words, Map<String, String> variables, int depth) {
+  private CompletionStage<CommandResult> execute(List<String> words, int depth) {
     if (!poweredOn.getAsBoolean()) {
-      return done(137, "the machine was switched off");
+      return done(KILLED, "the machine was switched off");
     }
     String name = words.get(0).replaceFirst("^(/usr(/local)?)?/s?bin/", "");
     List<String> arguments = words.subList(1, words.size());
     return switch (name) {
       case "kubeadm" -> runKubeadm(arguments);
       case "sudo", "exec", "time", "nohup" ->
-          arguments.isEmpty() ? done(0, "") : execute(arguments, variables, depth);
+          arguments.isEmpty() ? done(0, "") : execute(arguments, depth);
       case "sh", "bash" -> interpreter(arguments, depth);
       case "echo" -> done(0, String.join(" ", arguments) + "\n");
       case "true", ":", "set", "export", "mkdir", "touch" -> touch(name, arguments);
       case "false" -> done(1, "");
-      case "exit" ->
-          CompletableFuture.completedFuture(
-              new CommandResult(
-                  arguments.isEmpty() || !arguments.get(0).matches("\\d+")
-                      ? 0
-                      : Integer.parseInt(arguments.get(0)) & 255,
-                  EXIT));
       case "cat" -> cat(arguments);
       case "rm" -> remove(arguments);
       case "test", "[" -> test(arguments);
@@ -233,19 +193,20 @@ final class Shell {
         return script(arguments.get(i + 1), depth + 1);
       }
       if (!argument.startsWith("-")) {
-        return runFile(argument, depth);
+        return runFile(arguments.subList(i, arguments.size()), depth);
       }
     }
     return done(0, "");
   }
 
-  private CompletionStage<CommandResult> runFile(String path, int depth) {
+  private CompletionStage<CommandResult> runFile(List<String> words, int depth) {
+    String path = words.get(0);
     Optional<String> text = machine.files().readText(path);
     if (text.isEmpty()) {
       log.accept(path + ": No such file or directory");
       return done(NOT_FOUND, "");
     }
-    return script(text.get(), depth + 1);
+    return script(text.get(), new HashMap<>(), words, depth + 1);
   }
 
   private CompletionStage<CommandResult> touch(String name, List<String> arguments) {
@@ -304,7 +265,7 @@ final class Shell {
   private CompletionStage<CommandResult> other(List<String> words, int depth) {
     String program = words.get(0);
     if (program.startsWith("/") && machine.files().exists(program)) {
-      return runFile(program, depth);
+      return runFile(words, depth);
     }
     boolean ofImage =
         !program.contains("/") || IMAGE_FOLDERS.stream().anyMatch(program::startsWith);

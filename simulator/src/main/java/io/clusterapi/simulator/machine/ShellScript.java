@@ -1,18 +1,14 @@
 package io.clusterapi.simulator.machine;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * A script of simple commands joined by {@code &&}, {@code ||}, {@code ;} and line ends, with
- * quotes, variables and redirections. Compound commands are not understood.
- */
+/** The parts of a shell script, as {@link ShellParser} finds them. */
 final class ShellScript {
-  private static final Set<String> COMPOUND =
-      Set.of("if", "for", "while", "until", "case", "function", "{", "select", "do", "then");
+  /** Where {@code >&2} leads. */
+  static final String ERRORS = "/dev/stderr";
 
   private ShellScript() {}
 
@@ -23,33 +19,62 @@ final class ShellScript {
     ON_FAILURE
   }
 
+  /** A command in a list. */
+  record Step(Join join, Command command) {}
+
+  sealed interface Command {}
+
   /**
-   * One simple command.
+   * Assignments, and a program or function with its arguments.
    *
-   * @param words with variables not yet filled in: {@link Word#expand}
+   * @param input the file it reads
    * @param output the file its output goes to
    */
-  record Command(Join join, List<Word> words, Optional<Word> output, boolean append) {}
+  record Simple(List<Word> words, Optional<Word> input, Optional<Word> output, boolean append)
+      implements Command {}
 
-  /** A piece of a word: text, or the name of a variable. */
-  record Piece(String text, boolean variable) {}
+  record Pipe(Command from, Command to) implements Command {}
 
-  /** A word of a command. */
+  record Negation(Command command) implements Command {}
+
+  record If(List<Step> condition, List<Step> then, List<Step> otherwise) implements Command {}
+
+  /** {@code until} or {@code while}. */
+  record Loop(boolean until, List<Step> condition, List<Step> body) implements Command {}
+
+  record Definition(String function, List<Step> body) implements Command {}
+
+  /** A piece of a word. */
+  sealed interface Piece {}
+
+  record Text(String text) implements Piece {}
+
+  /**
+   * @param required whether an empty value ends the script, as in <code>${name:?}</code>
+   */
+  record Variable(String name, boolean required) implements Piece {}
+
+  /** {@code $((name + amount))}. */
+  record Sum(String name, long amount) implements Piece {}
+
+  /** {@code $(commands)}. */
+  record Substitution(List<Step> steps) implements Piece {}
+
+  /** A word of a command. Its value is never split into several words. */
   record Word(List<Piece> pieces) {
+    /** The value of a word of a simple script, which has only text and variables. */
     String expand(Map<String, String> variables) {
-      StringBuilder text = new StringBuilder();
-      for (Piece piece : pieces) {
-        text.append(piece.variable() ? variables.getOrDefault(piece.text(), "") : piece.text());
-      }
-      return text.toString();
-    }
-
-    private boolean is(String text) {
-      return pieces.size() == 1 && !pieces.get(0).variable() && pieces.get(0).text().equals(text);
+      return pieces.stream()
+          .map(
+              piece ->
+                  piece instanceof Variable variable
+                      ? variables.getOrDefault(variable.name(), "")
+                      : ((Text) piece).text())
+          .collect(Collectors.joining());
     }
   }
 
-  /** Thrown for a script with compound commands, here-documents or subshells. */
+  /** Thrown for a script with more than the parser was asked to read. */
   static final class NotUnderstood extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -58,175 +83,16 @@ final class ShellScript {
     }
   }
 
-  static List<Command> parse(String script) throws NotUnderstood {
-    return new Parser(script).commands();
+  /**
+   * Reads {@link Simple} commands joined by {@code &&}, {@code ||}, {@code ;} and line ends, with
+   * quotes, variables and redirected output.
+   */
+  static List<Step> parseSimple(String script) throws NotUnderstood {
+    return new ShellParser(script, false).script();
   }
 
-  private static final class Parser {
-    private final String text;
-    private int at;
-    private Join join = Join.ALWAYS;
-    private List<Word> words = new ArrayList<>();
-    private Optional<Word> output = Optional.empty();
-    private boolean append;
-    private final List<Command> commands = new ArrayList<>();
-
-    Parser(String text) {
-      this.text = text;
-    }
-
-    List<Command> commands() throws NotUnderstood {
-      while (at < text.length()) {
-        char c = text.charAt(at);
-        if (c == '\\' && peek(1) == '\n') {
-          at += 2;
-        } else if (c == '\n' || c == ';') {
-          at++;
-          // A line end after && goes on with the same list.
-          if (!words.isEmpty() || join == Join.ALWAYS || c == ';') {
-            end(Join.ALWAYS);
-          }
-        } else if (Character.isWhitespace(c)) {
-          at++;
-        } else if (c == '#') {
-          while (at < text.length() && text.charAt(at) != '\n') {
-            at++;
-          }
-        } else if (c == '&' && peek(1) == '&') {
-          at += 2;
-          end(Join.ON_SUCCESS);
-        } else if (c == '|' && peek(1) == '|') {
-          at += 2;
-          end(Join.ON_FAILURE);
-        } else if (c == '|') {
-          throw new NotUnderstood("a pipe");
-        } else if (c == '&' && peek(1) != '>') {
-          throw new NotUnderstood("a background command");
-        } else if (c == '(' || c == ')') {
-          throw new NotUnderstood("a subshell");
-        } else if (c == '<') {
-          throw new NotUnderstood(peek(1) == '<' ? "a here-document" : "input from a file");
-        } else if (c == '>' || c == '&' || (Character.isDigit(c) && peek(1) == '>')) {
-          redirect();
-        } else {
-          words.add(word());
-        }
-      }
-      end(Join.ALWAYS);
-      return commands;
-    }
-
-    private char peek(int ahead) {
-      return at + ahead < text.length() ? text.charAt(at + ahead) : '\0';
-    }
-
-    private void end(Join next) throws NotUnderstood {
-      if (!words.isEmpty()) {
-        for (String keyword : COMPOUND) {
-          if (words.get(0).is(keyword)) {
-            throw new NotUnderstood("'" + keyword + "'");
-          }
-        }
-        commands.add(new Command(join, List.copyOf(words), output, append));
-      }
-      words = new ArrayList<>();
-      output = Optional.empty();
-      append = false;
-      join = next;
-    }
-
-    private void redirect() throws NotUnderstood {
-      boolean errors = text.charAt(at) == '2';
-      while (text.charAt(at) != '>') {
-        at++;
-      }
-      at++;
-      boolean appends = peek(0) == '>';
-      if (appends) {
-        at++;
-      }
-      if (peek(0) == '&') {
-        at += 2; // 2>&1: there is one output only
-        return;
-      }
-      while (peek(0) == ' ' || peek(0) == '\t') {
-        at++;
-      }
-      Word file = word();
-      if (!errors) {
-        output = Optional.of(file);
-        append = appends;
-      }
-    }
-
-    private Word word() throws NotUnderstood {
-      List<Piece> pieces = new ArrayList<>();
-      StringBuilder literal = new StringBuilder();
-      boolean quoted = false;
-      while (at < text.length()) {
-        char c = text.charAt(at);
-        if (c == '\'') {
-          int end = text.indexOf('\'', at + 1);
-          if (end < 0) {
-            throw new NotUnderstood("an unterminated quote");
-          }
-          literal.append(text, at + 1, end);
-          at = end + 1;
-        } else if (c == '"') {
-          quoted = !quoted;
-          at++;
-        } else if (c == '\\' && at + 1 < text.length()) {
-          if (text.charAt(at + 1) != '\n') {
-            literal.append(text.charAt(at + 1));
-          }
-          at += 2;
-        } else if (c == '`' || (c == '$' && peek(1) == '(')) {
-          throw new NotUnderstood("a command substitution");
-        } else if (c == '$' && (peek(1) == '{' || isName(peek(1)))) {
-          String name = variable();
-          if (literal.length() > 0) {
-            pieces.add(new Piece(literal.toString(), false));
-            literal.setLength(0);
-          }
-          pieces.add(new Piece(name, true));
-        } else if (!quoted && (Character.isWhitespace(c) || ";&|<>()".indexOf(c) >= 0)) {
-          break;
-        } else {
-          literal.append(c);
-          at++;
-        }
-      }
-      if (quoted) {
-        throw new NotUnderstood("an unterminated quote");
-      }
-      if (literal.length() > 0 || pieces.isEmpty()) {
-        pieces.add(new Piece(literal.toString(), false));
-      }
-      return new Word(pieces);
-    }
-
-    private String variable() throws NotUnderstood {
-      at++;
-      boolean braces = peek(0) == '{';
-      if (braces) {
-        at++;
-      }
-      int start = at;
-      while (isName(peek(0)) || Character.isDigit(peek(0))) {
-        at++;
-      }
-      String name = text.substring(start, at);
-      if (braces) {
-        if (peek(0) != '}') {
-          throw new NotUnderstood("a parameter expansion");
-        }
-        at++;
-      }
-      return name;
-    }
-
-    private static boolean isName(char c) {
-      return c == '_' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
-    }
+  /** Also reads the other commands and pieces of this class. */
+  static List<Step> parseCompound(String script) throws NotUnderstood {
+    return new ShellParser(script, true).script();
   }
 }

@@ -124,7 +124,8 @@ final class UnitScript {
         && words.size() == 3
         && machine.files().exists(words.get(1))
         && words.get(2).startsWith("/")) {
-      return move(words.get(1), words.get(2));
+      machine.files().move(words.get(1), words.get(2));
+      return done(0);
     }
     if (program.equals("sed")
         && words.size() == 4
@@ -144,9 +145,11 @@ final class UnitScript {
   /** The words of a statement that is one command without redirection; none for any other. */
   private List<String> simpleCommand(String statement) {
     try {
-      List<ShellScript.Command> commands = ShellScript.parse(statement);
-      return commands.size() == 1 && commands.get(0).output().isEmpty()
-          ? commands.get(0).words().stream().map(word -> word.expand(variables)).toList()
+      List<ShellScript.Step> steps = ShellScript.parseSimple(statement);
+      return steps.size() == 1
+              && steps.get(0).command() instanceof ShellScript.Simple only
+              && only.output().isEmpty()
+          ? only.words().stream().map(word -> word.expand(variables)).toList()
           : List.of();
     } catch (ShellScript.NotUnderstood e) {
       return List.of();
@@ -175,15 +178,6 @@ final class UnitScript {
       return done(1);
     }
     machine.files().write(to, change.apply(file.get().text()));
-    return done(0);
-  }
-
-  private CompletionStage<CommandResult> move(String from, String to) {
-    MachineFile file = machine.files().read(from).orElseThrow();
-    machine.files().delete(from);
-    machine
-        .files()
-        .write(to.endsWith("/") ? to + from.substring(from.lastIndexOf('/') + 1) : to, file);
     return done(0);
   }
 

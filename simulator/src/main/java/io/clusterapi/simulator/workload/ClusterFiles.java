@@ -1,5 +1,6 @@
 package io.clusterapi.simulator.workload;
 
+import io.clusterapi.simulator.workload.etcd.EtcdDatabase;
 import io.clusterapi.simulator.workload.store.Json;
 import io.clusterapi.simulator.workload.store.ObjectStore;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 /** The folder of one cluster: its state, replaced whole at each change, and its objects. */
 final class ClusterFiles {
   private static final String STATE = "cluster.json";
+  private static final String OBJECTS = "objects.jsonl";
 
   private final Path folder;
 
@@ -27,7 +29,12 @@ final class ClusterFiles {
   }
 
   ObjectStore openStore() {
-    return ObjectStore.open(folder.resolve("objects.jsonl"));
+    return ObjectStore.open(folder.resolve(OBJECTS));
+  }
+
+  /** Fills the store of a new cluster from a database. */
+  ObjectStore restoreStore(EtcdDatabase database) {
+    return ObjectStore.restore(folder.resolve(OBJECTS), database.objects(), database.revision());
   }
 
   void save(ClusterState state) {

@@ -27,10 +27,10 @@ final class ClusterMachines {
     instances.forEach(one -> this.instances.put(one.machineId(), one));
   }
 
-  static NodeHost host(Machine machine, NodeObject node, boolean controlPlane) {
+  static NodeHost host(Machine machine, String node, boolean controlPlane) {
     return new NodeHost(
         machine.id(),
-        node.name(),
+        node,
         machine.providerId(),
         machine.hostname(),
         machine.region(),
@@ -57,12 +57,12 @@ final class ClusterMachines {
   }
 
   void addWorker(Machine machine, NodeObject node) {
-    hosts.put(machine.id(), host(machine, node, false));
+    hosts.put(machine.id(), host(machine, node.name(), false));
   }
 
   void addControlPlane(ControlPlanePart part, long memberId) {
     instances.put(part.machine().id(), instance(part, memberId));
-    hosts.put(part.machine().id(), host(part.machine(), part.node(), true));
+    hosts.put(part.machine().id(), host(part.machine(), part.node().name(), true));
   }
 
   /** Gives the API server of a hosted cluster another version. */

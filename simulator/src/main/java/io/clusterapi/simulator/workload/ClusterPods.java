@@ -2,8 +2,12 @@ package io.clusterapi.simulator.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.simulator.workload.api.ApiServer;
+import io.clusterapi.simulator.workload.api.ServiceAccountTokens;
+import io.clusterapi.simulator.workload.controllers.Writer;
 import io.clusterapi.simulator.workload.etcd.EtcdCluster;
 import io.clusterapi.simulator.workload.etcd.EtcdServer;
+import io.clusterapi.simulator.workload.image.Images;
+import io.clusterapi.simulator.workload.kubelet.ApiAddress;
 import io.clusterapi.simulator.workload.kubelet.Kubelet;
 import io.clusterapi.simulator.workload.store.ObjectKey;
 import io.clusterapi.simulator.workload.store.ObjectStore;
@@ -15,6 +19,7 @@ import io.vertx.core.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * What answers inside the Pods of one cluster: processes of this machine, and the components of the
@@ -49,6 +54,39 @@ final class ClusterPods {
     this.kubelet = kubelet;
   }
 
+  /**
+   * The kubelet of a cluster; empty where all Pods pretend.
+   *
+   * @param runs whether the machine of a node is on
+   */
+  static Optional<Kubelet> kubelet(
+      Surroundings around,
+      ClusterFiles files,
+      ClusterState state,
+      Writer writer,
+      Predicate<String> runs) {
+    Images images = around.settings().images();
+    if (images.byName().isEmpty()) {
+      return Optional.empty();
+    }
+    String host = state.host();
+    return Optional.of(
+        new Kubelet(
+            around.vertx(),
+            writer,
+            images,
+            files.folder(),
+            PodAddresses.get()::next,
+            new ApiAddress(
+                host,
+                around.endpoints().address(host).orElse(host),
+                state.port(),
+                state.authority()),
+            Optional.ofNullable(state.keys())
+                .map(own -> new ServiceAccountTokens(writer.store(), around.clock(), own)),
+            runs));
+  }
+
   Future<Optional<Path>> log(JsonNode pod, String container, boolean previous) {
     String uid = pod.at("/metadata/uid").asText();
     return kubelet
@@ -77,7 +115,8 @@ final class ClusterPods {
       ControlPlaneInstance one = member.get();
       return ports.port(
           one.nodeName() + "/2379",
-          connections -> EtcdServer.listen(vertx, etcd, one.memberId(), one.etcd(), connections));
+          connections ->
+              EtcdServer.listen(vertx, etcd, store, one.memberId(), one.etcd(), connections));
     }
     Optional<ControlPlaneInstance> server = components.apply(pod, "kube-apiserver-");
     if (server.isPresent() && asked == server.get().bindPort()) {

@@ -10,6 +10,7 @@ import java.security.InvalidKeyException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * What is kept of a cluster besides its objects.
@@ -51,9 +52,16 @@ record ClusterState(
         false,
         plan.pki().caPem(),
         plan.pki().clusterKeys(),
-        List.of(ClusterMachines.host(part.machine(), part.node(), true)),
+        List.of(ClusterMachines.host(part.machine(), part.node().name(), true)),
         List.of(ClusterMachines.instance(part, memberId)),
         first.state());
+  }
+
+  /** The same new cluster with more hosts, and with an etcd that has data. */
+  ClusterState restored(List<NodeHost> more, EtcdCluster.State data) {
+    List<NodeHost> all = Stream.concat(hosts.stream(), more.stream()).toList();
+    return new ClusterState(
+        id, name, host, port, initialized, authority, keys, all, instances, data);
   }
 
   X509Certificate readAuthority() {

@@ -7,7 +7,6 @@ import io.clusterapi.simulator.workload.api.ApiException;
 import io.clusterapi.simulator.workload.api.ApiServer;
 import io.clusterapi.simulator.workload.api.ClusterKeys;
 import io.clusterapi.simulator.workload.api.ServedCluster;
-import io.clusterapi.simulator.workload.api.ServiceAccountTokens;
 import io.clusterapi.simulator.workload.controllers.Controllers;
 import io.clusterapi.simulator.workload.controllers.NodeHost;
 import io.clusterapi.simulator.workload.controllers.Writer;
@@ -20,8 +19,6 @@ import io.clusterapi.simulator.workload.kubeadm.ControlPlanePart;
 import io.clusterapi.simulator.workload.kubeadm.InitPlan;
 import io.clusterapi.simulator.workload.kubeadm.KubeadmException;
 import io.clusterapi.simulator.workload.kubeadm.NodeObject;
-import io.clusterapi.simulator.workload.kubelet.ApiAddress;
-import io.clusterapi.simulator.workload.kubelet.Kubelet;
 import io.clusterapi.simulator.workload.store.ObjectKey;
 import io.clusterapi.simulator.workload.store.ObjectStore;
 import io.clusterapi.simulator.workload.store.ResourceTypes;
@@ -129,19 +126,7 @@ final class WorkloadCluster implements ServedCluster {
             etcd,
             api,
             this::component,
-            images.byName().isEmpty() ? Optional.empty() : Optional.of(kubelet(images)));
-  }
-
-  private Kubelet kubelet(Images images) {
-    return new Kubelet(
-        around.vertx(),
-        writer,
-        images,
-        files.folder(),
-        PodAddresses.get()::next,
-        new ApiAddress(host, around.endpoints().address(host).orElse(host), port, authorityPem),
-        keys().map(own -> new ServiceAccountTokens(store, around.clock(), own)),
-        this::runs);
+            ClusterPods.kubelet(around, files, state, writer, this::runs));
   }
 
   /** Whether the machine of a node is on. */
@@ -157,9 +142,7 @@ final class WorkloadCluster implements ServedCluster {
 
   /** A new cluster on its first control plane machine; nothing is served yet. */
   static WorkloadCluster create(
-      Surroundings around, Path folder, InitPlan plan, Consumer<String> changed) {
-    ClusterState state = ClusterState.first(plan);
-    ClusterFiles files = new ClusterFiles(folder.resolve(state.id()));
+      Surroundings around, ClusterFiles files, ClusterState state, Consumer<String> changed) {
     WorkloadCluster cluster = new WorkloadCluster(around, files, state, changed);
     cluster.etcdChanged();
     return cluster;
@@ -296,6 +279,10 @@ final class WorkloadCluster implements ServedCluster {
 
   /** Uploads what {@code kubeadm init} leaves in the cluster. */
   void initialize(InitPlan plan) {
+    // The workers of a restored cluster are there already.
+    hosts().stream()
+        .filter(one -> one.alive() && !one.controlPlane())
+        .forEach(worker -> writer.renewLease(worker.nodeName()));
     plan.upload(writer);
     synchronized (etcd) {
       initialized = true;

@@ -7,15 +7,16 @@ import io.clusterapi.simulator.machine.HostedCluster;
 import io.clusterapi.simulator.machine.Kubeadm;
 import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.machine.Machines;
+import io.clusterapi.simulator.machine.NodeTools;
 import io.clusterapi.simulator.workload.api.ApiException;
 import io.clusterapi.simulator.workload.controllers.NodeHost;
 import io.clusterapi.simulator.workload.etcd.EtcdCluster;
+import io.clusterapi.simulator.workload.etcd.EtcdFolder;
 import io.clusterapi.simulator.workload.kubeadm.Arguments;
 import io.clusterapi.simulator.workload.kubeadm.InitPlan;
 import io.clusterapi.simulator.workload.kubeadm.JoinPlan;
 import io.clusterapi.simulator.workload.kubeadm.KubeadmException;
 import io.clusterapi.simulator.workload.kubeadm.NodeConfig;
-import io.clusterapi.simulator.workload.pki.Authority;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   private final Surroundings around;
   private final Path folder;
   private final Waits waits;
+  private final Obstacles obstacles;
   private final Map<String, WorkloadCluster> byEndpoint = new ConcurrentHashMap<>();
   private final Map<String, Set<WorkloadCluster>> byMachine = new ConcurrentHashMap<>();
   private volatile Machines machines;
@@ -63,6 +65,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     this.around = new Surroundings(vertx, endpoints, ledger, clock, settings);
     this.folder = data.resolve("clusters");
     this.waits = new Waits(vertx);
+    this.obstacles = new Obstacles(around);
     endpoints.onChange(this::endpointsChanged);
   }
 
@@ -148,6 +151,8 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
             arguments ->
                 switch (arguments.command()) {
                   case "init" -> init(machine, arguments.config());
+                  case "init phase etcd local" ->
+                      blocking(() -> writeEtcdManifest(machine, arguments.config()));
                   case "join" -> join(machine, arguments.config());
                   case "join phase preflight", "join phase control-plane-prepare all" ->
                       blocking(() -> validate(machine, arguments.config()));
@@ -200,6 +205,16 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     return CommandResult.success("ok\n");
   }
 
+  private static CommandResult writeEtcdManifest(Machine machine, String config) {
+    InitPlan.read(machine, config).writeEtcdManifest();
+    return CommandResult.success("[etcd] Creating static Pod manifest for local etcd\n");
+  }
+
+  @Override
+  public Optional<NodeTools> tools() {
+    return Optional.of(new ImageTools(around.vertx()));
+  }
+
   private CompletionStage<CommandResult> init(Machine machine, String config) {
     return blocking(() -> begin(machine, config))
         .thenCompose(
@@ -217,7 +232,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
                                     + " after "
                                     + waited.toSeconds()
                                     + " s: "
-                                    + whyUnreachable(begun.plan(), machine)))
+                                    + obstacles.whyUnreachable(begun.plan(), machine)))
                     .thenCompose(
                         reached ->
                             blocking(
@@ -232,42 +247,25 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
 
   private Begun begin(Machine machine, String config) {
     InitPlan plan = InitPlan.read(machine, config);
+    Optional<EtcdFolder> data = plan.findData();
     synchronized (byEndpoint) {
       WorkloadCluster existing = byEndpoint.get(plan.endpoint());
       if (existing != null) {
-        checkReplaceable(existing, plan);
+        Obstacles.checkReplaceable(existing, plan);
         existing.destroy();
       }
-      WorkloadCluster cluster = WorkloadCluster.create(around, folder, plan, waits::poke);
+      ClusterState first = ClusterState.first(plan);
+      ClusterFiles files = new ClusterFiles(folder.resolve(first.id()));
+      ClusterState state =
+          data.map(found -> Restoration.fill(first, files, found, machines)).orElse(first);
+      WorkloadCluster cluster = WorkloadCluster.create(around, files, state, waits::poke);
       byEndpoint.put(plan.endpoint(), cluster);
-      note(plan.local().machine().id(), cluster);
+      state.hosts().forEach(host -> note(host.machineId(), cluster));
       plan.local().writeFiles(plan.endpoint());
-      endUnlessItRuns(machine.id(), cluster);
+      state.hosts().forEach(host -> endUnlessItRuns(host.machineId(), cluster));
       cluster.refresh();
       return new Begun(plan, cluster);
     }
-  }
-
-  private static void checkReplaceable(WorkloadCluster existing, InitPlan plan) {
-    boolean otherAuthority =
-        !existing.clientAuthorities().contains(plan.pki().cluster().certificate());
-    if (otherAuthority) {
-      throw new KubeadmException(
-          "error execution phase wait-control-plane: x509: certificate signed by unknown authority:"
-              + " the endpoint "
-              + plan.endpoint()
-              + " serves a cluster whose CA is "
-              + Authority.publicKeyHash(existing.clientAuthorities().get(0))
-              + ", the CA on this machine is "
-              + plan.pki().cluster().publicKeyHash());
-    }
-    if (existing.initialized()) {
-      throw new KubeadmException(
-          "error execution phase upload-config: the cluster at "
-              + plan.endpoint()
-              + " is initialized already; a further control plane machine must join it");
-    }
-    // A first machine that never became reachable is being replaced by another one.
   }
 
   private Optional<WorkloadCluster> reachable(WorkloadCluster cluster, Machine machine) {
@@ -279,39 +277,9 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
       throw new KubeadmException(
           "error execution phase wait-control-plane: the machine was replaced while it waited");
     }
-    return cluster.served() && !isCutOff(machine, cluster.host())
+    return cluster.served() && !obstacles.isCutOff(machine, cluster.host())
         ? Optional.of(cluster)
         : Optional.empty();
-  }
-
-  /** Whether the machine calls a load balancer that does not answer its own targets. */
-  private boolean isCutOff(Machine machine, String host) {
-    return !around.endpoints().servesItsTargets(host)
-        && machine
-            .files()
-            .readText("/etc/hosts")
-            .orElse("")
-            .lines()
-            .noneMatch(line -> List.of(line.strip().split("\\s+")).contains(host));
-  }
-
-  private String whyUnreachable(InitPlan plan, Machine machine) {
-    if (isCutOff(machine, plan.host())) {
-      return "an internal load balancer does not answer its own machines, and /etc/hosts lacks "
-          + plan.host();
-    }
-    return around
-        .endpoints()
-        .targets(plan.host(), plan.port())
-        .map(
-            targets ->
-                targets.contains(machine.id())
-                    ? "the API server does not answer"
-                    : "machine "
-                        + machine.id()
-                        + " is not a target of the load balancer, which has "
-                        + targets)
-        .orElse("no load balancer listens there");
   }
 
   private CompletionStage<CommandResult> join(Machine machine, String config) {
@@ -329,7 +297,8 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
                                     + " the API Server: failed after "
                                     + waited.toSeconds()
                                     + " s: "
-                                    + whyNot(plan)))
+                                    + obstacles.whyNotJoined(
+                                        plan, byEndpoint.get(plan.host() + ":" + plan.port()))))
                     .thenCompose(cluster -> blocking(() -> join(plan, cluster))));
   }
 
@@ -345,26 +314,6 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     return joinable ? Optional.of(cluster) : Optional.empty();
   }
 
-  private String whyNot(JoinPlan plan) {
-    String endpoint = plan.host() + ":" + plan.port();
-    WorkloadCluster cluster = byEndpoint.get(endpoint);
-    if (cluster == null || !cluster.served()) {
-      return "Get \"https://"
-          + endpoint
-          + "/api/v1/namespaces/kube-public/configmaps/cluster-info\""
-          + ": dial tcp "
-          + endpoint
-          + ": connect: connection refused";
-    }
-    if (!cluster.initialized()) {
-      return "configmaps \"cluster-info\" not found";
-    }
-    if (!cluster.etcd().hasQuorum()) {
-      return "etcdserver: request timed out";
-    }
-    return plan.tokenProblem(cluster.store(), around.clock().instant());
-  }
-
   private CommandResult join(JoinPlan plan, WorkloadCluster cluster) {
     note(plan.machine().id(), cluster);
     plan.checkVersion(cluster.store());
@@ -377,7 +326,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
       part.writeFiles(cluster.endpoint());
     } else {
       cluster.join(plan.machine(), plan.node());
-      plan.node().writeFiles();
+      plan.writeWorkerFiles(cluster.store());
     }
     endUnlessItRuns(plan.machine().id(), cluster);
     return CommandResult.success(plan.success());

@@ -44,7 +44,7 @@ final class TestCloud implements Endpoints, Machines, AutoCloseable {
 
   final String host = "127.0.0.1";
   final int port = freePort();
-  final TestPki pki = TestPki.create();
+  TestPki pki = TestPki.create();
   final Ledger ledger;
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
   private final Path folder;

@@ -37,6 +37,11 @@ final class NodeController {
         writer.store().remove(key);
         continue;
       }
+      if (host.alive()
+          && Json.stream(node.at("/spec/taints"))
+              .anyMatch(taint -> taint.path("key").asText().equals(UNREACHABLE))) {
+        writer.renewLease(name);
+      }
       writer.update(key, stored -> health(stored, host));
       if (host.exists() && cloud.initialize(name)) {
         writer.update(key, stored -> initialize(stored, host));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The mirror pods of the components that kubeadm runs on each control plane machine. */
-final class StaticPods {
+public final class StaticPods {
   private static final String REGISTRY = "registry.k8s.io";
   private static final List<String> COMPONENTS =
       List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
@@ -92,11 +92,15 @@ final class StaticPods {
 
   /** kubeadm takes the image from the configuration that the cluster has when the member joins. */
   private String etcdImage() {
-    JsonNode config =
+    return etcdImage(
         writer
             .get(ObjectKey.core("configmaps", "kube-system", "kubeadm-config"))
             .map(map -> yaml(map.at("/data/ClusterConfiguration").asText()))
-            .orElseGet(Json::object);
+            .orElseGet(Json::object));
+  }
+
+  /** The image of etcd by a ClusterConfiguration. */
+  public static String etcdImage(JsonNode config) {
     JsonNode etcd = config.at("/etcd/local");
     return etcd.path("imageRepository").asText(config.path("imageRepository").asText(REGISTRY))
         + "/etcd:"

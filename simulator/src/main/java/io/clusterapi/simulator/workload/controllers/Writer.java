@@ -99,6 +99,28 @@ public final class Writer {
         });
   }
 
+  /** The kubelet of this Node reports. A real one does so every ten seconds. */
+  public void renewLease(String node) {
+    ObjectNode lease = Json.object();
+    lease.putObject("metadata").put("name", node);
+    String time = now().replace("Z", ".000000Z");
+    lease
+        .putObject("spec")
+        .put("holderIdentity", node)
+        .put("leaseDurationSeconds", 40)
+        .put("renewTime", time);
+    ObjectKey key = ObjectKey.of("coordination.k8s.io", "leases", "kube-node-lease", node);
+    store.exclusively(
+        () -> {
+          Optional<ObjectNode> stored = get(key);
+          if (stored.isEmpty()) {
+            return create(key.group(), key.plural(), key.namespace(), lease);
+          }
+          Json.child(stored.get(), "spec").put("renewTime", time);
+          return store.put(key, stored.get());
+        });
+  }
+
   /** Ends a Pod: at once, or through its kubelet when it has processes. */
   void end(JsonNode pod) {
     if (!PodLife.hasProcesses(pod)) {

@@ -1,6 +1,7 @@
 package io.clusterapi.simulator.workload.etcd;
 
 import io.clusterapi.simulator.workload.pki.TlsIdentity;
+import io.clusterapi.simulator.workload.store.ObjectStore;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ public final class EtcdServer {
   private EtcdServer() {}
 
   /**
+   * @param store the objects that its snapshots hold
    * @param identity the member's server certificate, and the CA of its clients' certificates
    * @param connections called for each new connection
    * @return the listening server; its port is {@link HttpServer#actualPort()}
@@ -21,6 +23,7 @@ public final class EtcdServer {
   public static Future<HttpServer> listen(
       Vertx vertx,
       EtcdCluster cluster,
+      ObjectStore store,
       long memberId,
       TlsIdentity identity,
       Handler<HttpConnection> connections) {
@@ -34,7 +37,7 @@ public final class EtcdServer {
     return vertx
         .createHttpServer(options)
         .connectionHandler(connections)
-        .requestHandler(new EtcdService(cluster, memberId).server(vertx))
+        .requestHandler(new EtcdService(cluster, store, memberId).server(vertx))
         .listen(0, "127.0.0.1");
   }
 }

@@ -2,6 +2,7 @@ package io.clusterapi.simulator.workload.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.clusterapi.simulator.workload.store.ObjectStore;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
@@ -48,9 +49,11 @@ final class EtcdService {
   private static final List<String> ALARMS = List.of("NONE", "NOSPACE", "CORRUPT");
 
   private final EtcdCluster cluster;
+  private final ObjectStore store;
   private final long self;
 
-  EtcdService(EtcdCluster cluster, long self) {
+  EtcdService(EtcdCluster cluster, ObjectStore store, long self) {
+    this.store = store;
     this.cluster = cluster;
     this.self = self;
   }
@@ -122,7 +125,8 @@ final class EtcdService {
     serve(
         server,
         MaintenanceGrpc.getSnapshotMethod(),
-        (call, request) -> new SnapshotSender(call, cluster, self).sendNext());
+        (call, request) ->
+            new SnapshotSender(call, cluster, self, EtcdDatabase.of(cluster, store)).sendNext());
   }
 
   private <Q extends Message, R extends Message> void on(

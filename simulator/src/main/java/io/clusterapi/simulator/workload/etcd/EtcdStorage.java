@@ -43,6 +43,10 @@ public final class EtcdStorage {
   private long compactedRevision;
   private long sentBytes;
 
+  static long wholePages(long bytes) {
+    return (bytes + PAGE - 1) / PAGE * PAGE;
+  }
+
   synchronized void fill(Contents next) {
     contents = next;
     shrunkTo.clear();

@@ -7,13 +7,14 @@ import io.etcd.jetcd.api.SnapshotResponse;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServerRequest;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.SplittableRandom;
 
 /**
  * Streams one snapshot as etcd does: pieces of 32 KiB as fast as the client takes them, then their
- * SHA-256. The content is noise.
+ * SHA-256. The {@link EtcdDatabase} comes first, and noise fills the rest of the member's file.
  */
 final class SnapshotSender {
   private static final int PIECE = 32 * 1024;
@@ -22,20 +23,29 @@ final class SnapshotSender {
   private final SplittableRandom noise;
   private final MessageDigest hash;
   private final EtcdStorage storage;
+  private final ByteBuffer content;
   private final long size;
   private SnapshotFault fault;
   private long remaining;
 
   SnapshotSender(
-      GrpcServerRequest<SnapshotRequest, SnapshotResponse> call, EtcdCluster cluster, long member) {
+      GrpcServerRequest<SnapshotRequest, SnapshotResponse> call,
+      EtcdCluster cluster,
+      long member,
+      EtcdDatabase database) {
     this.call = call;
     this.noise = new SplittableRandom(cluster.clusterId() + cluster.revision());
     this.storage = cluster.storage();
-    this.size = storage.size(member);
+    this.content = ByteBuffer.wrap(database.toBytes());
+    this.size = Math.max(storage.size(member), EtcdStorage.wholePages(content.remaining()));
     this.fault = storage.snapshotFault();
     this.remaining = size;
+    this.hash = newHash();
+  }
+
+  static MessageDigest newHash() {
     try {
-      this.hash = MessageDigest.getInstance("SHA-256");
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
@@ -49,6 +59,7 @@ final class SnapshotSender {
     }
     byte[] piece = new byte[(int) Math.min(PIECE, remaining)];
     noise.nextBytes(piece);
+    content.get(piece, 0, Math.min(piece.length, content.remaining()));
     hash.update(piece);
     remaining -= piece.length;
     switch (remaining < size / 2 ? fault : SnapshotFault.NONE) {

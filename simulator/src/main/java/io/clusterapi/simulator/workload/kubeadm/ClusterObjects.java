@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.machine.HostedCluster;
 import io.clusterapi.simulator.workload.controllers.Writer;
 import io.clusterapi.simulator.workload.store.Json;
+import io.clusterapi.simulator.workload.store.ObjectKey;
 import io.clusterapi.simulator.workload.store.ResourceType;
 import io.clusterapi.simulator.workload.store.ResourceTypes;
+import io.clusterapi.simulator.workload.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,6 +23,15 @@ public final class ClusterObjects {
   static final String AGGREGATOR = "front-proxy-client";
 
   private static final String TEMPLATE = template();
+
+  /** The phases that write the objects of these names, also over restored ones. */
+  private static final Map<String, String> ADDONS =
+      Map.of(
+          "coredns", "addon/coredns",
+          "kube-dns", "addon/coredns",
+          "system:coredns", "addon/coredns",
+          "kube-proxy", "addon/kube-proxy",
+          "kubeadm:node-proxier", "addon/kube-proxy");
 
   private static final String NETWORK_PLUGIN =
       """
@@ -76,11 +87,24 @@ public final class ClusterObjects {
             "corednsImage", corednsImage(config, repository, plan.minor()),
             "version", plan.version(),
             "endpoint", plan.endpoint());
-    fill(values).forEach(document -> create(writer, (ObjectNode) document));
+    for (JsonNode document : fill(values)) {
+      String addon = ADDONS.get(document.at("/metadata/name").asText());
+      if (addon == null) {
+        create(writer, (ObjectNode) document);
+      } else if (!plan.skips(addon)) {
+        writer.store().remove(key(document));
+        create(writer, (ObjectNode) document);
+      }
+    }
     configMap(writer, "kube-system", "kubeadm-config", "ClusterConfiguration", uploaded(plan));
     configMap(writer, "kube-system", "kubelet-config", "kubelet", plan.kubeletConfiguration());
     configMap(writer, "kube-public", "cluster-info", "kubeconfig", clusterInfo(plan));
     authentication(writer, plan.pki());
+    for (StoredObject namespace : writer.store().list("", "namespaces", null)) {
+      writer.update(
+          ObjectKey.core("configmaps", namespace.key().name(), "kube-root-ca.crt"),
+          restored -> Json.child(restored, "data").put("ca.crt", plan.pki().caPem()));
+    }
   }
 
   /**
@@ -133,6 +157,11 @@ public final class ClusterObjects {
   }
 
   private static void create(Writer writer, ObjectNode object) {
+    ObjectKey key = key(object);
+    writer.create(key.group(), key.plural(), key.namespace(), object);
+  }
+
+  private static ObjectKey key(JsonNode object) {
     String apiVersion = object.path("apiVersion").asText();
     String kind = object.path("kind").asText();
     ResourceType type =
@@ -141,7 +170,8 @@ public final class ClusterObjects {
             .findFirst()
             .orElseThrow();
     String namespace = object.at("/metadata/namespace").asText();
-    writer.create(type.group(), type.plural(), namespace, object);
+    return ObjectKey.of(
+        type.group(), type.plural(), namespace, object.at("/metadata/name").asText());
   }
 
   private static void configMap(
@@ -150,6 +180,9 @@ public final class ClusterObjects {
     map.putObject("metadata").put("name", name);
     map.putObject("data").put(key, text);
     writer.create("", "configmaps", namespace, map);
+    writer.update(
+        ObjectKey.core("configmaps", namespace, name),
+        restored -> Json.child(restored, "data").put(key, text));
   }
 
   /** By what an aggregated API server knows the API server, and its users, again. */

@@ -3,10 +3,15 @@ package io.clusterapi.simulator.workload.kubeadm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.machine.Machine;
+import io.clusterapi.simulator.workload.controllers.StaticPods;
 import io.clusterapi.simulator.workload.controllers.Writer;
+import io.clusterapi.simulator.workload.etcd.EtcdFolder;
 import io.clusterapi.simulator.workload.store.Json;
+import io.clusterapi.simulator.workload.store.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A checked {@code kubeadm init}: everything known before anything is changed.
@@ -18,6 +23,7 @@ import java.util.List;
  * @param host the host of the control plane endpoint
  * @param port its port
  * @param kubelet the KubeletConfiguration, empty when none was given
+ * @param init the InitConfiguration, empty when none was given
  */
 public record InitPlan(
     ObjectNode document,
@@ -26,7 +32,8 @@ public record InitPlan(
     ControlPlanePart local,
     String host,
     int port,
-    ObjectNode kubelet) {
+    ObjectNode kubelet,
+    ObjectNode init) {
 
   /**
    * @throws KubeadmException when kubeadm would refuse the configuration or the machine
@@ -58,7 +65,14 @@ public record InitPlan(
     ControlPlanePart local = ControlPlanePart.read(machine, cluster, init, init, host);
     ObjectNode kubelet = documents.find("KubeletConfiguration").orElseGet(Json::object);
     return new InitPlan(
-        documents.written("ClusterConfiguration"), cluster, version, local, host, port, kubelet);
+        documents.written("ClusterConfiguration"),
+        cluster,
+        version,
+        local,
+        host,
+        port,
+        kubelet,
+        init);
   }
 
   public int minor() {
@@ -86,9 +100,67 @@ public record InitPlan(
     return Json.yaml(config);
   }
 
-  /** Uploads everything a new cluster holds, the node last. */
+  boolean skips(String phase) {
+    return Json.stream(init.path("skipPhases")).anyMatch(one -> one.asText().equals(phase));
+  }
+
+  private String dataFolder() {
+    return cluster.at("/etcd/local/dataDir").asText("/var/lib/etcd");
+  }
+
+  /** Does what {@code kubeadm init phase etcd local} does. */
+  public void writeEtcdManifest() {
+    local
+        .machine()
+        .files()
+        .write(
+            "/etc/kubernetes/manifests/etcd.yaml",
+            """
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: etcd
+          namespace: kube-system
+        spec:
+          containers:
+          - command:
+            - etcd
+            - --advertise-client-urls=%s
+            - --data-dir=%s
+            - --initial-advertise-peer-urls=%s
+            - --name=%s
+            image: %s
+            name: etcd
+        """
+                .formatted(
+                    local.clientUrl(),
+                    dataFolder(),
+                    local.peerUrl(),
+                    local.node().name(),
+                    StaticPods.etcdImage(cluster)));
+  }
+
+  /**
+   * The data on which etcd starts; empty for a new cluster.
+   *
+   * @throws KubeadmException when there is data, and the configuration does not allow that
+   */
+  public Optional<EtcdFolder> findData() {
+    Optional<EtcdFolder> data = EtcdFolder.read(local.machine().files(), dataFolder());
+    String check = "DirAvailable-" + dataFolder().replace('/', '-');
+    if (data.isPresent()
+        && Json.stream(init.at("/nodeRegistration/ignorePreflightErrors"))
+            .map(JsonNode::asText)
+            .noneMatch(name -> name.equalsIgnoreCase(check) || name.equalsIgnoreCase("all"))) {
+      throw KubeadmException.preflight(check, dataFolder() + " is not empty");
+    }
+    return data;
+  }
+
+  /** Uploads everything a new cluster holds, the node last. Restored data may have most of it. */
   public void upload(Writer writer) {
     ClusterObjects.create(writer, this);
+    writer.store().remove(ObjectKey.core("nodes", "", local.node().name()));
     local.node().register(writer);
   }
 
@@ -101,8 +173,11 @@ public record InitPlan(
     lines.add("[control-plane-check] kube-apiserver is healthy");
     lines.add("[upload-config] Storing the configuration used in ConfigMap \"kubeadm-config\"");
     lines.add("[mark-control-plane] Marking the node " + local.node().name() + " as control-plane");
-    lines.add("[addons] Applied essential addon: CoreDNS");
-    lines.add("[addons] Applied essential addon: kube-proxy");
+    for (String addon : List.of("CoreDNS", "kube-proxy")) {
+      if (!skips("addon/" + addon.toLowerCase(Locale.ROOT))) {
+        lines.add("[addons] Applied essential addon: " + addon);
+      }
+    }
     lines.add("");
     lines.add("Your Kubernetes control-plane has initialized successfully!");
     return String.join("\n", lines) + "\n";

@@ -11,7 +11,6 @@ import io.clusterapi.simulator.workload.store.ObjectStore;
 import io.clusterapi.simulator.workload.store.StoredObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -97,7 +96,9 @@ public record JoinPlan(
       return;
     }
     List<String> found =
-        publishedAuthorities(store).stream().map(Authority::publicKeyHash).toList();
+        Authority.bundle(publishedAuthorities(store)).stream()
+            .map(Authority::publicKeyHash)
+            .toList();
     boolean pinned =
         Json.stream(token().path("caCertHashes"))
             .anyMatch(hash -> found.contains(hash.asText().toLowerCase(Locale.ROOT)));
@@ -113,7 +114,13 @@ public record JoinPlan(
     }
   }
 
-  private static List<X509Certificate> publishedAuthorities(ObjectStore store) {
+  /** Writes what a joined worker keeps: its kubelet's files, and the authorities it trusts. */
+  public void writeWorkerFiles(ObjectStore store) {
+    machine.files().write(NodeObject.AUTHORITIES, publishedAuthorities(store));
+    node.writeFiles();
+  }
+
+  private static String publishedAuthorities(ObjectStore store) {
     String kubeconfig =
         store
             .get(ObjectKey.core("configmaps", "kube-public", "cluster-info"))
@@ -124,7 +131,7 @@ public record JoinPlan(
           Json.read(kubeconfig.getBytes(StandardCharsets.UTF_8), true)
               .at("/clusters/0/cluster/certificate-authority-data")
               .asText();
-      return Authority.bundle(new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8));
+      return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new KubeadmException(
           "error execution phase preflight: unable to decode the cluster-info ConfigMap");

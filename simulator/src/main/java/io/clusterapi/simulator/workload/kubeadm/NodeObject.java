@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.simulator.machine.Machine;
 import io.clusterapi.simulator.workload.controllers.Writer;
+import io.clusterapi.simulator.workload.pki.TlsIdentity;
 import io.clusterapi.simulator.workload.store.Json;
 import io.clusterapi.simulator.workload.store.ObjectKey;
 import io.clusterapi.simulator.workload.store.StoredObject;
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
 
 /** How a kubelet registers its Node: names, taints, labels and what the machine is. */
 public final class NodeObject {
+  static final String AUTHORITIES = "/etc/kubernetes/pki/ca.crt";
+  static final String KUBECONFIG = "/etc/kubernetes/kubelet.conf";
+
   private static final Pattern NODE_NAME =
       Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
   private static final String CONTROL_PLANE_ROLE = "node-role.kubernetes.io/control-plane";
@@ -68,14 +72,7 @@ public final class NodeObject {
     }
     writer.store().remove(key);
     writer.create("", "nodes", "", node());
-    ObjectNode lease = Json.object();
-    lease.putObject("metadata").put("name", name());
-    lease
-        .putObject("spec")
-        .put("holderIdentity", name())
-        .put("leaseDurationSeconds", 40)
-        .put("renewTime", writer.now().replace("Z", ".000000Z"));
-    writer.create("coordination.k8s.io", "leases", "kube-node-lease", lease);
+    writer.renewLease(name());
   }
 
   private static boolean ready(JsonNode node) {
@@ -88,12 +85,22 @@ public final class NodeObject {
 
   /** Writes what a registered kubelet leaves on the machine. */
   public void writeFiles() {
-    machine.files().write("/etc/kubernetes/kubelet.conf", "apiVersion: v1\nkind: Config\n");
+    machine.files().write(KUBECONFIG, "apiVersion: v1\nkind: Config\n");
     machine
         .files()
         .write(
             "/var/lib/kubelet/config.yaml",
             "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n");
+  }
+
+  /** Whether the machine has a kubelet that trusts this API server. */
+  public static boolean hasKubeletFor(Machine machine, TlsIdentity api) {
+    return machine.files().exists(KUBECONFIG)
+        && machine
+            .files()
+            .readText(AUTHORITIES)
+            .map(own -> api.trusting(own).fits(api))
+            .orElse(true);
   }
 
   private ObjectNode node() {

@@ -13,7 +13,7 @@ final class Preflight {
           "FileAvailable--etc-kubernetes-manifests-kube-apiserver.yaml",
           manifest + " already exists");
     }
-    String kubelet = "/etc/kubernetes/kubelet.conf";
+    String kubelet = NodeObject.KUBECONFIG;
     if (machine.files().exists(kubelet)) {
       throw KubeadmException.preflight(
           "FileAvailable--etc-kubernetes-kubelet.conf", kubelet + " already exists");

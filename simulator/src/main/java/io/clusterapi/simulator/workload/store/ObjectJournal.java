@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -108,18 +109,33 @@ final class ObjectJournal {
     }
   }
 
+  /** Writes a journal without history. */
+  static void write(OutputStream out, Collection<StoredObject> objects, long revision)
+      throws IOException {
+    for (StoredObject object : objects) {
+      out.write(line(object.key(), object.revision(), object.json()));
+    }
+    // The revision may be that of a deletion: a restart must not hand it out again.
+    out.write(revisionLine(revision));
+  }
+
+  private static byte[] revisionLine(long revision) {
+    return ("{\"key\":\"\",\"revision\":" + revision + "}\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Begins the file with another journal, and goes on at a revision that is not below its own. */
+  void begin(byte[] journal, long revision) {
+    append(journal);
+    append(revisionLine(revision));
+  }
+
   void compact(Collection<StoredObject> objects, long revision) {
     if (lines < 4 * objects.size() + SLACK_LINES) {
       return;
     }
     Path next = file.resolveSibling(file.getFileName() + ".next");
     try (var out = Files.newOutputStream(next)) {
-      for (StoredObject object : objects) {
-        out.write(line(object.key(), object.revision(), object.json()));
-      }
-      // The revision may be that of a deletion: a restart must not hand it out again.
-      out.write(
-          ("{\"key\":\"\",\"revision\":" + revision + "}\n").getBytes(StandardCharsets.UTF_8));
+      write(out, objects, revision);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the objects to " + next, e);
     }

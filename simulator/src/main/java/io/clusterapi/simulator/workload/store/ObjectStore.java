@@ -1,6 +1,9 @@
 package io.clusterapi.simulator.workload.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,6 +46,23 @@ public final class ObjectStore {
     // What happened before the restart is not kept; whoever watched from before lists again.
     store.forgotten = store.revision;
     return store;
+  }
+
+  /** Makes a store in a new file from a {@link #dump}. Its next change follows the revision. */
+  public static ObjectStore restore(Path file, byte[] dump, long revision) {
+    new ObjectJournal(file).begin(dump, revision);
+    return open(file);
+  }
+
+  /** All objects as they are now. */
+  public synchronized byte[] dump() {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try {
+      ObjectJournal.write(out, objects.values(), revision);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return out.toByteArray();
   }
 
   public synchronized Optional<StoredObject> get(ObjectKey key) {
