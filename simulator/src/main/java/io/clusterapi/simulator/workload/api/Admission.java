@@ -190,6 +190,8 @@ public final class Admission {
         Json.child(Json.child(object, "metadata"), "labels")
             .put("kubernetes.io/metadata.name", object.path("metadata").path("name").asText());
       }
+      // A real API server shows it also for a Node without a kubelet.
+      case "nodes" -> Json.child(Json.child(object, "status"), "nodeInfo");
       case "pods" -> {
         if (!object.path("status").has("phase")) {
           Json.child(object, "status").put("phase", "Pending");
