@@ -42,6 +42,10 @@ public final class FurtherReplicas {
     ManagementPki pki = new ManagementPki(state);
     Map<String, String> environment = new HashMap<>(ServiceEnvironment.of(service, options, pki));
     environment.put(LocalSettings.variable("capi.http.port"), Integer.toString(port));
+    if (environment.containsKey(LocalSettings.variable(SnapshotDefaults.URL))) {
+      // The first replica has the port of that address.
+      environment.put(LocalSettings.variable("capi.restore.listen"), "127.0.0.1:0");
+    }
     ChildProcess process =
         ChildProcess.start(
             new ChildSettings(

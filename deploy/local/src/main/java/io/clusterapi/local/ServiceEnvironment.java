@@ -69,6 +69,9 @@ final class ServiceEnvironment {
         && simulations(options.components()).anyMatch(ProviderSimulation::needsNameServer)) {
       keys.put("capi.workload.dns-servers", options.simulatedDns());
     }
+    if (service == Component.CONTROL_PLANE) {
+      keys.putAll(SnapshotDefaults.of(options, System.getenv()));
+    }
     keys.putAll(options.serviceSettings());
 
     Map<String, String> environment = new TreeMap<>();

@@ -74,6 +74,16 @@ public record StateFolder(Path root) {
     return root.resolve("data").resolve("simulated-images.json");
   }
 
+  /** The root of folder stores, unless the user sets another. */
+  public Path snapshots() {
+    return root.resolve("snapshots");
+  }
+
+  /** The port at which simulated machines download a snapshot from controlplane-svc. */
+  Path restorePort() {
+    return root.resolve("data").resolve("restore-port");
+  }
+
   /** The log folder. */
   public Path logs() {
     return root.resolve("logs");
