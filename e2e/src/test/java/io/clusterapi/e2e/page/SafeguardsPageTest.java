@@ -63,7 +63,7 @@ class SafeguardsPageTest {
             "capi.snapshots.folder",
             folder.toString(),
             "capi.restore.url",
-            "http://127.0.0.1:" + Ports.free());
+            "http://127.0.0.1:" + Ports.free() + "/nowhere");
     stack =
         Stack.start(
             Files.createTempDirectory(Path.of("target"), "safeguards-"),
@@ -190,7 +190,10 @@ class SafeguardsPageTest {
     }
   }
 
-  /** A simulated machine cannot boot from a snapshot, so this restore does not end. */
+  /**
+   * The new machine finds no copy at the stack's {@code capi.restore.url}, so this restore does not
+   * end.
+   */
   @Test
   @Order(6)
   void aRunningRestoreIsTheSentenceAndStopsMoves() {

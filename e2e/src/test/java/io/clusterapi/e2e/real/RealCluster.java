@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** The cluster that the quick start or a bootstrap makes on docker, and its engine. */
-final class RealCluster implements AutoCloseable {
+final class RealCluster implements DrillSite, AutoCloseable {
   static final String CORE = "cluster.x-k8s.io/v1beta2";
   static final String CONTROL_PLANE = "controlplane.cluster.x-k8s.io/v1beta2";
   static final String NAMESPACE = "default";
@@ -52,20 +52,6 @@ final class RealCluster implements AutoCloseable {
 
   /** On a busy machine, a control-plane node takes minutes to join. */
   static final Duration PATIENCE = Duration.ofMinutes(10);
-
-  static final String FOLDER_STORE =
-      """
-      apiVersion: v1
-      kind: Secret
-      metadata: {name: main-keys, namespace: default}
-      stringData: {keys: '%s'}
-      ---
-      apiVersion: operations.clusterapi.io/v1alpha1
-      kind: SnapshotStore
-      metadata: {name: main, namespace: default}
-      spec: {folder: {name: main}, encryption: {secretName: main-keys}}
-      """
-          .formatted(Base64.getEncoder().encodeToString(new byte[32]));
 
   private static final String UNIX = "unix://";
 
@@ -129,7 +115,23 @@ final class RealCluster implements AutoCloseable {
     until("controlplane-svc answers", () -> !api.names("v1", "Secret", NAMESPACE).isEmpty());
   }
 
-  ApiClient api() {
+  @Override
+  public void restartControlPlaneService() {
+    restartControlPlaneService(Map.of());
+  }
+
+  @Override
+  public String clusterName() {
+    return name;
+  }
+
+  @Override
+  public boolean runsContainers() {
+    return true;
+  }
+
+  @Override
+  public ApiClient api() {
     return api;
   }
 
@@ -142,7 +144,8 @@ final class RealCluster implements AutoCloseable {
     return new StackRecords(state).running().get(Component.CONTROL_PLANE).running().orElseThrow();
   }
 
-  ApiClient workload() {
+  @Override
+  public ApiClient workload() {
     return workload;
   }
 
@@ -194,7 +197,7 @@ final class RealCluster implements AutoCloseable {
             folder.toString(),
             "CAPI_RESTORE_URL",
             "http://" + host + ":" + port));
-    apply(api, FOLDER_STORE);
+    apply(api, RestoreDrill.FOLDER_STORE);
   }
 
   StateFolder state() {
@@ -218,15 +221,21 @@ final class RealCluster implements AutoCloseable {
   }
 
   void patch(String apiVersion, String kind, String name, String yaml) {
+    patch(api, apiVersion, kind, name, yaml);
+  }
+
+  static void patch(ApiClient api, String apiVersion, String kind, String name, String yaml) {
     ObjectNode patch = (ObjectNode) Manifests.value(yaml, Limits.DEFAULT);
     assertThat(api.patch(apiVersion, kind, NAMESPACE, name, patch)).isPresent();
   }
 
-  List<ObjectNode> controlPlane() {
+  @Override
+  public List<ObjectNode> controlPlane() {
     return machines("cluster.x-k8s.io/control-plane");
   }
 
-  List<ObjectNode> workers() {
+  @Override
+  public List<ObjectNode> workers() {
     return machines("cluster.x-k8s.io/deployment-name=" + name + "-md-0");
   }
 
@@ -262,23 +271,9 @@ final class RealCluster implements AutoCloseable {
     return StreamSupport.stream(list.spliterator(), false);
   }
 
-  /** Waits until the cluster has exactly these Machines, with Ready Nodes, and no other Node. */
-  void awaitReady(int controlPlane, int workers) {
-    until(
-        "%d + %d machines are ready".formatted(controlPlane, workers),
-        () ->
-            areReady(controlPlane(), controlPlane)
-                && areReady(workers(), workers)
-                && areReady(nodes(), controlPlane + workers)
-                && is(api.get(CORE, "Cluster", NAMESPACE, name).orElseThrow(), "Available"));
-  }
-
-  private static boolean areReady(List<ObjectNode> objects, int count) {
-    return objects.size() == count && objects.stream().allMatch(object -> is(object, "Ready"));
-  }
-
   /** Waits for a fact, and prints how long that took. A failure shows the Machines' conditions. */
-  void until(String fact, Callable<Boolean> holds) {
+  @Override
+  public void until(String fact, Callable<Boolean> holds) {
     Instant start = Instant.now();
     try {
       await(fact)
@@ -316,7 +311,8 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** Removes a Machine's container behind the provider's back. */
-  void destroy(JsonNode machine) {
+  @Override
+  public void destroy(JsonNode machine) {
     kill(machine);
     engine("DELETE", container(machine) + "?force=true");
   }

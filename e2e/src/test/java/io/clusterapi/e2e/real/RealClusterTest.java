@@ -30,23 +30,11 @@ class RealClusterTest {
       try (S3Server s3 = S3Server.start(buckets, cluster.findHostAddress())) {
         RealCluster.apply(
             cluster.api(), s3.storeManifest(RealCluster.NAMESPACE, RealCluster.STORE));
-        destroyAndRestore(cluster);
+        new RestoreDrill(cluster).loseTheOnlyMachine();
       }
 
       cluster.deleteAndCheck();
     }
-  }
-
-  private static void destroyAndRestore(RealCluster cluster) {
-    RestoreDrill drill = new RestoreDrill(cluster);
-    drill.takeSnapshot();
-    cluster.controlPlane().forEach(cluster::destroy);
-
-    drill.createRestore("back");
-    drill.awaitReason("EtcdRestore", "back", "Restored");
-
-    drill.checkNothingIsLost();
-    cluster.awaitReady(1, 1);
   }
 
   private static String providerId(JsonNode object) {
