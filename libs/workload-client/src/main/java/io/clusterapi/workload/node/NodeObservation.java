@@ -132,7 +132,7 @@ public record NodeObservation(
               text(c.getMessage()),
               text(c.getLastTransitionTime())));
     }
-    Info info = status.map(s -> s.getNodeInfo()).map(NodeObservation::info).orElse(null);
+    Info info = info(status.map(s -> s.getNodeInfo()).orElseGet(NodeSystemInfo::new));
     return new NodeObservation(
         meta.getName(),
         text(meta.getUid()),
@@ -143,7 +143,7 @@ public record NodeObservation(
             .map(a -> new Address(text(a.getType()), text(a.getAddress())))
             .toList(),
         info,
-        info == null ? "" : info.kubeletVersion(),
+        info.kubeletVersion(),
         text(meta.getCreationTimestamp()),
         nonNull(meta.getLabels()),
         nonNull(meta.getAnnotations()),

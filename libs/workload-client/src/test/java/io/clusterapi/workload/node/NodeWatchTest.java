@@ -226,4 +226,13 @@ class NodeWatchTest {
         .endStatus()
         .build();
   }
+
+  @Test
+  void aNodeWithoutAStatusHasEmptyInformation() {
+    NodeObservation node =
+        NodeObservation.of(
+            new NodeBuilder().withNewMetadata().withName("bare").endMetadata().build());
+
+    assertThat(node.info().machineId()).isEmpty();
+  }
 }
