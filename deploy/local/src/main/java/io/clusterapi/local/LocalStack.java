@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -41,14 +40,20 @@ public final class LocalStack implements AutoCloseable {
   private final Options options;
   private final ManagementPki pki;
   private final StackListener listener;
+  private final Launcher launcher;
   private final Map<Component, Running> running = Collections.synchronizedMap(new TreeMap<>());
   // Processes instead of components: the end of a killed process may be reported when its successor
   // already runs.
   private final Set<Running> toldToStop = ConcurrentHashMap.newKeySet();
 
   private LocalStack(Options options, StackListener listener) {
+    this(options, listener, Optional.empty());
+  }
+
+  private LocalStack(Options options, StackListener listener, Optional<Launcher> launcher) {
     this.options = options;
     this.listener = listener;
+    this.launcher = launcher.orElse(this::startProcess);
     this.pki = new ManagementPki(options.state());
   }
 
@@ -69,6 +74,14 @@ public final class LocalStack implements AutoCloseable {
       stack.startOrNone(options.components());
       return stack;
     }
+  }
+
+  /** Starts a stack whose components the launcher runs, instead of the built programs. */
+  public static LocalStack start(Options options, Launcher launcher) {
+    LocalStack stack = new LocalStack(options, StackListener.NONE, Optional.of(launcher));
+    stack.pki.ensure(stack.port(Component.GATEWAY), Instant.now());
+    stack.startAll(options.components(), Together::allOrNone);
+    return stack;
   }
 
   /**
@@ -187,20 +200,20 @@ public final class LocalStack implements AutoCloseable {
         this::startOne);
   }
 
-  private Running startProcess(Component component) {
+  private Running startProcess(Component component, Map<String, String> settings) {
     if (component == Component.KAFKA) {
       return EmbeddedKafka.start(kafkaSettings());
     }
     return component == Component.POSTGRES
         ? EmbeddedPostgres.start(postgresSettings())
-        : startProgram(component, List.of());
+        : startProgram(component, settings, List.of());
   }
 
   private void startOne(Component component) {
     Instant start = Instant.now();
     listener.starting(component);
     try {
-      Running process = startProcess(component);
+      Running process = launcher.start(component, settings(component));
       running.put(component, process);
       process.onExit().thenAccept(exitCode -> ended(component, process, exitCode));
       listener.ready(component, Duration.between(start, Instant.now()));
@@ -237,7 +250,8 @@ public final class LocalStack implements AutoCloseable {
         .withEndsWithThisJvm(options.endsWithThisJvm());
   }
 
-  private ChildProcess startProgram(Component component, List<String> jvmOptions) {
+  private ChildProcess startProgram(
+      Component component, Map<String, String> settings, List<String> jvmOptions) {
     Program program = Program.of(component, options);
     program.requireBuilt();
     StateFolder state = options.state();
@@ -246,8 +260,8 @@ public final class LocalStack implements AutoCloseable {
         ChildProcess.start(
             new ChildSettings(
                 component.id(),
-                program.command(options, simulator ? simulatorProperties() : jvmOptions),
-                simulator ? Map.of() : ServiceEnvironment.of(component, options, pki),
+                program.command(options, simulator ? asProperties(settings) : jvmOptions),
+                simulator ? Map.of() : settings,
                 null,
                 state.log(component),
                 state.record(component),
@@ -268,22 +282,34 @@ public final class LocalStack implements AutoCloseable {
 
   /** Starts a service and stops it again. Its JVM writes the names of its classes to the file. */
   void listClasses(Component service, Path file) {
-    startProgram(service, List.of("-XX:DumpLoadedClassList=" + file)).close();
+    startProgram(service, settings(service), List.of("-XX:DumpLoadedClassList=" + file)).close();
   }
 
-  private List<String> simulatorProperties() {
-    List<String> properties = new ArrayList<>();
-    properties.add("-Dcapi.simulator.port=" + port(Component.SIMULATOR));
-    properties.add("-Dcapi.simulator.data=" + options.state().data(Component.SIMULATOR));
+  private Map<String, String> settings(Component component) {
+    return switch (component.role()) {
+      case BASE -> Map.of();
+      case CLOUD -> simulatorSettings();
+      case SERVICE -> ServiceEnvironment.of(component, options, pki);
+    };
+  }
+
+  private Map<String, String> simulatorSettings() {
+    Map<String, String> settings = new TreeMap<>();
+    settings.put("capi.simulator.port", Integer.toString(port(Component.SIMULATOR)));
+    settings.put("capi.simulator.data", options.state().data(Component.SIMULATOR).toString());
     if (Files.exists(options.state().simulatedImages())) {
       // Written again, since ports and programs may have changed.
       SimulatedImages.write(options);
-      properties.add("-Dcapi.simulator.workload.images=" + options.state().simulatedImages());
+      settings.put("capi.simulator.workload.images", options.state().simulatedImages().toString());
     }
-    options
-        .simulatorSettings()
-        .forEach((key, value) -> properties.add("-D%s=%s".formatted(key, value)));
-    return properties;
+    settings.putAll(options.simulatorSettings());
+    return settings;
+  }
+
+  private static List<String> asProperties(Map<String, String> settings) {
+    return settings.entrySet().stream()
+        .map(each -> "-D%s=%s".formatted(each.getKey(), each.getValue()))
+        .toList();
   }
 
   private void ended(Component component, Running process, int exitCode) {
