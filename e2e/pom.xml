@@ -9,6 +9,8 @@
     <surefire.timeout>5400</surefire.timeout>
     <surefire.method.timeout>20 m</surefire.method.timeout>
     <e2e.forks>1</e2e.forks>
+    <!-- The second compiler pays only in a simulation that runs for many minutes. -->
+    <e2e.jit></e2e.jit>
     <e2e.archives.skip>true</e2e.archives.skip>
   </properties>
   <dependencies>
@@ -31,32 +33,14 @@
     <!-- Puts faults into running services; no service knows of it. -->
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.byteman</groupId><artifactId>byteman-submit</artifactId><scope>test</scope></dependency>
+    <!-- It brings the services and their libraries. It comes last, so that the libraries above keep their places. -->
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-simulation</artifactId><version>${project.version}</version><scope>test</scope></dependency>
 
     <!-- The suite starts the packaged programs, so they must be built before it, in parallel builds too.
          Only their order matters: of type pom and without what they depend on. -->
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-cluster-svc</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-machine-svc</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-controlplane-svc</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-aws</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-vsphere</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-azure</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-docker</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-maas</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-gateway</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-bridge-svc</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-lanes</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-simulator</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
   <build><plugins>
@@ -64,7 +48,19 @@
       <configuration><forkCount>${e2e.forks}</forkCount><systemPropertyVariables>
         <!-- No Quarkus in this JVM. -->
         <java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager>
-      </systemPropertyVariables></configuration></plugin>
+      </systemPropertyVariables></configuration>
+      <executions>
+        <execution><id>default-test</id>
+          <configuration><excludedGroups>${test.left-out} | simulated</excludedGroups><failIfNoSpecifiedTests>false</failIfNoSpecifiedTests></configuration></execution>
+        <!-- The simulation's agent changes the JDK's classes, so these tests have JVMs of their own. -->
+        <execution><id>simulated</id><goals><goal>test</goal></goals>
+          <configuration>
+            <groups>simulated</groups>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <forkCount>1</forkCount>
+            <argLine>${surefire.argLine} -Xms2g -Xmx4g -XX:ReservedCodeCacheSize=400m -XX:-PrintWarnings ${e2e.jit} -javaagent:${project.basedir}/simulation/target/capi-simulation.jar</argLine>
+          </configuration></execution>
+      </executions></plugin>
     <!-- Fault tests start services all the time, and a class-data archive halves each start (ADR 0013). -->
     <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
       <executions><execution><id>class-data-archives</id><phase>process-test-classes</phase><goals><goal>exec</goal></goals><configuration>
@@ -79,13 +75,14 @@
     <profile>
       <!-- Most tests wait much of their time. Two JVMs, each with its own stack, take the classes in turn. -->
       <id>ci</id>
-      <properties><e2e.forks>2</e2e.forks><e2e.archives.skip>false</e2e.archives.skip></properties>
+      <properties><e2e.forks>2</e2e.forks><e2e.jit>-XX:TieredStopAtLevel=4</e2e.jit><e2e.archives.skip>false</e2e.archives.skip></properties>
     </profile>
     <profile>
       <!-- Rows of the long lane take up to an hour each (300 kills, half an hour of soaking). -->
       <id>long</id>
       <properties>
         <e2e.archives.skip>false</e2e.archives.skip>
+        <e2e.jit>-XX:TieredStopAtLevel=4</e2e.jit>
         <surefire.timeout>28800</surefire.timeout>
         <surefire.method.timeout>90 m</surefire.method.timeout>
       </properties>

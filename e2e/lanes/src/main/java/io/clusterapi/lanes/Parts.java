@@ -3,6 +3,7 @@ package io.clusterapi.lanes;
 import static io.clusterapi.lanes.TestClass.CI;
 import static io.clusterapi.lanes.TestClass.LONG;
 import static io.clusterapi.lanes.TestClass.REAL;
+import static io.clusterapi.lanes.TestClass.SIMULATED;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,10 @@ final class Parts {
     this.options = options;
   }
 
-  /** The README's test command. It also installs the modules, since later parts run just one. */
+  /**
+   * The README's test command without the simulation. It also installs the modules, since later
+   * parts run just one.
+   */
   Part daily() {
     List<String> command =
         command(
@@ -47,7 +51,7 @@ final class Parts {
             "verify",
             "install:install",
             "-Dmaven.test.failure.ignore",
-            "-Dtest.left-out=ci | long | real",
+            "-Dtest.left-out=ci | long | real | simulated",
             fullSize ? "-Plong" : "-Dtest.lane=daily");
     return new Part(DAILY, command, names(TestClass::daily), true);
   }
@@ -63,7 +67,14 @@ final class Parts {
     return new Part("archives", command, List.of(), false);
   }
 
-  /** The tests with the tag "ci": a part for each module, and one for real Kubernetes. */
+  /** All tests in the simulation. They share one JVM, which gets faster for minutes. */
+  Part simulation() {
+    List<String> command =
+        command(MAVEN, "-pl", E2E, "surefire:test@simulated", fullSize ? "-Plong" : "-Pci");
+    return new Part(SIMULATED, command, names(test -> test.has(SIMULATED)), false);
+  }
+
+  /** The other tests with the tag "ci": a part for each module, and one for real Kubernetes. */
   List<Part> ci() {
     Set<String> modules = new TreeSet<>();
     classes.stream().filter(TestClass::ci).forEach(test -> modules.add(test.module()));
@@ -131,11 +142,15 @@ final class Parts {
         problems.add(test.name() + " has tests that Maven does not find. End its name in Test.");
       }
       Stream.concat(test.tags().stream(), test.methodTags().stream())
-          .filter(tag -> !Set.of(CI, LONG, REAL).contains(tag))
+          .filter(tag -> !Set.of(CI, LONG, REAL, SIMULATED).contains(tag))
           .forEach(
               tag ->
                   problems.add(
-                      "%s has the tag %s. Use ci, long or real.".formatted(test.name(), tag)));
+                      "%s has the tag %s. Use ci, long, real or simulated."
+                          .formatted(test.name(), tag)));
+      if (test.has(SIMULATED) && test.has(LONG)) {
+        problems.add(test.name() + " is simulated, so each CI run takes it. Replace long by ci.");
+      }
       if (test.has(REAL) && !(test.module().equals(E2E) && (test.has(CI) || test.has(LONG)))) {
         problems.add(test.name() + " has the tag real. Put it into e2e, and add ci or long.");
       }

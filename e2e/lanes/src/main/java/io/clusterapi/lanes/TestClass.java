@@ -15,15 +15,16 @@ record TestClass(String module, String name, Set<String> tags, Set<String> metho
   static final String CI = "ci";
   static final String LONG = "long";
   static final String REAL = "real";
+  static final String SIMULATED = "simulated";
 
-  /** Whether {@code mvn verify} runs all of its tests. */
+  /** Whether the daily part runs all of its tests. */
   boolean daily() {
     return tags.isEmpty() && methodTags.isEmpty();
   }
 
-  /** Whether it has tests that each CI run takes after {@code mvn verify}. */
+  /** Whether it has tests that each CI run takes after the daily part, outside the simulation. */
   boolean ci() {
-    return has(CI) && !tags.contains(LONG);
+    return has(CI) && !tags.contains(LONG) && !has(SIMULATED);
   }
 
   boolean has(String tag) {

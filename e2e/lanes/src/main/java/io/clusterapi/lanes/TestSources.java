@@ -68,6 +68,7 @@ final class TestSources {
     if (ABSTRACT.matcher(source.text()).find() || !TEST.matcher(text).find()) {
       return Optional.empty();
     }
+    text = text.replace("\n@Simulated\n", "\n@Tag(\"simulated\")\n");
     return Optional.of(
         new TestClass(
             source.module(),

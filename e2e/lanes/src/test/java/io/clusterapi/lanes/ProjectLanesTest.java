@@ -34,7 +34,8 @@ class ProjectLanesTest {
   void aPartMustReportEachClass() {
     Parts parts = new Parts(classes, false, List.of());
     Stream<Part> all =
-        Stream.of(List.of(parts.daily()), parts.ci(), parts.longParts().values())
+        Stream.of(
+                List.of(parts.daily(), parts.simulation()), parts.ci(), parts.longParts().values())
             .flatMap(some -> some.stream());
 
     assertThat(all.flatMap(part -> part.classes().stream()))
@@ -66,7 +67,7 @@ class ProjectLanesTest {
                 new TestClass("e2e", "e2e.Checks", Set.of(), Set.of())))
         .containsExactlyInAnyOrder(
             "e2e.NewTest has no row in .ci/long-tests.txt. Add it.",
-            "e2e.SlowTest has the tag slow. Use ci, long or real.",
+            "e2e.SlowTest has the tag slow. Use ci, long, real or simulated.",
             "e2e.NodesTest has the tag real. Put it into e2e, and add ci or long.",
             "e2e.Checks has tests that Maven does not find. End its name in Test.");
   }

@@ -36,6 +36,8 @@ class ArchitectureTest {
       Path.of(System.getProperty("capi.root", "..")).toAbsolutePath().normalize();
   private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
+  private static final String SIMULATION = "e2e/simulation";
+
   private static final Set<String> WITHOUT_QUARKUS =
       Set.of(
           "schemas",
@@ -190,6 +192,22 @@ class ArchitectureTest {
   }
 
   @Test
+  void theSimulationDecidesNothingAndTheProductDoesNotKnowIt() {
+    noClasses()
+        .that(
+            describe("are the simulation", type -> moduleOf.get(type.getName()).equals(SIMULATION)))
+        .should()
+        .dependOnClassesThat(PLANNING.or(resideInAnyPackage("io.clusterapi.model..")))
+        .because("a second runtime with decisions of its own could pass where the product fails")
+        .check(classes);
+    assertThat(modules)
+        .filteredOn(module -> module.matches("(libs|services)/.*|schemas|clusterctl"))
+        .flatMap(module -> sourcesBelow(module + "/src/main/java"))
+        .as("sources of the product")
+        .noneMatch(file -> read(file).matches("(?s).*(capi|clusterapi)\\.simulation.*"));
+  }
+
+  @Test
   void plainModulesDoNotUseQuarkus() {
     noClasses()
         .that(
@@ -263,7 +281,7 @@ class ArchitectureTest {
   }
 
   private static boolean mayUse(String user, String used) {
-    if (user.equals(used) || user.equals("benchmarks")) {
+    if (user.equals(used) || user.equals("benchmarks") || user.equals(SIMULATION)) {
       return true;
     }
     if (user.equals("libs/planning")) {

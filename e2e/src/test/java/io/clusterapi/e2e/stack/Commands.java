@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.Terminal;
+import io.clusterapi.simulation.Simulation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,23 +41,25 @@ public final class Commands {
   public static String clusterctl(Path kubeconfig, int exitCode, String line) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    Terminal terminal =
-        new Terminal(
-            out,
-            out,
-            InputStream.nullInputStream(),
-            false,
-            environment(kubeconfig),
-            Path.of(""),
-            Clock.systemUTC());
-    int code = Clusterctl.run(terminal, line.split(" "));
+    int code = clusterctl(kubeconfig, out, line.split(" "));
     System.out.printf("$ clusterctl %s%n%s", line, text);
     assertThat(code).as(text.toString()).isEqualTo(exitCode);
     return text.toString();
   }
 
-  /** Starts a command with a small heap. */
+  private static int clusterctl(Path kubeconfig, PrintWriter out, String... arguments) {
+    InputStream in = InputStream.nullInputStream();
+    return Clusterctl.run(
+        new Terminal(out, out, in, false, environment(kubeconfig), Path.of(""), Clock.systemUTC()),
+        arguments);
+  }
+
+  /** Starts a command with a small heap, or as a process of the simulation. */
   public static Process start(Path kubeconfig, List<String> arguments) throws IOException {
+    if (Simulation.find().isPresent()) {
+      return new SimulatedCommand(
+          "clusterctl", out -> clusterctl(kubeconfig, out, arguments.toArray(String[]::new)));
+    }
     Path jar =
         Settings.root()
             .resolve("clusterctl/target/capi-clusterctl-" + Clusterctl.version() + ".jar");

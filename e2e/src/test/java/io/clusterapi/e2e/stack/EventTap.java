@@ -1,13 +1,14 @@
 package io.clusterapi.e2e.stack;
 
 import io.clusterapi.schemas.Topics;
+import io.clusterapi.simulation.kafka.Log;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -24,7 +25,8 @@ public final class EventTap implements AutoCloseable {
   // New topics (dead letters) appear while the stack runs.
   private static final int TOPICS_AGE_MILLIS = 2_000;
 
-  private final List<ConsumerRecord<String, byte[]>> records = new CopyOnWriteArrayList<>();
+  private final List<ConsumerRecord<String, byte[]>> records =
+      Collections.synchronizedList(new ArrayList<>());
   private final AtomicBoolean ended = new AtomicBoolean();
   private final Thread thread;
   private final String address;
@@ -33,6 +35,14 @@ public final class EventTap implements AutoCloseable {
     this.address = address;
     this.thread = new Thread(this::listen, "event-tap");
     thread.setDaemon(true);
+  }
+
+  /** Listens to the log of a simulation. */
+  static EventTap of(Log log) {
+    EventTap tap = new EventTap("");
+    tap.records.addAll(log.records());
+    log.listen(tap.records::add);
+    return tap;
   }
 
   public static EventTap start(String address) {
@@ -105,7 +115,7 @@ public final class EventTap implements AutoCloseable {
 
   /** The records of one topic so far. */
   public List<ConsumerRecord<String, byte[]>> records(String topic) {
-    return records.stream().filter(record -> record.topic().equals(topic)).toList();
+    return records().stream().filter(record -> record.topic().equals(topic)).toList();
   }
 
   @Override

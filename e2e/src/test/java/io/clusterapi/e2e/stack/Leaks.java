@@ -122,24 +122,35 @@ public final class Leaks {
   }
 
   /** The finds in a stack's records, logs and tables. The history is in the first and the last. */
+  public List<String> inStack(Stack stack) throws IOException, SQLException {
+    LocalStack local = stack.local();
+    return inStack(local.options().state(), local.port(Component.POSTGRES), stack.events());
+  }
+
+  /** The same for a stack that another program has started. */
   public List<String> inStack(StateFolder state, EventTap events) throws IOException, SQLException {
+    int database = new StackRecords(state).read(Component.POSTGRES).orElseThrow().port();
+    return inStack(state, database, events);
+  }
+
+  private List<String> inStack(StateFolder state, int database, EventTap events)
+      throws IOException, SQLException {
     assertThat(events.records(Topics.HISTORY.name())).as("records of the history").isNotEmpty();
-    return Stream.of(inRecords(events.records()), inFiles(state.logs()), inDatabase(state))
+    return Stream.of(
+            inRecords(events.records()), inFiles(state.logs()), inDatabase(state, database))
         .flatMap(List::stream)
         .toList();
   }
 
   /** Which rows of the services' tables show which secret, every column as text. */
   public List<String> inDatabase(LocalStack local) throws SQLException {
-    return inDatabase(local.options().state());
+    return inDatabase(local.options().state(), local.port(Component.POSTGRES));
   }
 
-  private List<String> inDatabase(StateFolder state) throws SQLException {
+  private List<String> inDatabase(StateFolder state, int port) throws SQLException {
     List<String> found = new ArrayList<>();
     String password = ManagementPki.secret(state.postgresPassword());
-    String url =
-        "jdbc:postgresql://127.0.0.1:%d/capi"
-            .formatted(new StackRecords(state).read(Component.POSTGRES).orElseThrow().port());
+    String url = "jdbc:postgresql://127.0.0.1:%d/capi".formatted(port);
     try (Connection connection = DriverManager.getConnection(url, "capi", password);
         Statement statement = connection.createStatement()) {
       List<String> tables = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.clusterapi.e2e.stack;
 
+import io.clusterapi.simulation.agent.Agent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -11,9 +12,18 @@ import java.util.TreeMap;
 
 /** How the suite runs; every system property has a default. */
 public final class Settings {
-  private static final long SEED = Long.getLong("capi.e2e.seed", new SecureRandom().nextInt());
+  private static final long SEED = Long.getLong("capi.e2e.seed", defaultSeed());
 
   private Settings() {}
+
+  /**
+   * A commit always simulates the same seeds, and the next commit others. The long lane explores.
+   */
+  private static long defaultSeed() {
+    return Agent.isInstalled() && !thorough()
+        ? 1000 * Long.getLong("capi.test.turn", 0)
+        : new SecureRandom().nextInt();
+  }
 
   /** {@code capi.root}: the project's folder, where the built programs are. */
   public static Path root() {
@@ -37,12 +47,22 @@ public final class Settings {
     return "long".equals(System.getProperty("capi.test.lane"));
   }
 
+  /** The number for the lane of this run. */
+  public static int byLane(int daily, int ci, int full) {
+    return switch (System.getProperty("capi.test.lane", "daily")) {
+      case "long" -> full;
+      case "ci" -> ci;
+      default -> daily;
+    };
+  }
+
   /**
-   * Returns a time limit for this lane. The long lane has the machine to itself and checks the
-   * stated limit. In the other lanes a second stack or a build takes some of the processor.
+   * Returns a time limit for this lane. The long lane has the machine to itself, and a simulation
+   * has its own time, so both check the stated limit. Otherwise a second stack or a build takes
+   * some of the processor.
    */
   public static Duration limit(Duration stated) {
-    return thorough() ? stated : stated.multipliedBy(3);
+    return thorough() || Agent.isInstalled() ? stated : stated.multipliedBy(3);
   }
 
   /** {@code capi.e2e.patience}: seconds anything may take before it counts as stuck. */

@@ -7,6 +7,9 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
+import io.clusterapi.simulation.Plane;
+import io.clusterapi.simulation.Simulation;
+import io.clusterapi.simulation.agent.Agent;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -14,9 +17,12 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 
 /** The running system all tests of the suite share, and the ways to look at it. */
@@ -24,25 +30,28 @@ public final class Stack implements AutoCloseable {
   private static final int LINES_SHOWN = 40;
   private static final Path START_LOCK = Path.of("target", "stack-start.lock");
 
+  /** Null in a stack of real processes. */
+  private final Plane plane;
+
   private final LocalStack local;
-  private final ApiClient api;
-  private final RawApi http;
   private final EventTap events;
   private final int clouds;
+  private ApiClient api;
+  private RawApi http;
+  private int planes = 1;
 
-  private Stack(LocalStack local, int clouds) {
-    this.clouds = clouds;
-    this.local = local;
+  private Stack(Options options, OptionalInt otherClouds) {
+    this.clouds = otherClouds.orElse(options.ports().get(Component.SIMULATOR));
+    this.plane = Agent.isInstalled() ? Simulation.current().newPlane(options) : null;
+    this.local = plane == null ? LocalStack.start(options) : LocalStack.start(options, plane);
     this.api = ApiClient.of(local.kubeconfig());
     this.http = new RawApi(local);
-    this.events = EventTap.start(kafkaAddress());
+    this.events = plane == null ? EventTap.start(kafkaAddress()) : EventTap.of(plane.log());
   }
 
-  static Stack start() {
-    return start(
-        Path.of("target", "stack-" + ProcessHandle.current().pid()),
-        Component.infrastructures(),
-        Map.of());
+  /** Starts a stack with all providers. */
+  static Stack start(Path state) {
+    return start(state, Component.infrastructures(), Map.of());
   }
 
   /** Starts a stack for a test that cannot use the shared stack. The caller closes it. */
@@ -57,6 +66,9 @@ public final class Stack implements AutoCloseable {
       List<String> infrastructures,
       Map<String, String> simulatorSettings,
       UnaryOperator<Options> change) {
+    if (Agent.isInstalled()) {
+      return startAlone(state, infrastructures, simulatorSettings, change);
+    }
     // A chosen port stays free until its program listens. The suite's other JVM must not choose it.
     try (FileChannel file = FileChannel.open(START_LOCK, CREATE, WRITE)) {
       file.lock();
@@ -82,8 +94,8 @@ public final class Stack implements AutoCloseable {
     Path roles = Settings.root().resolve("e2e/src/test/resources/page/roles.yaml");
     services.putIfAbsent("capi.gateway.roles-file", roles.toString());
     return new Stack(
-        LocalStack.start(options.withServiceSettings(services).withSimulatorSettings(simulator)),
-        options.ports().get(Component.SIMULATOR));
+        options.withServiceSettings(services).withSimulatorSettings(simulator),
+        OptionalInt.empty());
   }
 
   /** Starts another management plane that works in the clouds of this one. The caller closes it. */
@@ -101,15 +113,28 @@ public final class Stack implements AutoCloseable {
     }
     settings.put("capi.maas.endpoint", simulator + "/MAAS");
     settings.put("capi.workload.dns-servers", local.options().simulatedDns());
-    Path state = Path.of("target", "second-" + ProcessHandle.current().pid()).toAbsolutePath();
+    Path state = local.options().state().root().resolve("plane-" + ++planes);
     // Only a stack with a simulator gives its services simulated credentials.
-    LocalStack second =
-        LocalStack.start(
+    Stack second =
+        new Stack(
             Options.onFreePorts(Settings.root(), state)
                 .withComponents(local.options().components())
-                .withServiceSettings(settings));
-    second.stop(Component.SIMULATOR);
-    return new Stack(second, clouds);
+                .withServiceSettings(settings),
+            OptionalInt.of(clouds));
+    second.local.stop(Component.SIMULATOR);
+    return second;
+  }
+
+  /** The faults, log and processes of a simulated stack. */
+  public Plane plane() {
+    return Objects.requireNonNull(plane, "this stack has real processes");
+  }
+
+  /** Renews the certificates of the management API where that is due, as each start does. */
+  public void renewCertificates() {
+    local.pki().ensure(local.port(Component.GATEWAY), Instant.now());
+    api = ApiClient.of(local.kubeconfig());
+    http = new RawApi(local);
   }
 
   public LocalStack local() {

@@ -1,5 +1,6 @@
 package io.clusterapi.e2e.stack;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -24,7 +25,7 @@ final class StackExtension implements ParameterResolver, AfterTestExecutionCallb
             Stack.class,
             unused -> {
               System.out.printf("end-to-end suite: -Dcapi.e2e.seed=%d%n", Settings.seed());
-              return Stack.start();
+              return Stack.start(Path.of("target", "stack-" + ProcessHandle.current().pid()));
             },
             Stack.class);
   }

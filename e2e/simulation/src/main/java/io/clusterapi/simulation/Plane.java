@@ -1,0 +1,225 @@
+package io.clusterapi.simulation;
+
+import io.clusterapi.embedded.ProcessIdentity;
+import io.clusterapi.embedded.Running;
+import io.clusterapi.embedded.StartException;
+import io.clusterapi.local.Component;
+import io.clusterapi.local.Launcher;
+import io.clusterapi.local.Options;
+import io.clusterapi.simulation.fault.Faults;
+import io.clusterapi.simulation.kafka.Log;
+import io.clusterapi.simulation.kafka.RecordNotes;
+import io.clusterapi.simulation.kernel.VirtualProcess;
+import io.clusterapi.simulation.postgres.Database;
+import io.clusterapi.simulation.postgres.DatabaseProxy;
+import io.clusterapi.simulation.wiring.Entities;
+import io.clusterapi.simulation.wiring.Program;
+import io.clusterapi.simulation.wiring.Service;
+import io.clusterapi.simulator.Simulator;
+import io.clusterapi.simulator.SimulatorSettings;
+import io.clusterapi.simulator.workload.WorkloadClusters;
+import io.clusterapi.simulator.workload.WorkloadSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * One management plane in a simulation. Each component is a {@link VirtualProcess}. The log and the
+ * database outlive their components, as data on a disk does.
+ */
+public final class Plane implements Launcher {
+  private static final int KILLED = 137;
+
+  /** Long enough for the peers of an ended process to notice that it is gone. */
+  private static final Duration START = Duration.ofMillis(100);
+
+  private final Simulation simulation;
+  private final Options options;
+  private final Faults faults;
+  private final Log log;
+  private final Database database;
+  private final Map<String, VirtualProcess> processes = new HashMap<>();
+
+  @FunctionalInterface
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  Plane(Simulation simulation, Options options) {
+    this.simulation = simulation;
+    this.options = options;
+    this.faults =
+        new Faults(simulation.scheduler().newProcess("faults", Map.of()), simulation.account());
+    this.log = new Log(simulation.scheduler());
+    log.listen(record -> RecordNotes.note(record, simulation.account()));
+    faults.crashBy(service -> processes.get(service).kill());
+    List<Program> programs =
+        Component.services().stream()
+            .filter(service -> service != Component.BRIDGE)
+            .map(this::program)
+            .toList();
+    this.database =
+        Database.create(
+            simulation.scheduler(),
+            programs.stream()
+                .map(program -> program.defaults().get("capi.postgres.schema"))
+                .filter(Objects::nonNull)
+                .toList());
+    Entities.prepare(programs);
+  }
+
+  public Log log() {
+    return log;
+  }
+
+  public Faults faults() {
+    return faults;
+  }
+
+  /** The latest process of a component. */
+  public VirtualProcess process(Component component) {
+    return processes.get(component.id());
+  }
+
+  /** The number of objects that a service keeps in its memory. */
+  public int countObjects(Component service) {
+    return Footprint.count(Service.of(process(service)));
+  }
+
+  @Override
+  public Running start(Component component, Map<String, String> settings) {
+    LockSupport.parkNanos(START.toNanos());
+    VirtualProcess process = simulation.scheduler().newProcess(component.id(), settings);
+    processes.put(component.id(), process);
+    Logs.direct(process, options.state().log(component), simulation.account());
+    Started started = new Started(component, process);
+    try {
+      runIn(process, () -> begin(component, settings));
+    } catch (CompletionException e) {
+      process.kill();
+      throw new StartException(component + " did not start: " + e.getCause(), e.getCause());
+    }
+    simulation.account().note(component.id(), "has started");
+    return started;
+  }
+
+  private void begin(Component component, Map<String, String> settings) throws IOException {
+    if (component == Component.KAFKA) {
+      log.setUp(true);
+      VirtualProcess.current().whenEnded(() -> log.setUp(false));
+    } else if (component == Component.POSTGRES) {
+      DatabaseProxy.start(database, faults, options.ports().get(component));
+    } else if (component == Component.SIMULATOR) {
+      startSimulator(settings);
+    } else {
+      Service.start(program(component), Simulation.VERSION, log, faults);
+    }
+  }
+
+  private static void startSimulator(Map<String, String> settings) {
+    Properties properties = new Properties();
+    properties.putAll(settings);
+    Simulator.start(
+        SimulatorSettings.of(properties),
+        (vertx, data, endpoints, machines, ledger, clock) -> {
+          WorkloadClusters clusters =
+              new WorkloadClusters(
+                  vertx, data, endpoints, ledger, clock, WorkloadSettings.of(properties));
+          clusters.start(machines);
+          return clusters;
+        });
+  }
+
+  private Program program(Component service) {
+    return Program.of(options.project(), service.id());
+  }
+
+  /** Waits until the work or its process has ended. */
+  private static void runIn(VirtualProcess process, Work work) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    process.whenEnded(() -> done.complete(null));
+    process.start(
+        process.name() + "-main",
+        () -> {
+          try {
+            work.run();
+            done.complete(null);
+          } catch (IOException | RuntimeException | LinkageError e) {
+            done.completeExceptionally(e);
+          }
+        });
+    done.join();
+  }
+
+  void close() {
+    processes.values().forEach(VirtualProcess::kill);
+    database.close();
+  }
+
+  private final class Started implements Running {
+    private final Component component;
+    private final VirtualProcess process;
+    private final CompletableFuture<Integer> exit = new CompletableFuture<>();
+
+    Started(Component component, VirtualProcess process) {
+      this.component = component;
+      this.process = process;
+      process.whenEnded(
+          () -> {
+            simulation.account().note(component.id(), "has ended");
+            exit.complete(KILLED);
+          });
+    }
+
+    @Override
+    public int port() {
+      return options.ports().get(component);
+    }
+
+    @Override
+    public long pid() {
+      throw new IllegalStateException(component + " has no process of its own in a simulation");
+    }
+
+    @Override
+    public ProcessIdentity identity() {
+      return new ProcessIdentity(pid(), "");
+    }
+
+    @Override
+    public boolean isAlive() {
+      return process.isAlive();
+    }
+
+    @Override
+    public Path logFile() {
+      return options.state().log(component);
+    }
+
+    @Override
+    public CompletableFuture<Integer> onExit() {
+      return exit;
+    }
+
+    @Override
+    public void kill() {
+      process.kill();
+    }
+
+    @Override
+    public void close() {
+      if (process.isAlive() && component.role() == Component.Role.SERVICE) {
+        runIn(process, () -> Service.current().stop());
+      }
+      process.kill();
+    }
+  }
+}

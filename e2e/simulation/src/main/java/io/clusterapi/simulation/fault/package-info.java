@@ -1,0 +1,2 @@
+/** Seeded delays and faults, and the account of a run. */
+package io.clusterapi.simulation.fault;

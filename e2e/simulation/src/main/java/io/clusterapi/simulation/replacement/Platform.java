@@ -1,0 +1,57 @@
+package io.clusterapi.simulation.replacement;
+
+import io.clusterapi.loop.messaging.Backlog;
+import io.clusterapi.schemas.kafka.KafkaSetup;
+import io.clusterapi.simulation.kernel.Replaces;
+import io.clusterapi.simulation.kernel.VirtualProcess;
+import io.clusterapi.simulation.wiring.Service;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.eclipse.microprofile.config.Config;
+
+/** The services' calls of Quarkus, and of the broker beside their channels. */
+public final class Platform {
+  private static final String SETUP = "io.clusterapi.schemas.kafka.KafkaSetup.";
+  private static final String BACKLOG = "io.clusterapi.loop.messaging.Backlog.";
+
+  private Platform() {}
+
+  @Replaces("io.quarkus.runtime.Quarkus.asyncExit")
+  public static void exit(int code) {
+    VirtualProcess.current().kill();
+  }
+
+  @Replaces(
+      value = "org.eclipse.microprofile.config.ConfigProvider.getConfig",
+      callers = "io.clusterapi.")
+  public static Config config() {
+    return Service.current().config();
+  }
+
+  /** The log in memory has every topic, and one build knows all its schemas. */
+  @Replaces(SETUP + "run")
+  public static int prepareTopics(KafkaSetup setup, Duration timeout) {
+    return 0;
+  }
+
+  @Replaces(SETUP + "run")
+  public static int prepareTopics(KafkaSetup setup, Duration timeout, BooleanSupplier leads) {
+    return 0;
+  }
+
+  @Replaces(SETUP + "takePlaces")
+  public static void takePlaces(KafkaSetup setup, Duration timeout) {}
+
+  @Replaces(BACKLOG + "isEmpty")
+  public static boolean isEmpty(Backlog backlog, Set<String> namespaces, Duration wait) {
+    return !Service.current().channels().haveRecords(namespaces, false).orElse(true);
+  }
+
+  @Replaces(BACKLOG + "hasRecords")
+  public static Optional<Boolean> hasRecords(
+      Backlog backlog, Set<String> namespaces, Duration wait) {
+    return Service.current().channels().haveRecords(namespaces, true);
+  }
+}
