@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.generate.BuiltInTemplates;
 import io.clusterapi.clusterctl.generate.ClusterManifest;
 import io.clusterapi.clusterctl.generate.ClusterRequest;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The flavors for pools and private clusters, and a class with a pool, get their machines. */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class BuiltInFlavorsTest {
   private final Stack stack;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -32,7 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code clusterctl check} on a stack of its own, so that each call to a cloud is a check's. */
-@Tag("long")
+@Tag("ci")
+@Simulated
 class CheckTest {
   private static final String READS =
       "login:POST token|vsphere:Log(in|out)|\\w+:(GET |Describe|Get|Simulate|List|Read|Retrieve|Find|Has).*";

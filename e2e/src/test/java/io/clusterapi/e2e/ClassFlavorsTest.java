@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.EndpointAddresses;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * they are also scaled, upgraded by two minor versions and rebased, and upstream's are among them.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class ClassFlavorsTest {
   private static final List<String> VERSIONS = List.of("v1.33.3", "v1.34.3", "v1.35.3");
 
@@ -60,7 +60,7 @@ class ClassFlavorsTest {
   /** Upstream has no class for MAAS. */
   @ParameterizedTest
   @ValueSource(strings = {"aws", "azure", "vsphere"})
-  @Tag("long")
+  @Tag("ci")
   void upstreams(String provider) throws Exception {
     Assumptions.assumeTrue(
         Files.isDirectory(manifests().resolve("classes")), "needs upstream's classes");

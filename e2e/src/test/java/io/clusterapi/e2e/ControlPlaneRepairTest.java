@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Invariants;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * initialized, the second while the control plane grows, then one of three.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class ControlPlaneRepairTest {
   private static final String REMEDIATE = "cluster.x-k8s.io/remediate-machine";
   private static final String REPLACES = "controlplane.cluster.x-k8s.io/remediation-for";

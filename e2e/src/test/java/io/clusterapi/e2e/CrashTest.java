@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.stack.CloudLedger.Entry;
 import io.clusterapi.e2e.stack.Invariants;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A service that dies while a cluster is made ({@code kill -9}) and is started again: the cluster
  * becomes ready all the same, and nothing is made twice.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class CrashTest {
   // Network, addresses, gateways, route tables, security groups and load balancer of the template
   // are 27 creates; a machine is three entries (its user data comes and goes).
@@ -69,10 +69,10 @@ class CrashTest {
         .pollInterval(java.time.Duration.ofMillis(20))
         .until(() -> stack.ledger().history(cluster.name()).size() >= moment);
 
-    long before = stack.local().pid(service);
+    long before = stack.plane().process(service).id();
     stack.local().kill(service);
     stack.local().startService(service);
-    assertThat(stack.local().pid(service)).isNotEqualTo(before);
+    assertThat(stack.plane().process(service).id()).isNotEqualTo(before);
 
     cluster.awaitReady(controlPlane, 2);
     List<Entry> history = stack.ledger().history(cluster.name());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.stack.CloudLedger.Entry;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.events.ClusterObserved;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A Cluster that is deleted takes everything with it, in the order that is safe. */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class DeletionTest {
   // Belong to nobody but the user, who made them.
   private static final Set<String> USERS_OWN =

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Leaks;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.model.manifest.Limits;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Timeout;
 /**
  * The EKS cluster of the manual, through all services: it gets a worker, upgrades, moves and goes.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class EksTest {
   private static final String NAME = "managed";
   private static final String WORKERS =

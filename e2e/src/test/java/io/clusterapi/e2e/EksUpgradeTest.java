@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.CloudLedger;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.ClusterProgress;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** clusterctl upgrades, describes and moves EKS clusters with a class and with pools. */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class EksUpgradeTest {
   private static final String NAMESPACE = "eks-upgrade";
   private static final String CLASSY = "eks-classy";

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Invariants;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster outlives the deletion of its control-plane Machines, and a full etcd. */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class EtcdMembersTest {
   private static final String OPERATIONS = "operations.clusterapi.io/v1alpha1";
   private static final long MIB = 1 << 20;

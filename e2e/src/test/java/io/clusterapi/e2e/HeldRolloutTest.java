@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
@@ -23,6 +23,7 @@ import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.schemas.Topics;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,8 +50,8 @@ import org.junit.jupiter.api.Test;
  * A cluster with a class and one without it, each with a pool, wait for a policy and then for a
  * window.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class HeldRolloutTest {
   private static final String NAMESPACE = "held";
   private static final String OPERATIONS = Groups.OPERATIONS + "/" + Groups.V1ALPHA1;
@@ -208,8 +209,17 @@ class HeldRolloutTest {
     ObjectNode workers = new ClassCluster(stack, plain).all("MachineDeployment").get(0);
     String template = workers.at("/spec/template/spec/infrastructureRef/name").asText();
 
+    String clusters = Topics.CLUSTER_DESIRED.name();
+    int told = stack.events().records(clusters).size();
     window(Instant.now().plus(Duration.ofHours(3)));
     assertThat(state(plain)).isNotNull();
+    // Without a class, an edit can overtake the hold on its way through Kafka (rollouts.md).
+    await(
+        plain,
+        "a hold that machine-svc has read",
+        () ->
+            stack.events().records(clusters).size() > told
+                && stack.plane().log().unread("machine-svc", List.of(clusters), false).isEmpty());
     stack
         .api()
         .patch(

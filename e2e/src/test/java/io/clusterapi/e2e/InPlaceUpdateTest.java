@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.fault.TopicDump;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Leaks;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.TestExtension;
@@ -33,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Updates in place through all services, against an extension on loopback. */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class InPlaceUpdateTest {
   private static final String SECRET = "a-key-that-only-the-extension-may-see";
 
@@ -126,11 +127,23 @@ definitions:
 
     written.clear();
     setVariable(topology, "machineType", "m5.xlarge");
-    awaitBothOwners(topology, "spec.instanceType");
+    // An owner names the field only for a moment, so the test reads all its published conditions.
+    for (String owner : List.of("KubeadmControlPlane", "MachineDeployment")) {
+      topology
+          .cluster()
+          .await(owner + " to name the field", () -> hasTold(owner, "spec.instanceType"));
+    }
     topology
         .cluster()
         .await("new Machines", () -> Collections.disjoint(uids, uids(topology.cluster())));
     assertThat(written).isEmpty();
+  }
+
+  private boolean hasTold(String kind, String text) {
+    return stack.events().records().stream()
+        .filter(record -> String.valueOf(record.key()).contains("/" + kind + "/"))
+        .map(TopicDump::line)
+        .anyMatch(line -> line.path("value").findValues("conditions").toString().contains(text));
   }
 
   @ParameterizedTest

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EndpointAddresses;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.StoredRows;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code clusterctl move} between two management planes that share the simulated clouds. */
-@OnTheStack
-@Tag("long")
+@Simulated
+@Tag("ci")
 class MoveTest {
   private static final String NAMESPACE = "moving";
   private static final int CLUSTERS = Settings.thorough() ? 20 : 4;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  * An EKS cluster with IPv6, a node group and a Fargate profile moves through an archive, and goes
  * on.
  */
-@OnTheStack
-@Tag("long")
+@Simulated
+@Tag("ci")
 class NodeGroupTest {
   private static final String NAME = "groups";
   private static final String MANIFEST =

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.StoredRows;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A management plane is lost, and another one gets an old backup. The clouds' ledger is the judge.
  * The property {@code capi.e2e.clusters} sets the number of clusters, from 8 on.
  */
-@Tag("long")
+@Tag("ci")
+@Simulated
 class PlaneBackupTest {
   private static final String NAMESPACE = "fleet";
   private static final List<String> CLOUDS = List.of("aws", "vsphere", "azure", "maas");

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Commands;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clusters with the pools of the manual move to another plane, which then rolls them. */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class PoolMoveTest {
   private static final String NAMESPACE = "moving-pools";
   private static final List<String> CLOUDS = List.of("aws", "azure");

@@ -12,6 +12,7 @@ import io.clusterapi.clusterctl.generate.ClusterRequest;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pre-flight on demand, as a warning, and as a hold. Each test has a namespace of its own. */
-@Tag("long")
+@Tag("ci")
+@Simulated
 class PreflightTest {
   private static final String OLD = "v1.31.4";
   private static final String NEW = "v1.32.1";

@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * whole stack. They lie beside the project, in {@code capi.e2e.classes} or else {@code
  * ../shared/reports/inputs-classes}; without them this is skipped.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class ReportedClassFilesTest {
   private static final String NAMESPACE = "reported-classes";
 

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * right outcome on the whole stack. They lie beside the project, in {@code capi.e2e.people}. Each
  * file begins with a Namespace, whose name its Cluster has too.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class ReportedProviderFilesTest {
   private static final Path INPUTS =
       Settings.root()

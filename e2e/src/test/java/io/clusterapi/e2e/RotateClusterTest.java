@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Leaks;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.model.manifest.Limits;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 /**
  * clusterctl takes a simulated cluster with a pool through a rotation, and part of the way back.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class RotateClusterTest {
   private final Stack stack;
   private final TestCluster cluster;
@@ -65,7 +65,7 @@ class RotateClusterTest {
     assertThat(ask(cluster.kubeconfig())).isEqualTo(200);
     assertThat(cluster.keys().values()).doesNotContainAnyElementsOf(keys.values());
     cluster.keys().forEach((name, part) -> keys.put("new " + name, part));
-    assertThat(new Leaks(keys).inStack(stack.local().options().state(), stack.events())).isEmpty();
+    assertThat(new Leaks(keys).inStack(stack)).isEmpty();
 
     List<String> workers = hosts(cluster.workerMachines());
     Optional<String> etcd = cluster.secret("rotated-etcd", "tls.crt");

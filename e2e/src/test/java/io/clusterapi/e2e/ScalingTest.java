@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.e2e.stack.CloudLedger.Entry;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.MachineLives;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Machines come and go as {@code replicas} says, and etcd never loses its quorum on the way. */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class ScalingTest {
   private final Stack stack;
   private final TestCluster cluster;

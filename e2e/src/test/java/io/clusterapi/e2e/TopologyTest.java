@@ -10,8 +10,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.generate.YamlText;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Invariants;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * The life of one cluster of the example class, with what upstream's acceptance tests ask of it.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class TopologyTest {

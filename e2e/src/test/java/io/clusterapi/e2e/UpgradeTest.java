@@ -9,6 +9,7 @@ import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("ci")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Simulated
 class UpgradeTest {
   private static final String SHOP =
       """

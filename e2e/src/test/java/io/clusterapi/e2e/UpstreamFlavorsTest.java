@@ -9,8 +9,8 @@ import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.EndpointAddresses;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.TestFactory;
  * expression.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class UpstreamFlavorsTest {
   private static final Pattern REFUSAL =
       Pattern.compile("(spec|Configuration)\\.\\w+.*(not supported|only .* supported)");

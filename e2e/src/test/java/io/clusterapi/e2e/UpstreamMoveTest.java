@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EndpointAddresses;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.StoredRows;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -41,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Clusters go into a folder for upstream and come back from it. Between the two, the test gives all
  * objects new UIDs as upstream's restore does, so that no mark in a cloud fits them any more.
  */
-@OnTheStack
-@Tag("long")
+@Simulated
+@Tag("ci")
 class UpstreamMoveTest {
   private static final String NAMESPACE = "roaming";
 

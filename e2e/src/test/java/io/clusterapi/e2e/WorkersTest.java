@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /** What upstream's acceptance tests expect of workers, by the public API. */
 @Tag("ci")
-@OnTheStack
+@Simulated
 @TestInstance(Lifecycle.PER_CLASS)
 class WorkersTest {
   private static final String BAD = "e2e.remediation.condition";

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Invariants;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Control-plane Machines start a cluster alone, are adopted, and are adopted again after a loss.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class AdoptionTest {
   private final Stack stack;
   private final TestCluster cluster;

@@ -5,8 +5,8 @@ import static io.clusterapi.e2e.acceptance.User.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * deletion.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class OwnersTest {
   private final TestCluster cluster;
   private final User user;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What changes in place, what replaces Machines, and how a MachineDeployment scales and ends. */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class TemplatesTest {
   private final Stack stack;
   private final TestCluster cluster;

@@ -6,7 +6,7 @@ import static io.clusterapi.e2e.acceptance.User.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Hosts stop in the cloud: one is replaced when its timeout ends, two of five are left alone. */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class UnreachableNodesTest {
   private final Stack stack;
   private final TestCluster cluster;

@@ -15,7 +15,7 @@ import org.jboss.byteman.agent.submit.ScriptText;
 import org.jboss.byteman.agent.submit.Submit;
 
 /**
- * Byteman in the JVMs of a stack's services. It is attached to a process that runs, so that neither
+ * Byteman in a stack of real processes. It is attached to a process that runs, so that neither
  * services nor launcher know of it; a process that was started again has no rules any more.
  */
 public final class Agent {

@@ -3,83 +3,70 @@ package io.clusterapi.e2e.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.SimulatedRun;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whether the rows see anything: with one protection taken away each must fail, and with all of
- * them in place pass. The long lane tries all protections, and CI tries the one that the seed
- * selects. {@code capi.fault.protection} names others, with commas.
+ * them in place pass. A broken build leaves things behind, so each run has a simulation of its own.
  */
-@Tag("long")
+@Tag("ci")
+@Tag("simulated")
 class BrokenBuildTest {
-  private static final String ONLY = "capi.fault.protection";
-
-  private static Stack stack;
-
-  private final Agent agent = new Agent(stack.local());
-
-  // A broken build leaves things behind, which must not meet other tests.
-  @BeforeAll
-  static void start() {
-    Path state = Path.of("target", "broken-" + ProcessHandle.current().pid());
-    stack = Stack.start(state, Component.infrastructures(), Map.of());
-  }
-
-  @AfterAll
-  static void stop() {
-    stack.close();
-  }
-
-  @AfterEach
-  void putTheProtectionBack() throws Exception {
-    agent.removeAll();
-    for (Component service : Component.simulatedStackServices()) {
-      if (!stack.local().isAlive(service)) {
-        stack.local().startService(service);
-      }
-    }
-  }
 
   @ParameterizedTest(name = "without {0}")
-  @MethodSource("protections")
-  void isCaught(Protection protection) throws Exception {
-    for (Component service : protection.services()) {
-      agent.install(service, protection.rules(service).toArray(Rule[]::new));
-    }
-    List<Violation> violations = judged(protection, "broken");
-    assertThat(violations).as("what the row saw without %s", protection).isNotEmpty();
+  @EnumSource
+  void isCaught(Protection protection) throws Throwable {
+    assertThat(simulated(protection, true))
+        .as("what the row saw without %s", protection)
+        .isNotEmpty();
   }
 
   @ParameterizedTest(name = "with {0}")
-  @MethodSource("protections")
-  void isNeededForNothingElse(Protection protection) throws Exception {
-    assertThat(judged(protection, "whole")).as("what the row saw with %s", protection).isEmpty();
+  @MethodSource("protectionsWithARowOfTheirOwn")
+  void isNeededForNothingElse(Protection protection) throws Throwable {
+    assertThat(simulated(protection, false)).as("what the row saw with %s", protection).isEmpty();
   }
 
-  /** The named protections, else all at the full size and one at the small size. */
-  static List<Protection> protections() {
-    String named = System.getProperty(ONLY, "");
-    if (!named.isEmpty()) {
-      return Stream.of(named.split(",")).map(Protection::valueOf).toList();
+  /** Two protections share the row that delivers all records again. */
+  static Stream<Protection> protectionsWithARowOfTheirOwn() {
+    return Stream.of(Protection.values()).filter(one -> one != Protection.NEWER_STATES_ONLY);
+  }
+
+  private static List<Violation> simulated(Protection protection, boolean broken) throws Throwable {
+    String build = broken ? "broken" : "whole";
+    List<String> clouds = List.of(protection == Protection.LOOK_UP_FIRST ? "maas" : "aws");
+    try (SimulatedRun simulation = new SimulatedRun(build + "-" + protection, Settings.seed())) {
+      return simulation.inside(
+          () -> {
+            Stack stack = Stack.start(simulation.folder(), clouds, Map.of());
+            SimulatedRules rules = new SimulatedRules(stack.plane());
+            try {
+              if (broken) {
+                for (Component service : protection.services()) {
+                  rules.install(service, protection.rules(service));
+                }
+              }
+              return judged(stack, protection, build);
+            } finally {
+              rules.removeAll();
+            }
+          });
     }
-    List<Protection> all = List.of(Protection.values());
-    return Settings.thorough() ? all : List.of(all.get(Settings.random(ONLY).nextInt(all.size())));
   }
 
-  private List<Violation> judged(Protection protection, String build) throws Exception {
+  private static List<Violation> judged(Stack stack, Protection protection, String build)
+      throws Exception {
     String row =
         "%s-%s".formatted(build, protection.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     Recording run = Recording.start(stack, row, FaultSettings.seed());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.time.Duration;
@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,24 +20,17 @@ import org.junit.jupiter.api.Test;
  * Row F8: the clocks of services step, forwards and backwards, each by its own. No host comes or
  * goes for it, and what was asked for is done all the same.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class ClockTest {
   private static final List<Duration> STEPS =
       List.of(
           Duration.ofMinutes(5), Duration.ofMinutes(-5), Duration.ofHours(1), Duration.ofHours(-1));
 
   private final Stack stack;
-  private final Agent agent;
 
   ClockTest(Stack stack) {
     this.stack = stack;
-    this.agent = new Agent(stack.local());
-  }
-
-  @AfterEach
-  void setTheClocksRight() throws Exception {
-    agent.removeAll();
   }
 
   @Test
@@ -56,9 +48,7 @@ class ClockTest {
                 Component.provider("aws"))) {
           Duration step = STEPS.get(random.nextInt(STEPS.size()));
           run.fault(
-              "clock " + step,
-              service.id(),
-              () -> agent.install(service, ClockRules.shifting(step)));
+              "clock " + step, service.id(), () -> stack.plane().process(service).shiftClock(step));
           if (service == Component.CONTROL_PLANE) {
             assertStepped(run, round, step);
           }
@@ -67,7 +57,8 @@ class ClockTest {
         cluster.scale(1, workers);
         run.converge(Duration.ofSeconds(60), cluster);
       }
-      agent.removeAll();
+      Component.simulatedStackServices()
+          .forEach(service -> stack.plane().process(service).shiftClock(Duration.ZERO));
       run.history().fault("clocks right", "all");
       run.awaitQuiet();
       cluster.delete().awaitGone();

@@ -1,5 +1,6 @@
 package io.clusterapi.e2e.fault;
 
+import io.clusterapi.simulation.kernel.VirtualProcess;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -62,8 +63,8 @@ public enum Failpoint {
         type,
         method,
         where,
-        "(%s) && incrementCounter(\"%s\") == %d".formatted(condition, name(), pass),
-        "traceOpen(\"reached\", \"%1$s\"), traceln(\"reached\", \"%2$s\"), traceClose(\"reached\"), killJVM()"
-            .formatted(reached, name()));
+        "(%s) && incrementCounter(\"%s\") == %d".formatted(condition, reached, pass),
+        "traceOpen(\"reached\", \"%1$s\"), traceln(\"reached\", \"%2$s\"), traceClose(\"reached\"), %3$s.halt()"
+            .formatted(reached, name(), VirtualProcess.class.getName()));
   }
 }

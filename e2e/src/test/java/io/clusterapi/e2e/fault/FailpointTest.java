@@ -2,8 +2,8 @@ package io.clusterapi.e2e.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * in the long lane twenty times, on all providers.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class FailpointTest {
   private final Stack stack;
 
@@ -73,7 +73,7 @@ class FailpointTest {
     private final Recording run;
     private final Nemesis nemesis;
     private final Random random;
-    private final Agent agent = new Agent(stack.local());
+    private final SimulatedRules rules = new SimulatedRules(stack.plane());
     private final Map<Failpoint, Integer> reached = new EnumMap<>(Failpoint.class);
 
     Deaths(Recording run, int round) {
@@ -86,7 +86,7 @@ class FailpointTest {
         throws Exception {
       Path file = Files.createTempFile("reached", ".txt");
       try {
-        agent.install(service, failpoint.rule(1 + random.nextInt(most), file));
+        rules.install(service, List.of(failpoint.rule(1 + random.nextInt(most), file)));
         run.history().fault("failpoint " + failpoint, service.id());
         // Beside it: what the user asks of a service that is dead is answered by its successor.
         CompletableFuture<Void> user = CompletableFuture.runAsync(() -> unchecked(trigger));
@@ -99,7 +99,7 @@ class FailpointTest {
         user.get(Settings.patience().toSeconds(), TimeUnit.SECONDS);
         reached.merge(failpoint, lines.size(), Integer::sum);
       } finally {
-        agent.remove(service);
+        rules.removeAll();
         nemesis.restartWhatEnded();
         Files.deleteIfExists(file);
       }

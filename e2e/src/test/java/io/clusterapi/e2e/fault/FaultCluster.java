@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.local.cluster.Recipe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ public final class FaultCluster {
   private final List<ObjectNode> wants = new ArrayList<>();
   private int controlPlane;
   private int workers;
+  private String version = Recipe.KUBERNETES;
   private Instant deleteAsked;
   private Instant gone;
 
@@ -97,6 +99,23 @@ public final class FaultCluster {
     return this;
   }
 
+  /** Asks for another version of the control plane and of the workers. */
+  public FaultCluster upgrade(String version) throws Exception {
+    this.version = version;
+    want("want", 1).put("controlPlaneSurge", 1);
+    ObjectNode ofControlPlane = JsonNodeFactory.instance.objectNode();
+    ofControlPlane.putObject("spec").put("version", version);
+    patch(
+        TestCluster.CONTROL_PLANE,
+        "KubeadmControlPlane",
+        name() + "-control-plane",
+        ofControlPlane);
+    ObjectNode ofWorkers = JsonNodeFactory.instance.objectNode();
+    ofWorkers.withObject("/spec/template/spec").put("version", version);
+    patch(TestCluster.CORE, "MachineDeployment", name() + "-md-0", ofWorkers);
+    return this;
+  }
+
   private void replicas(String apiVersion, String kind, String name, int replicas)
       throws Exception {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -115,6 +134,11 @@ public final class FaultCluster {
 
   /** Waits until it is as it was last asked for: ready, and no machine more. */
   public FaultCluster awaitReached() throws InterruptedException {
+    cluster.await(
+        "only Machines of " + version,
+        () ->
+            cluster.machines().stream()
+                .allMatch(machine -> machine.at("/spec/version").asText().equals(version)));
     cluster.awaitReady(controlPlane, workers);
     cluster.await(
         "%d machines and no more".formatted(controlPlane + workers),
@@ -147,11 +171,12 @@ public final class FaultCluster {
     return this;
   }
 
-  private synchronized void want(String what, int surge) {
+  private synchronized ObjectNode want(String what, int surge) {
     ObjectNode line = RunFolder.JSON.createObjectNode();
     line.put("at", Instant.now().toString()).put("what", what);
     line.put("controlPlane", controlPlane).put("workers", workers).put("surge", surge);
     wants.add(line);
+    return line;
   }
 
   synchronized ObjectNode json() {

@@ -3,7 +3,7 @@ package io.clusterapi.e2e.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * by records published twice more in another order. Nothing changes, and no cloud is called.
  */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class ReplayTest {
   private final Stack stack;
 

@@ -90,7 +90,9 @@ final class ReplicaInvariants {
         most = number;
         surge = 0;
       } else {
-        surge = Math.max(surge, role.equals("workers") ? want.path("surge").asInt() : 0);
+        surge =
+            Math.max(
+                surge, want.path(role.equals("workers") ? "surge" : "controlPlaneSurge").asInt());
         least = Math.min(least, number);
         most = Math.max(most, number + surge);
       }

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.Component;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,16 +63,6 @@ class RulesTest {
     assertThat(checked(Component.provider("aws"), List.of(rule))).doesNotContain("no errors");
   }
 
-  @Test
-  void theClockIsReadWhereItsRuleStepsIn() throws Exception {
-    for (Rule rule : ClockRules.shifting(Duration.ofHours(1))) {
-      assertThat(Class.forName(rule.type()).getDeclaredMethods())
-          .as(rule.type())
-          .extracting(Method::getName)
-          .contains(rule.method().replace("()", ""));
-    }
-  }
-
   /** What Byteman's own checker says of rules and a program. */
   private String checked(Component service, List<Rule> rules) throws Exception {
     Path script = folder.resolve("rules.btm");
@@ -99,6 +87,7 @@ class RulesTest {
     jars.add(
         Path.of(TestScript.class.getProtectionDomain().getCodeSource().getLocation().toURI())
             .toString());
+    jars.add(Settings.root().resolve("e2e/simulation/target/classes").toString());
     Path built =
         Settings.root().resolve("services").resolve(service.id()).resolve("target/quarkus-app");
     try (Stream<Path> files = Files.walk(built)) {

@@ -13,15 +13,16 @@ import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** The records about a namespace, decoded, as lines that can be read without the schemas. */
-final class TopicDump {
+public final class TopicDump {
+  private static final EventCodec CODEC = new EventCodec();
+
   private TopicDump() {}
 
   static Stream<ObjectNode> of(
       List<ConsumerRecord<String, byte[]>> records, int from, String namespace) {
-    EventCodec codec = new EventCodec();
     return records.subList(from, records.size()).stream()
         .filter(record -> isAbout(record, namespace))
-        .map(record -> line(record, codec));
+        .map(TopicDump::line);
   }
 
   private static boolean isAbout(ConsumerRecord<String, byte[]> record, String namespace) {
@@ -33,7 +34,7 @@ final class TopicDump {
     }
   }
 
-  private static ObjectNode line(ConsumerRecord<String, byte[]> record, EventCodec codec) {
+  public static ObjectNode line(ConsumerRecord<String, byte[]> record) {
     ObjectNode line = RunFolder.JSON.createObjectNode();
     line.put("topic", record.topic()).put("partition", record.partition());
     line.put("offset", record.offset()).put("timestamp", record.timestamp());
@@ -47,7 +48,7 @@ final class TopicDump {
     }
     line.put("digest", digest(record.value()));
     try {
-      SpecificRecord value = codec.decode(record.value());
+      SpecificRecord value = CODEC.decode(record.value());
       line.put("type", value.getSchema().getName());
       line.set("value", RunFolder.JSON.readTree(value.toString()));
     } catch (RuntimeException | JsonProcessingException e) {

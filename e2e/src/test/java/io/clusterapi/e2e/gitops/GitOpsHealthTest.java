@@ -10,8 +10,8 @@ import io.clusterapi.e2e.gitops.Revisions.Host;
 import io.clusterapi.e2e.gitops.Revisions.Revision;
 import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.CloudLedger;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Recipe;
@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
  * may be ready only with the hosts that it has in the end. The Nodes and the cloud's ledger tell
  * that end; no condition does.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class GitOpsHealthTest {
   private static final String CLUSTER = "Cluster";
   private static final String PLANE = "KubeadmControlPlane";

@@ -7,7 +7,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.e2e.real.RestoreDrill;
 import io.clusterapi.e2e.stack.CloudLedger.Entry;
 import io.clusterapi.e2e.stack.Invariants;
-import io.clusterapi.e2e.stack.OnTheStack;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The drills of the tests on real nodes, on simulated machines and with the stack's defaults. */
 @Tag("ci")
-@OnTheStack
+@Simulated
 class RestoreTest {
   private static final String NAMESPACE = "default";
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.e2e.fault.FaultCluster;
 import io.clusterapi.e2e.fault.FaultSettings;
 import io.clusterapi.e2e.fault.Recording;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
  * F7: clouds of which every third call goes wrong. Clusters on all four of them are made, scaled
  * and deleted meanwhile; nothing is made twice and nothing is left.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class CloudTroubleTest {
   private final Stack stack;
 

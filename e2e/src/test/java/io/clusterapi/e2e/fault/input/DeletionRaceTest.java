@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.fault.FaultCluster;
 import io.clusterapi.e2e.fault.FaultSettings;
 import io.clusterapi.e2e.fault.Recording;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.RawApi.Answer;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * F24: a cluster that is deleted while it is made, at any moment and however it is gone about:
  * nothing is left in the cloud, and what holds a deletion up for a minute says why.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class DeletionRaceTest {
   private static final int LATEST_MILLIS = 5_000;
   private static final Duration PATIENCE_WITHOUT_A_WORD = Duration.ofSeconds(60);

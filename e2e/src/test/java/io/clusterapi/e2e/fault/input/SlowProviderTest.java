@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.fault.FaultCluster;
 import io.clusterapi.e2e.fault.FaultSettings;
 import io.clusterapi.e2e.fault.Recording;
-import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A cloud that refuses everything holds up its own clusters and no others: on the three other
  * clouds they become ready as if it were not there, and its own follow when it is back.
  */
-@Tag("long")
-@OnTheStack
+@Tag("ci")
+@Simulated
 class SlowProviderTest {
   private static final List<String> OTHERS = List.of("vsphere", "azure", "maas");
 
