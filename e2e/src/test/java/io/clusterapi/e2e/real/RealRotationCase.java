@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.Caller;
-import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EventTap;
 import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.model.operations.CredentialRotationSpec;
@@ -15,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,25 +25,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster of real nodes gets new keys while a client and a Pod call it. */
-@Tag("long")
-@Tag("real")
-@Timeout(value = 90, unit = TimeUnit.MINUTES)
+/**
+ * A cluster of real nodes that is to get new keys, with Pods that call it. A whole rotation of a
+ * larger cluster takes too long for one test, so each subclass has its own cluster for a part.
+ */
+@Timeout(value = 45, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class RealRotationTest {
-  private static final String ROTATION = "CredentialRotation";
-  private static final int CONTROL_PLANE = Integer.getInteger("capi.e2e.control-plane", 3);
+abstract class RealRotationCase {
+  static final int CONTROL_PLANE = Integer.getInteger("capi.e2e.control-plane", 3);
 
+  /** Those of three authorities, of the service accounts and of the kubeconfig. */
+  static final int OLD_KEYS = 5;
+
+  static final int OLD_AND_NEW_KEYS = 2 * OLD_KEYS;
+
+  private static final String ROTATION = "CredentialRotation";
+  private static final String FULL = "full";
   private static final Pattern REFUSAL = Pattern.compile("certificate|alert|error: 40[13]");
 
   // Like a client library, the Pod reads the authority once and its token each time. It borrows
@@ -96,7 +94,7 @@ class RealRotationTest {
   private final Map<String, String> podLogs = new TreeMap<>();
   private final Map<String, String> keys = new TreeMap<>();
   private EventTap events;
-  private RealCluster cluster;
+  RealCluster cluster;
   private Shell shell;
   private Path original;
 
@@ -129,35 +127,29 @@ class RealRotationTest {
     }
   }
 
-  @Test
-  @Order(1)
-  void aRotationIsUndoneInItsSecondPhase() {
-    String authority = cluster.readSecret("demo-ca", "tls.crt");
-    create("undone", "Switch");
-    awaitStep("undone", "Trust", "Workers");
-    awaitStep("undone", "Switch", "Workers");
-
-    steer("undone", "Undo");
-    awaitStep("undone", "DropNew", "ControlPlane");
-    awaitStep("undone", "Undone", "");
-
-    assertThat(cluster.readSecret("demo-ca", "tls.crt")).isEqualTo(authority);
+  /** Takes the cluster through the next phase, with a kill of controlplane-svc in it. */
+  void pass(String phase) {
+    if (phase.equals("Trust")) {
+      create(FULL, phase);
+    } else {
+      steer(FULL, phase);
+    }
+    awaitStep(FULL, phase, "ControlPlane");
+    cluster.restartControlPlaneService(Map.of());
+    awaitStep(FULL, phase, "Workers");
+    boolean last = phase.equals("Retire");
+    awaitStep(FULL, last ? "Completed" : phase, last ? "" : "Done");
     cluster.fetchKubeconfig();
-    cluster.awaitReady(1, 1);
-    assertOldCredentials(true);
   }
 
-  @Test
-  @Order(2)
-  void aFullRotationGoesOnAfterAKillInEachPhaseAndNoCallIsRefused() throws IOException {
+  /** The same with a larger control plane, which must refuse no call of a client or a Pod. */
+  void passUnderCalls(String phase) throws IOException {
     cluster.patch(
         RealCluster.CONTROL_PLANE,
         "KubeadmControlPlane",
         "demo-control-plane",
         "spec: {replicas: " + CONTROL_PLANE + "}");
     cluster.awaitReady(CONTROL_PLANE, 1);
-    Commands.clusterctl(cluster.adminKubeconfig(), 0, "snapshot take demo");
-    assertOldCredentials(true);
     cluster.until(
         "the Pods get answers",
         () -> {
@@ -166,34 +158,19 @@ class RealRotationTest {
           return podLogs.values().stream().filter(log -> log.contains("shop ok")).count() == 2;
         });
     Map<String, Long> before = countPodCalls();
-    List<Caller> callers = new ArrayList<>();
 
-    create("full", "Trust");
-    for (String phase : List.of("Trust", "Switch", "Retire")) {
-      try (Caller client =
-          Caller.start(
-              Files.readString(callers.isEmpty() ? original : cluster.fetchKubeconfig()))) {
-        callers.add(client);
-        steer("full", phase);
-        awaitStep("full", phase, "ControlPlane");
-        cluster.restartControlPlaneService(Map.of());
-        awaitStep("full", phase, "Workers");
-        awaitStep(
-            "full",
-            phase.equals("Retire") ? "Completed" : phase,
-            phase.equals("Retire") ? "" : "Done");
-        System.out.printf(
-            "%s: %d calls of the client, failed: [%s]%n", phase, client.calls(), client.failures());
-      }
+    try (Caller client = Caller.start(Files.readString(cluster.fetchKubeconfig()))) {
+      pass(phase);
+      System.out.printf(
+          "%s: %d calls of the client, failed: [%s]%n", phase, client.calls(), client.failures());
+      assertThat(client.calls()).isGreaterThan(100);
+      assertThat(client.mostFailuresInARow()).isLessThan(2);
     }
 
     Map<String, Long> calls = countPodCalls();
     before.forEach((outcome, count) -> calls.merge(outcome, -count, Long::sum));
     calls.values().removeIf(count -> count == 0);
     System.out.println("calls of the Pods: " + calls);
-    assertOldCredentials(false);
-    cluster.patch(RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: 2}");
-    cluster.awaitReady(CONTROL_PLANE, 2);
     assertThat(calls).containsKeys("api ok", "shop ok").doesNotContainKey("shop failed");
     // The Service "kubernetes" keeps a removed API server for some seconds, so a retry may hit it
     // too.
@@ -201,51 +178,11 @@ class RealRotationTest {
     assertThat(podLogs.values().stream().flatMap(String::lines))
         .filteredOn(line -> line.startsWith("curl: "))
         .noneMatch(REFUSAL.asPredicate());
-    assertThat(callers).allMatch(client -> client.calls() > 100 && client.mostFailuresInARow() < 2);
   }
 
-  @Test
-  @Order(3)
-  void aSnapshotFromBeforeTheRotationIsRestoredWithTheNewKeys() {
-    cluster.patch(
-        RealCluster.CONTROL_PLANE,
-        "KubeadmControlPlane",
-        "demo-control-plane",
-        "spec: {replicas: 1}");
-    RealCluster.apply(
-        cluster.workload(),
-        "{apiVersion: v1, kind: ConfigMap, metadata: {name: late, namespace: default}}");
-    Commands.clusterctl(cluster.adminKubeconfig(), 0, "snapshot restore demo --yes");
-
-    assertThat(cluster.workload().names("v1", "ConfigMap", RealCluster.NAMESPACE))
-        .doesNotContain("late");
-    assertThat(cluster.workload().names("v1", "Service", RealCluster.NAMESPACE)).contains("shop");
-    assertOldCredentials(false);
-    assertThat(
-            cluster
-                .workload()
-                .get("v1", "ConfigMap", "kube-system", "extension-apiserver-authentication")
-                .orElseThrow()
-                .at("/data/client-ca-file")
-                .asText())
-        .isEqualTo(cluster.readSecret("demo-ca", "tls.crt"));
-
-    // The snapshot's cluster-info names the old authority, and its Nodes are gone.
-    List<ObjectNode> workers = cluster.workers();
-    cluster.patch(RealCluster.CORE, "MachineDeployment", "demo-md-0", "spec: {replicas: 1}");
-    workers.forEach(
-        worker ->
-            cluster
-                .api()
-                .delete(
-                    RealCluster.CORE, "Machine", RealCluster.NAMESPACE, RealCluster.name(worker)));
-    cluster.awaitReady(1, 1);
-  }
-
-  @Test
-  @Order(4)
-  void noKeyOfAnyPhaseIsInARecordALogOrTheHistory() throws IOException, SQLException {
-    assertThat(Set.copyOf(keys.values())).as("old and new keys").hasSizeGreaterThanOrEqualTo(10);
+  /** No key of any phase so far is in a record, a log or the history. */
+  void assertNoKeyLeaks(int leastKeys) throws IOException, SQLException {
+    assertThat(Set.copyOf(keys.values())).as("keys").hasSizeGreaterThanOrEqualTo(leastKeys);
     Leaks leaks = new Leaks(keys);
     String history =
         cluster
@@ -267,7 +204,7 @@ class RealRotationTest {
         .collect(Collectors.groupingBy(line -> line, TreeMap::new, Collectors.counting()));
   }
 
-  private void assertOldCredentials(boolean accepted) {
+  void assertOldCredentials(boolean accepted) {
     String expect = accepted ? "" : "! ";
     String kubectl =
         "kubectl --kubeconfig '%s' --insecure-skip-tls-verify get --raw /api".formatted(original);
@@ -296,7 +233,7 @@ class RealRotationTest {
         .contains(accepted ? "etcdserver" : "alert");
   }
 
-  private void create(String name, String goal) {
+  void create(String name, String goal) {
     RealCluster.apply(
         cluster.api(),
         "{apiVersion: %s, kind: %s, metadata: {name: %s, namespace: default}, spec: {clusterName: demo, advanceTo: %s, targets: %s}}"
@@ -304,12 +241,12 @@ class RealRotationTest {
                 RestoreDrill.OPERATIONS, ROTATION, name, goal, CredentialRotationSpec.TARGETS));
   }
 
-  private void steer(String name, String goal) {
+  void steer(String name, String goal) {
     cluster.patch(RestoreDrill.OPERATIONS, ROTATION, name, "spec: {advanceTo: " + goal + "}");
   }
 
   /** Follows the rotation's messages until it has reached a step, and keeps that phase's keys. */
-  private void awaitStep(String name, String phase, String step) {
+  void awaitStep(String name, String phase, String step) {
     Predicate<JsonNode> reached =
         rotation ->
             rotation.at("/status/phase").asText().equals(phase)
