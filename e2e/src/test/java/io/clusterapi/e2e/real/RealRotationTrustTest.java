@@ -1,6 +1,5 @@
 package io.clusterapi.e2e.real;
 
-
 import java.io.IOException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
