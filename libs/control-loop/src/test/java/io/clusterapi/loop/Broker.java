@@ -16,7 +16,10 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The shared database, and a broker of this test's own that it may take away and bring back. */
+/**
+ * The shared database, and a broker that a test may take away and bring back. Classes that name it
+ * in {@code @WithTestResource} share one start of broker and service.
+ */
 public final class Broker implements QuarkusTestResourceLifecycleManager {
 
   /** Marks the field of a test that gets the {@link Handle}. */

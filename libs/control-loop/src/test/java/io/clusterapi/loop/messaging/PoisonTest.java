@@ -25,7 +25,7 @@ import io.clusterapi.schemas.kafka.SchemaTopic;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Tuple;
@@ -66,7 +66,7 @@ import org.junit.jupiter.api.Test;
  * and what follows it on the same partition is taken.
  */
 @QuarkusTest
-@QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
+@WithTestResource(Broker.class)
 class PoisonTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final String COMMANDS = "capi.bootstrap.commands.v1";

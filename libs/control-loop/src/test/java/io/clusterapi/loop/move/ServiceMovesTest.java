@@ -29,7 +29,7 @@ import io.clusterapi.model.move.MoveItem;
 import io.clusterapi.model.move.MoveParticipant;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** One service with its broker and database, as the source of a move and then as its target. */
 @QuarkusTest
-@QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
+@WithTestResource(Broker.class)
 @Tag("ci")
 class ServiceMovesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);

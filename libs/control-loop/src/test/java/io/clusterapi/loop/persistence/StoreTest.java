@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.sqlclient.Pool;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** Writes and reads of one service against a real database. */
 @QuarkusTest
-@QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
+@WithTestResource(Broker.class)
 class StoreTest extends StoreFixture {
   private static final Kind SECRET = Kinds.of(Secret.class);
 

@@ -12,7 +12,7 @@ import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
-import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.helpers.test.AssertSubscriber;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Watches over the journal, its pruning, and the intake of facts. */
 @QuarkusTest
-@QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
+@WithTestResource(Broker.class)
 class WatchTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Optional<String> NAMESPACE = Optional.of("default");

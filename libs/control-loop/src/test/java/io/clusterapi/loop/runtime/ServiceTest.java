@@ -31,7 +31,7 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.kafka.KafkaClientService;
@@ -59,7 +59,7 @@ import org.junit.jupiter.api.Test;
 
 /** A whole service with its broker and database: operations, commands, relay, outages. */
 @QuarkusTest
-@QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)
+@WithTestResource(Broker.class)
 class ServiceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Kind MAP = Kinds.of(ConfigMap.class);
@@ -372,7 +372,7 @@ class ServiceTest {
     send(COMMANDS, key("unwilling"), codec.encode(unwilling));
     send(COMMANDS, key("next"), codec.encode(command("next", UUID.randomUUID().toString())));
     await().atMost(PATIENCE).until(() -> find("next").isPresent());
-    List<Map<String, String>> dead = deadLetters(COMMANDS, 3);
+    List<Map<String, String>> dead = deadLetters(COMMANDS, cluster, 3);
     assertThat(dead)
         .allSatisfy(
             headers -> {
@@ -387,10 +387,10 @@ class ServiceTest {
 
   @Test
   void factsThatCannotBeReadGoToTheDeadLetters() throws Exception {
-    send(STATES, "no-key-of-ours", "rubbish".getBytes(StandardCharsets.UTF_8));
+    send(STATES, "no-key-of-ours-" + cluster, "rubbish".getBytes(StandardCharsets.UTF_8));
     send(STATES, key("b"), "rubbish".getBytes(StandardCharsets.UTF_8));
     send(STATES, key("c"), new byte[] {1, 2, 3});
-    assertThat(deadLetters(STATES, 3))
+    assertThat(deadLetters(STATES, cluster, 3))
         .allSatisfy(headers -> assertThat(headers.get("dead-letter-reason")).isNotBlank());
   }
 

@@ -30,7 +30,8 @@ final class TestTopics {
 
   private TestTopics() {}
 
-  static List<Map<String, String>> deadLetters(String topic, int count) {
+  /** The headers of the dead letters whose key names this cluster, once there are so many. */
+  static List<Map<String, String>> deadLetters(String topic, String cluster, int count) {
     List<Map<String, String>> found = new ArrayList<>();
     try (KafkaConsumer<String, byte[]> consumer = consumer(topic + ".dlq")) {
       await()
@@ -47,7 +48,9 @@ final class TestTopics {
                               headers.put(
                                   header.key(),
                                   new String(header.value(), StandardCharsets.UTF_8)));
-                  found.add(headers);
+                  if (String.valueOf(record.key()).contains(cluster)) {
+                    found.add(headers);
+                  }
                 }
                 return found.size() >= count;
               });
