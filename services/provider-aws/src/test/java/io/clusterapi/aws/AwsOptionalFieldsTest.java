@@ -93,6 +93,11 @@ class AwsOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   @Override
+  protected boolean isSampled() {
+    return true;
+  }
+
+  @Override
   protected String listedAs(String path) {
     return path.replace("secondaryControlPlane", "controlPlane");
   }

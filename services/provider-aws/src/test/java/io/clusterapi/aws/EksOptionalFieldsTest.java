@@ -65,6 +65,11 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   @Override
+  protected boolean isSampled() {
+    return true;
+  }
+
+  @Override
   protected boolean covers(Kind kind) {
     return isOfEks(kind) && !NodeGroupOptionalFieldsTest.isCovered(kind);
   }

@@ -15,6 +15,7 @@ class FargateContractTest extends ProviderContract {
           public List<HasMetadata> declared() {
             return List.of(controlPlane(NAME, ""), template(), NodeGroupFixture.profile("pods"));
           }
-        });
+        },
+        7);
   }
 }

@@ -30,6 +30,11 @@ class NodeGroupOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   @Override
+  protected boolean isSampled() {
+    return true;
+  }
+
+  @Override
   protected boolean covers(Kind kind) {
     return isCovered(kind);
   }

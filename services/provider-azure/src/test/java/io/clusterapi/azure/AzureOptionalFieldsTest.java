@@ -61,6 +61,11 @@ class AzureOptionalFieldsTest extends OptionalFieldsContract {
    * and fields of private clusters, which {@link AzurePrivateOptionalFieldsTest} covers.
    */
   @Override
+  protected boolean isSampled() {
+    return true;
+  }
+
+  @Override
   protected Set<String> never() {
     Set<String> never = new HashSet<>();
     for (String spec :

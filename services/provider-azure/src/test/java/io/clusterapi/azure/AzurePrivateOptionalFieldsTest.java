@@ -18,6 +18,11 @@ class AzurePrivateOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   @Override
+  protected boolean isSampled() {
+    return true;
+  }
+
+  @Override
   protected boolean covers(Kind kind) {
     return kind.type() == AzureCluster.class;
   }

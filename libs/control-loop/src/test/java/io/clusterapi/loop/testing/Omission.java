@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * An object as the API stores it when its user leaves out one field or subtree.
@@ -35,11 +36,13 @@ public record Omission(String field, String how, ObjectNode stored) {
    *
    * @param object as it is stored, with what the planners wrote
    * @param filled as the user declared it
+   * @param wanted chooses among the fields, by their paths
    */
-  public static Result of(Kind kind, ObjectNode object, FilledObjects.Filled filled) {
+  public static Result of(
+      Kind kind, ObjectNode object, FilledObjects.Filled filled, Predicate<String> wanted) {
     Result result = new Result(new ArrayList<>(), new ArrayList<>());
     ObjectNode root = object.deepCopy();
-    Walk walk = new Walk(kind, root, filled, new HashSet<>(), result);
+    Walk walk = new Walk(kind, root, filled, wanted, new HashSet<>(), result);
     walk.within(root, filled.object(), "");
     return result;
   }
@@ -53,6 +56,7 @@ public record Omission(String field, String how, ObjectNode stored) {
       Kind kind,
       ObjectNode root,
       FilledObjects.Filled filled,
+      Predicate<String> wanted,
       Set<ObjectNode> seen,
       Result result) {
 
@@ -74,7 +78,7 @@ public record Omission(String field, String how, ObjectNode stored) {
     }
 
     private void leaveOut(ObjectNode parent, String name, String path) {
-      if (!filled.concerns(path.replaceAll("\\[\\d+]", ""))) {
+      if (!wanted.test(path) || !filled.concerns(path.replaceAll("\\[\\d+]", ""))) {
         return;
       }
       JsonNode value = parent.get(name);

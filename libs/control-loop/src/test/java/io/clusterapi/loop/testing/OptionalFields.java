@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,18 +48,28 @@ public record OptionalFields(List<String> failures, Set<String> unfilled) {
    */
   public static OptionalFields leaveOut(
       Kind kind, ObjectNode valid, Map<String, String> values, Planners planners) {
+    return leaveOut(kind, valid, values, planners, 1);
+  }
+
+  /** The same for a sample: each field is left out once in so many turns. */
+  public static OptionalFields leaveOut(
+      Kind kind, ObjectNode valid, Map<String, String> values, Planners planners, int turns) {
     FilledObjects filled =
         new FilledObjects(kind, valid, values, object -> actedUpon(kind, object, planners));
     List<String> failures = new ArrayList<>();
     for (FilledObjects.Filled object : filled.objects()) {
-      leaveOut(kind, object, planners, failures);
+      leaveOut(kind, object, field -> Samples.hasTurn(field, turns), planners, failures);
     }
     return new OptionalFields(failures, filled.unfilled());
   }
 
   private static void leaveOut(
-      Kind kind, FilledObjects.Filled filled, Planners planners, List<String> failures) {
-    Omission.Result created = Omission.of(kind, filled.object(), filled);
+      Kind kind,
+      FilledObjects.Filled filled,
+      Predicate<String> wanted,
+      Planners planners,
+      List<String> failures) {
+    Omission.Result created = Omission.of(kind, filled.object(), filled, wanted);
     failures.addAll(created.unclear());
     Set<String> refused = new HashSet<>();
     for (Omission omission : created.admitted()) {
@@ -81,7 +92,7 @@ public record OptionalFields(List<String> failures, Set<String> unfilled) {
         },
         failures);
     for (HasMetadata one : used) {
-      for (Omission omission : Omission.of(kind, Mapper.toTree(one), filled).admitted()) {
+      for (Omission omission : Omission.of(kind, Mapper.toTree(one), filled, wanted).admitted()) {
         // What the service refuses when it is new gets into use by a later change only.
         if (!refused.contains(omission.toString()) || mayBecome(kind, one, omission)) {
           HasMetadata without = Mapper.fromTree(omission.stored(), kind.type());

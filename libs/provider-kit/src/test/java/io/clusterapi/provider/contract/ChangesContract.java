@@ -64,8 +64,7 @@ public abstract class ChangesContract {
     return clusters.stream()
         .flatMap(
             cluster ->
-                cluster.kinds.stream()
-                    .filter(kind -> cluster.covers(kind) && describesResources(kind))
+                cluster.sample(ChangesContract::describesResources).stream()
                     .map(kind -> DynamicTest.dynamicTest(kind.kind(), () -> check(cluster, kind))));
   }
 

@@ -2,14 +2,13 @@ package io.clusterapi.provider.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.loop.testing.Samples;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +26,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 public abstract class ContractNotices {
   /** How many cases of a family are tried before one must fail. */
   private static final int TRIED = 3;
+
+  /** How many lacks a run tries. Most take all the patience that a broken provider gets. */
+  private static final int LACKS = 2;
 
   private final ProviderFixture fixture;
   private final Clouds clouds;
@@ -60,7 +62,6 @@ public abstract class ContractNotices {
         .toList();
   }
 
-  // The small size runs enough of them to include each protection.
   private List<Lack> lacks() {
     List<Lack> all = new ArrayList<>();
     for (Family family : Family.values()) {
@@ -70,12 +71,7 @@ public abstract class ContractNotices {
             .forEach(broken -> all.add(new Lack(family, broken)));
       }
     }
-    if (Family.allRun()) {
-      return all;
-    }
-    Collections.shuffle(all, Family.draw());
-    Set<BrokenProvider> covered = new HashSet<>();
-    return all.stream().filter(lack -> covered.add(lack.broken())).toList();
+    return Samples.of(all, LACKS);
   }
 
   private void notices(Family family, BrokenProvider broken) throws Throwable {
@@ -96,12 +92,12 @@ public abstract class ContractNotices {
   /**
    * Each case must fail without at least one of its family's protections, and pass with all of
    * them. A case that nothing can fail proves nothing or repeats another. The small size checks one
-   * family.
+   * case of one family.
    */
   @TestFactory
   List<DynamicTest> eachCaseNotices() {
     return Arrays.stream(Family.values())
-        .filter(family -> Family.allRun() || family == Family.LIFE)
+        .filter(family -> Samples.allRun() || family == Family.LIFE)
         .filter(family -> !cases(family, intact).isEmpty())
         .map(family -> DynamicTest.dynamicTest(family.title(), () -> eachNotices(family)))
         .toList();
@@ -112,7 +108,8 @@ public abstract class ContractNotices {
     List<BrokenProvider> all = new ArrayList<>(family.protections());
     all.addAll(family.further());
     List<String> blind = new ArrayList<>();
-    for (int i = 0; i < cases.size(); i++) {
+    List<Integer> numbers = Samples.of(IntStream.range(0, cases.size()).boxed().toList(), 1);
+    for (int i : numbers) {
       if (noticed(family, all, i).isPresent()) {
         cases.get(i).getExecutable().execute();
       } else {
@@ -130,7 +127,7 @@ public abstract class ContractNotices {
     }
     System.out.printf(
         "%s: %d of %d cases notice; not: %s%n",
-        family.title(), cases.size() - blind.size(), cases.size(), blind);
+        family.title(), numbers.size() - blind.size(), numbers.size(), blind);
     assertThat(blind).as("cases that notice nothing").isEmpty();
   }
 

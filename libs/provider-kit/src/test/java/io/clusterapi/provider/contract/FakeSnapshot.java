@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -52,6 +53,10 @@ public final class FakeSnapshot implements ClusterSnapshot {
   public final Map<String, Instant> wakes = new HashMap<>();
 
   private final List<Remains<HasMetadata>> remains = new ArrayList<>();
+
+  /** Planners read a memory far more often than they change it. */
+  private final Map<Memory, Object> parsed = new HashMap<>();
+
   private final ClusterKey clusterKey;
   private final Clock clock;
   private final Set<Flaw> flaws;
@@ -109,6 +114,7 @@ public final class FakeSnapshot implements ClusterSnapshot {
 
   /** Plans each object once. */
   void plan() {
+    parsed.keySet().removeIf(memory -> !memories.containsValue(memory.text()));
     for (ClusterPlanner planner : service.clusterPlanners()) {
       planner.plan(this).forEach(this::apply);
     }
@@ -160,7 +166,7 @@ public final class FakeSnapshot implements ClusterSnapshot {
     } else if (effect instanceof Effect.Remember remember) {
       memories.put(
           remember.owner().getMetadata().getUid(),
-          remember.memory() == null ? null : Mapper.valueToTree(remember.memory()).toString());
+          remember.memory() == null ? null : write(remember.memory()));
     } else if (effect instanceof Effect.DropRemains drop) {
       remains.removeIf(left -> left.uid().equals(drop.uid()));
     } else if (effect instanceof Effect.Publish publish) {
@@ -311,6 +317,16 @@ public final class FakeSnapshot implements ClusterSnapshot {
     return Mapper.fromTree(Mapper.toTree(object), object.getClass());
   }
 
+  private record Memory(String text, Class<?> type) {
+    Object parse() {
+      try {
+        return Mapper.json().readValue(text, type);
+      } catch (JsonProcessingException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+
   /** The tables of the database. */
   public record Stored(
       TreeMap<String, HasMetadata> objects,
@@ -320,8 +336,16 @@ public final class FakeSnapshot implements ClusterSnapshot {
   /** The stored state as text; equal if nothing has changed. */
   private String fingerprint() {
     StringBuilder text = new StringBuilder();
-    objects.values().forEach(object -> text.append(Mapper.toTree(object)));
+    objects.values().forEach(object -> text.append(write(object)));
     return text.append(new TreeMap<>(memories)).append(operations.keySet()).toString();
+  }
+
+  private static String write(Object value) {
+    try {
+      return Mapper.json().writeValueAsString(value);
+    } catch (JsonProcessingException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private static String key(HasMetadata object) {
@@ -407,12 +431,8 @@ public final class FakeSnapshot implements ClusterSnapshot {
 
   @Override
   public <M> Optional<M> memory(HasMetadata owner, Class<M> type) {
-    String text = memories.get(owner.getMetadata().getUid());
-    try {
-      return text == null ? Optional.empty() : Optional.of(Mapper.json().readValue(text, type));
-    } catch (com.fasterxml.jackson.core.JsonProcessingException e) {
-      throw new AssertionError(e);
-    }
+    return Optional.ofNullable(memories.get(owner.getMetadata().getUid()))
+        .map(text -> type.cast(parsed.computeIfAbsent(new Memory(text, type), Memory::parse)));
   }
 
   @Override

@@ -22,10 +22,7 @@ import static io.clusterapi.provider.contract.BrokenProvider.SWEEPS_NOTHING;
 import static io.clusterapi.provider.contract.BrokenProvider.TAKES_REFUSAL_FOR_GONE;
 import static io.clusterapi.provider.contract.BrokenProvider.TRUSTS_SILENCE;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -102,12 +99,6 @@ public enum Family {
       GIVES_UP),
   QUOTAS("a quota is reached half-way", (cases, lives) -> cases.quotas(), GIVES_UP);
 
-  /** The number of cases of a family that {@code mvn verify} runs. */
-  private static final int SAMPLE = 2;
-
-  /** The number of cases that a long test runs at its small size. */
-  private static final int LARGER_SAMPLE = 6;
-
   private final String title;
   private final BiFunction<ContractCases, LifeCases, List<DynamicTest>> cases;
   private final List<BrokenProvider> protections;
@@ -148,37 +139,5 @@ public enum Family {
       case DELETED_AT_EACH_STEP -> List.of(LETS_GO_AFTER_A_REMOVAL_ONLY);
       default -> List.of();
     };
-  }
-
-  /**
-   * A few cases. Most families have one case for each call; AWS has fifty calls, and their cases
-   * differ little. {@code -Dcapi.seed} selects another sample.
-   */
-  List<DynamicTest> sample(ContractCases calls, LifeCases lives) {
-    List<DynamicTest> shuffled = shuffled(calls, lives);
-    return shuffled.subList(0, Math.min(SAMPLE, shuffled.size()));
-  }
-
-  /** Further cases beyond the sample; all of them with {@code -Plong}. */
-  List<DynamicTest> beyondTheSample(ContractCases calls, LifeCases lives) {
-    List<DynamicTest> shuffled = shuffled(calls, lives);
-    int end = allRun() ? shuffled.size() : Math.min(LARGER_SAMPLE, shuffled.size());
-    return shuffled.subList(Math.min(SAMPLE, end), end);
-  }
-
-  private List<DynamicTest> shuffled(ContractCases calls, LifeCases lives) {
-    List<DynamicTest> all = new ArrayList<>(all(calls, lives));
-    Collections.shuffle(all, draw());
-    return all;
-  }
-
-  /** Whether all cases run. */
-  static boolean allRun() {
-    return "long".equals(System.getProperty("capi.test.lane"));
-  }
-
-  /** Selects the samples. */
-  static Random draw() {
-    return new Random(Long.getLong("capi.seed", 1));
   }
 }

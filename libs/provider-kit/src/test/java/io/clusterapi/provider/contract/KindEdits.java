@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.testing.FilledObjects;
+import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.Admission;
@@ -11,8 +12,10 @@ import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.model.schema.FieldValidation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +40,7 @@ final class KindEdits {
   private final Set<String> fields = new HashSet<>();
   private final Set<String> accepted = new HashSet<>();
   private final Set<String> effective = new HashSet<>();
+  private final List<FieldEdit> passedOver = new ArrayList<>();
   private int edits;
 
   KindEdits(OptionalFieldsContract source, Kind kind, List<String> applied) {
@@ -73,19 +77,35 @@ final class KindEdits {
   /** Edits the wanted fields that the object has. */
   List<FieldEdit> tryOut(ObjectNode object, Predicate<String> wanted) {
     List<FieldEdit> found = FieldEdit.of(kind, object, wanted, one -> admit(one).isPresent());
-    found.forEach(this::attempt);
+    for (FieldEdit edit : found) {
+      if (Samples.hasTurn(edit.field(), source.turns())) {
+        attempt(edit);
+      } else {
+        passedOver.add(edit);
+      }
+    }
     return found;
   }
 
   /** The faults by kind and field. */
   Map<String, String> faults() {
     Map<String, String> all = new TreeMap<>();
-    accepted.stream()
-        .filter(
-            field -> effective.stream().noneMatch(one -> ChangedPaths.isIn(List.of(field), one)))
+    List.copyOf(accepted).stream()
+        .filter(field -> !hasEffect(field))
         .forEach(field -> all.put(kind.kind() + " " + field, "no edit changes anything"));
     faults.forEach((field, found) -> all.put(kind.kind() + " " + field, found.toString()));
     return all;
+  }
+
+  /** If no edit of the sample has shown an effect, this tries the other edits within the field. */
+  private boolean hasEffect(String field) {
+    Predicate<String> within = one -> ChangedPaths.isIn(List.of(field), one);
+    Iterator<FieldEdit> others =
+        passedOver.stream().filter(edit -> within.test(edit.field())).iterator();
+    while (effective.stream().noneMatch(within) && others.hasNext()) {
+      attempt(others.next());
+    }
+    return effective.stream().anyMatch(within);
   }
 
   String summary() {

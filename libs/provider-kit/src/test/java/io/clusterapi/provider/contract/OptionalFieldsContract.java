@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.testing.OptionalFields;
+import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -43,8 +45,11 @@ import org.junit.jupiter.api.TestFactory;
 public abstract class OptionalFieldsContract {
   private static final int SHOWN = 30;
 
+  /** A sample has one kind of so many, and of that kind one field of so many. */
+  private static final int SHARE = 3;
+
   final PlannedCluster cluster;
-  final List<Kind> kinds;
+  private final List<Kind> kinds;
   private final List<HasMetadata> declared;
   final List<FieldsPage.Line> guide;
 
@@ -90,15 +95,31 @@ public abstract class OptionalFieldsContract {
     return path;
   }
 
+  /** Whether the kinds are so large that a run takes only a sample of them and of their fields. */
+  protected boolean isSampled() {
+    return false;
+  }
+
+  /** Once in how many turns each case is tried. */
+  final int turns() {
+    return isSampled() ? SHARE : 1;
+  }
+
+  /** The wanted kinds of this run. */
+  final List<Kind> sample(Predicate<Kind> wanted) {
+    List<Kind> all = kinds.stream().filter(this::covers).filter(wanted).toList();
+    return Samples.of(all, (all.size() + turns() - 1) / turns());
+  }
+
   @TestFactory
   Stream<DynamicTest> planWithoutEachOptionalField() {
-    return kinds.stream()
-        .filter(this::covers)
+    return sample(kind -> true).stream()
         .map(kind -> DynamicTest.dynamicTest(kind.kind(), () -> leaveOutEachField(kind)));
   }
 
   private void leaveOutEachField(Kind kind) {
-    OptionalFields found = OptionalFields.leaveOut(kind, valid(kind), values(kind), cluster);
+    OptionalFields found =
+        OptionalFields.leaveOut(kind, valid(kind), values(kind), cluster, turns());
     assertThat(found.failures().stream().limit(SHOWN))
         .as("%d failures with a field left out", found.failures().size())
         .isEmpty();

@@ -2,6 +2,7 @@ package io.clusterapi.provider.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.simulator.cloud.LateReads;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.function.Consumer;
  * takes longer than a pool.
  */
 abstract class PoolCases<F extends PoolFixture> extends OnSimulator<F> {
+  /** How many calls get a fault in one run of a test. */
+  private static final int CALLS = 2;
+
   private int pools;
 
   protected PoolCases(F fixture) {
@@ -85,7 +89,7 @@ abstract class PoolCases<F extends PoolFixture> extends OnSimulator<F> {
       BiFunction<ProviderRun, String, Trouble> fault,
       Consumer<ProviderRun> life) {
     ProviderRun run = cluster();
-    for (String call : calls) {
+    for (String call : Samples.of(calls, CALLS)) {
       Trouble trouble = fault.apply(run, call);
       try {
         life.accept(run);

@@ -3,6 +3,7 @@ package io.clusterapi.provider.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.part.PartState;
@@ -11,7 +12,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
@@ -29,12 +31,25 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 public abstract class ProviderContract {
+  /** The cases of a family in one run. */
+  private static final int SAMPLE = 2;
+
   private final ProviderFixture fixture;
   private final Clouds clouds;
   private final ContractCases cases;
   private final LifeCases lives;
+  private final int turns;
 
   protected ProviderContract(ProviderFixture fixture) {
+    this(fixture, 1);
+  }
+
+  /**
+   * @param turns in how many runs a family takes part once. A provider's further fixtures mostly
+   *     repeat the calls of its first.
+   */
+  protected ProviderContract(ProviderFixture fixture, int turns) {
+    this.turns = turns;
     this.fixture = fixture;
     this.clouds = new Clouds(fixture);
     this.cases = new ContractCases(fixture, clouds);
@@ -47,17 +62,20 @@ public abstract class ProviderContract {
     fixture.close();
   }
 
-  /** Two cases of each family. */
+  /**
+   * One case of each family. Most families have a case for each call; AWS has fifty calls, and
+   * their cases differ little.
+   */
   @TestFactory
   List<DynamicContainer> keepsTheContract() {
-    return families(family -> family.sample(cases, lives));
+    return families(inTurn -> inTurn.limit(1));
   }
 
-  /** A larger sample of each family, or all cases. */
+  /** The rest of each family's sample, or of all its cases. */
   @Tag("long")
   @TestFactory
   List<DynamicContainer> keepsMoreOfTheContract() {
-    return families(family -> family.beyondTheSample(cases, lives));
+    return families(inTurn -> (Samples.allRun() ? inTurn : inTurn.limit(SAMPLE)).skip(1));
   }
 
   @Tag("ci")
@@ -154,9 +172,14 @@ public abstract class ProviderContract {
     }
   }
 
-  private static List<DynamicContainer> families(Function<Family, List<DynamicTest>> tests) {
+  private List<DynamicContainer> families(UnaryOperator<Stream<DynamicTest>> choice) {
     return Arrays.stream(Family.values())
-        .map(family -> DynamicContainer.dynamicContainer(family.title(), tests.apply(family)))
+        .filter(family -> Samples.hasTurn(family.name(), turns))
+        .map(
+            family ->
+                DynamicContainer.dynamicContainer(
+                    family.title(),
+                    choice.apply(Samples.inTurn(family.all(cases, lives), SAMPLE).stream())))
         .toList();
   }
 }

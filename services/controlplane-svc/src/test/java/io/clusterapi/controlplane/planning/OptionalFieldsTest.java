@@ -24,7 +24,7 @@ class OptionalFieldsTest {
     ((ObjectNode) valid.get("metadata")).put("namespace", "default");
     OptionalFields found =
         OptionalFields.leaveOut(
-            Kinds.of(KubeadmControlPlane.class), valid, Map.of(), new ControlPlanes());
+            Kinds.of(KubeadmControlPlane.class), valid, Map.of(), new ControlPlanes(), 4);
     assertThat(found.failures()).isEmpty();
     assertThat(found.unfilled())
         .as("fields for which no value is guessed that is accepted")

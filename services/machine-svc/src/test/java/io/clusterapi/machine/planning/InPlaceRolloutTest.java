@@ -8,6 +8,7 @@ import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.InPlaceOrder;
 import io.clusterapi.loop.plan.InPlaceUpdater.Verdict;
+import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +57,7 @@ class InPlaceRolloutTest {
   @ParameterizedTest
   @CsvSource({"third", "workers"})
   void aSecondEditOrARevertAtAnyMomentKeepsAllMachines(String last) {
-    for (int steps = 1; steps < 16; steps++) {
+    for (int steps : Samples.of(IntStream.range(1, 16).boxed().toList(), 4)) {
       start(3, World.rolling(1, 1));
       edit("second");
       play(steps, steps, 2, 3);
