@@ -56,7 +56,7 @@ import org.apache.avro.specific.SpecificRecord;
  * List<PrepareBootstrap> asked = cluster.turn().sent(PrepareBootstrap.class);
  * }</pre>
  */
-public final class TestCluster extends ForwardingSnapshot {
+public class TestCluster extends ForwardingSnapshot {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   private boolean wordsWait;
@@ -111,10 +111,10 @@ public final class TestCluster extends ForwardingSnapshot {
   private final Map<Class<?>, Controller<?>> controllers = new HashMap<>();
   private final ManualClock clock;
   private final Random newUids = new Random();
-  private final ClusterState own;
-  private final ClusterState shared;
-  private final ClusterState clusterScoped;
-  private final List<String> gone = new ArrayList<>();
+  final ClusterState own;
+  final ClusterState shared;
+  final ClusterState clusterScoped;
+  final List<String> gone = new ArrayList<>();
   private final List<String> faults = new ArrayList<>();
   private long revision = 100;
 
@@ -205,7 +205,7 @@ public final class TestCluster extends ForwardingSnapshot {
                     SystemMetadata.born(
                         tree,
                         metadata.path("uid").asText("uid-" + kind.kind() + "-" + name),
-                        clock.instant()));
+                        now()));
     store(kind, next, before.map(LoadedObject::memory).orElse(null));
     @SuppressWarnings("unchecked")
     T stored = (T) Mapper.fromTree(next, object.getClass());
@@ -220,7 +220,7 @@ public final class TestCluster extends ForwardingSnapshot {
   /** As a user of the API who says what is to become of dependants. */
   public void delete(HasMetadata object, Propagation propagation) {
     LoadedObject held = find(object.getMetadata().getUid()).orElseThrow();
-    ObjectNode next = SystemMetadata.dying(held.stored().object(), clock.instant(), propagation);
+    ObjectNode next = SystemMetadata.dying(held.stored().object(), now(), propagation);
     if (SystemMetadata.isDeparting(next)) {
       remove(held.stored().uid());
       gone.add(held.stored().uid());
@@ -408,7 +408,7 @@ public final class TestCluster extends ForwardingSnapshot {
     }
   }
 
-  private void store(Kind kind, ObjectNode object, JsonNode memory) {
+  void store(Kind kind, ObjectNode object, JsonNode memory) {
     JsonNode metadata = object.path("metadata");
     String namespace = metadata.path("namespace").asText("");
     String cluster = ObjectShape.cluster(kind, object);
@@ -434,13 +434,13 @@ public final class TestCluster extends ForwardingSnapshot {
     }
   }
 
-  private void remove(String uid) {
+  void remove(String uid) {
     own.remove(uid);
     shared.remove(uid);
     clusterScoped.remove(uid);
   }
 
-  private Optional<LoadedObject> find(String uid) {
+  Optional<LoadedObject> find(String uid) {
     return own.object(uid).or(() -> shared.object(uid)).or(() -> clusterScoped.object(uid));
   }
 
@@ -459,7 +459,7 @@ public final class TestCluster extends ForwardingSnapshot {
         shared,
         clusterScoped,
         new SharedReaders(),
-        clock.instant(),
+        now(),
         () -> new UUID(newUids.nextLong(), newUids.nextLong()));
   }
 

@@ -141,7 +141,7 @@ class AvailabilityTest {
         .subList(0, 2)
         .forEach(node -> setPods(cluster, node, ConditionStatus.FALSE, "Failed"));
     cluster.table.settle();
-    List.copyOf(cluster.table.operations.values())
+    List.copyOf(cluster.table.operations().values())
         .forEach(operation -> cluster.table.retrying(operation.intent(), "no etcd member answers"));
     cluster.table.settle();
 

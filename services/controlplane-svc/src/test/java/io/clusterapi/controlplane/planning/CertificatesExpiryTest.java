@@ -3,9 +3,10 @@ package io.clusterapi.controlplane.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.planning.FixedPoint;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -41,12 +42,14 @@ class CertificatesExpiryTest {
     cluster.change(spec -> spec.rollout = before(30));
     play();
     String machine = cluster.machines.keySet().iterator().next();
-    HasMetadata config = cluster.table.objects.get("KubeadmConfig/" + machine);
+    KubeadmConfig config =
+        Mapper.copy(cluster.table.get(KubeadmConfig.class, machine), KubeadmConfig.class);
     Metadata.setAnnotation(config, Labels.CERTIFICATES_EXPIRY, null);
+    cluster.table.update(config);
     cluster.table.now = cluster.table.now.plus(Duration.ofDays(400));
     cluster.table.settle();
     assertThat(cluster.controlPlane().getStatus().upToDateReplicas).isEqualTo(1);
-    assertThat(cluster.table.operations.values())
+    assertThat(cluster.table.operations().values())
         .extracting(OperationState::type)
         .contains(CertificateExpiry.READ);
   }

@@ -39,8 +39,8 @@ class ControlPlaneJourneyTest {
     cluster.delete(DeletionStage.CONTROL_PLANE);
     run(cluster, seed + 3);
     assertThat(cluster.machines).isEmpty();
-    assertThat(cluster.table.objects).isEmpty();
-    assertThat(cluster.table.operations).isEmpty();
+    assertThat(cluster.table.objects()).isEmpty();
+    assertThat(cluster.table.operations()).isEmpty();
   }
 
   @Property(tries = 10, shrinking = ShrinkingMode.OFF)
@@ -60,6 +60,8 @@ class ControlPlaneJourneyTest {
   @Property(tries = 10, shrinking = ShrinkingMode.OFF)
   void goesAlsoWhenTheClusterIsDeletedHalfway(@ForAll long seed, @ForAll int steps) {
     FakeCluster cluster = new FakeCluster(3);
+    // Only an adopted control plane goes with its Cluster.
+    cluster.table.settle();
     java.util.Random random = new java.util.Random(seed);
     List<String> actors = List.copyOf(cluster.actors().keySet());
     for (int i = 0; i < Math.floorMod(steps, 60); i++) {
@@ -68,7 +70,7 @@ class ControlPlaneJourneyTest {
     cluster.delete(DeletionStage.CONTROL_PLANE);
     run(cluster, seed);
     assertThat(cluster.machines).isEmpty();
-    assertThat(cluster.table.objects).isEmpty();
+    assertThat(cluster.table.objects()).isEmpty();
   }
 
   @Test

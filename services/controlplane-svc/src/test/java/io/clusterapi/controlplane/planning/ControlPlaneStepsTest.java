@@ -3,10 +3,10 @@ package io.clusterapi.controlplane.planning;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.pki.AdminKubeconfig;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.events.ClusterDesired;
+import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeletionStage;
@@ -62,7 +62,8 @@ class ControlPlaneStepsTest {
   @Test
   void isLeftAsItWasWrittenUntilAClusterRefersToIt() {
     FakeCluster cluster = new FakeCluster(1);
-    cluster.table.views.clear();
+    List.of(ClusterDesired.class, ClusterObserved.class, WorkersObserved.class)
+        .forEach(record -> cluster.table.retract(record, "Cluster", "c1"));
     assertThat(cluster.table.settle()).isFalse();
   }
 
@@ -70,7 +71,7 @@ class ControlPlaneStepsTest {
   void aFailingOperationIsToldToTheUser() {
     FakeCluster cluster = new FakeCluster(1);
     cluster.table.settle();
-    OperationState generating = cluster.table.operations.values().iterator().next();
+    OperationState generating = cluster.table.operations().values().iterator().next();
     cluster.table.retrying(generating.intent(), "no entropy");
     cluster.table.settle();
     assertThat(condition(cluster, "CertificatesAvailable").getMessage()).isEqualTo("no entropy");
@@ -84,11 +85,11 @@ class ControlPlaneStepsTest {
     cluster.table.settle();
     CreateMachine asked = (CreateMachine) cluster.table.commands.get(0);
     KubeadmConfig config =
-        (KubeadmConfig) cluster.table.objects.get("KubeadmConfig/" + asked.getName());
+        (KubeadmConfig) cluster.table.objects().get("KubeadmConfig/" + asked.getName());
     assertThat(config.getStatus().dataSecretName).isEqualTo(asked.getName());
     assertThat(Metadata.controller(config).orElseThrow().getKind())
         .isEqualTo("KubeadmControlPlane");
-    assertThat(Metadata.controller(cluster.table.objects.get("Secret/" + asked.getName())))
+    assertThat(Metadata.controller(cluster.table.objects().get("Secret/" + asked.getName())))
         .hasValueSatisfying(owner -> assertThat(owner.getUid()).isEqualTo(Metadata.uid(config)));
     // and not for a second one, however often it is planned
     assertThat(cluster.table.settle()).isFalse();
@@ -98,7 +99,7 @@ class ControlPlaneStepsTest {
   @Test
   void aMissingCertificateOfAnInitializedClusterIsReportedAndNotMadeAgain() {
     FakeCluster cluster = grown(1);
-    cluster.table.objects.remove("Secret/c1-ca");
+    cluster.table.delete("Secret/c1-ca");
     cluster.table.settle();
     assertThat(types(cluster)).doesNotContain(Certificates.GENERATE);
     assertThat(condition(cluster, "CertificatesAvailable"))
@@ -135,7 +136,7 @@ class ControlPlaneStepsTest {
   @Test
   void theKubeconfigIsRenewedWhenHalfItsLifeIsOver() {
     FakeCluster cluster = grown(1);
-    Secret before = (Secret) cluster.table.objects.get("Secret/c1-kubeconfig");
+    Secret before = (Secret) cluster.table.objects().get("Secret/c1-kubeconfig");
     Instant due = AdminKubeconfig.renewAt(ClusterSecrets.readValue(before)).orElseThrow();
     cluster.table.now = due.minusSeconds(60);
     cluster.table.settle();
@@ -145,7 +146,7 @@ class ControlPlaneStepsTest {
     assertThat(types(cluster)).contains(KubeconfigUpkeep.ISSUE);
     run(cluster, KubeconfigUpkeep.ISSUE);
     cluster.table.settle();
-    Secret after = (Secret) cluster.table.objects.get("Secret/c1-kubeconfig");
+    Secret after = (Secret) cluster.table.objects().get("Secret/c1-kubeconfig");
     assertThat(AdminKubeconfig.renewAt(ClusterSecrets.readValue(after)).orElseThrow())
         .isAfter(due.plus(Duration.ofDays(180)));
     assertThat(types(cluster)).doesNotContain(KubeconfigUpkeep.ISSUE);
@@ -183,7 +184,7 @@ class ControlPlaneStepsTest {
   }
 
   private static String kubeconfig(FakeCluster cluster) {
-    return ClusterSecrets.readValue((Secret) cluster.table.objects.get("Secret/c1-kubeconfig"));
+    return ClusterSecrets.readValue((Secret) cluster.table.objects().get("Secret/c1-kubeconfig"));
   }
 
   @Test
@@ -271,8 +272,8 @@ class ControlPlaneStepsTest {
     assertThat(cluster.table.wakes.values()).allMatch(later::isBefore);
     cluster.table.now = later;
     cluster.act("check");
-    assertThat(cluster.table.etcdChecks).hasSize(1);
-    assertThat(cluster.table.observations).isEmpty();
+    assertThat(cluster.etcdCheck()).isPresent();
+    assertThat(cluster.noticed).isNull();
     assertThat(cluster.table.settle()).isFalse();
 
     cluster.machines.get(cluster.leader).deletedAt = later;
@@ -318,9 +319,10 @@ class ControlPlaneStepsTest {
     cluster.table.settle();
     assertThat(asked(cluster)).as("the first write may have had its effect").isEqualTo(1);
     run(cluster, KubeadmConfigSync.UPDATE);
+    run(cluster, EtcdWatch.OBSERVE);
     cluster.table.settle();
     assertThat(
-            cluster.table.operations.values().stream()
+            cluster.table.operations().values().stream()
                 .filter(operation -> operation.type().equals(KubeadmConfigSync.UPDATE))
                 .map(operation -> operation.intent().request()))
         .singleElement()
@@ -359,7 +361,7 @@ class ControlPlaneStepsTest {
     run(cluster, Certificates.GENERATE);
     cluster.table.settle();
     assertThat(asked(cluster)).isEqualTo(1);
-    cluster.table.objects.remove("Secret/c1-ca");
+    cluster.table.delete("Secret/c1-ca");
     cluster.table.settle();
     assertThat(types(cluster)).doesNotContain(Certificates.GENERATE);
     assertThat(condition(cluster, "CertificatesAvailable").getMessage())
@@ -370,7 +372,7 @@ class ControlPlaneStepsTest {
   @Test
   void aKubeconfigItsUserTookOverIsNotRenewed() {
     FakeCluster cluster = grown(1);
-    Secret ours = (Secret) cluster.table.objects.get("Secret/c1-kubeconfig");
+    Secret ours = (Secret) cluster.table.objects().get("Secret/c1-kubeconfig");
     Instant due = AdminKubeconfig.renewAt(ClusterSecrets.readValue(ours)).orElseThrow();
     Secret users = Mapper.copy(ours, Secret.class);
     users.getMetadata().setOwnerReferences(List.of());
@@ -391,7 +393,7 @@ class ControlPlaneStepsTest {
     cluster.table.settle();
 
     for (String name : names) {
-      HasMetadata secret = cluster.table.objects.get("Secret/" + name);
+      HasMetadata secret = cluster.table.objects().get("Secret/" + name);
       assertThat(Metadata.isControlledBy(secret, cluster.controlPlane())).as(name).isTrue();
     }
   }
@@ -412,20 +414,19 @@ class ControlPlaneStepsTest {
     cluster.table.settle();
 
     for (String name : List.of("c1-kubeconfig", "c1-ca", "c1-sa")) {
-      assertThat(Metadata.owners(cluster.table.objects.get("Secret/" + name))).as(name).isEmpty();
+      assertThat(Metadata.owners(cluster.table.objects().get("Secret/" + name))).as(name).isEmpty();
     }
   }
 
   @Test
   void aSecretThatItsUserTookFromRelease03GetsNoOwner() {
     FakeCluster cluster = grown(1);
-    ((ObjectNode) cluster.table.memories.get(Metadata.uid(cluster.controlPlane())))
-        .remove("ownedSecrets");
+    cluster.table.forget(cluster.controlPlane(), "ownedSecrets");
     cluster.table.update(withoutOwner(cluster, "c1-ca"));
 
     cluster.table.settle();
 
-    assertThat(Metadata.owners(cluster.table.objects.get("Secret/c1-ca"))).isEmpty();
+    assertThat(Metadata.owners(cluster.table.objects().get("Secret/c1-ca"))).isEmpty();
   }
 
   /** The topology takes back the metadata that release 0.3 gave to the Machines. */
@@ -444,7 +445,8 @@ class ControlPlaneStepsTest {
   }
 
   private static Secret withoutOwner(FakeCluster cluster, String name) {
-    Secret secret = Mapper.copy((Secret) cluster.table.objects.get("Secret/" + name), Secret.class);
+    Secret secret =
+        Mapper.copy((Secret) cluster.table.objects().get("Secret/" + name), Secret.class);
     secret.getMetadata().setOwnerReferences(List.of());
     return secret;
   }
@@ -518,11 +520,11 @@ class ControlPlaneStepsTest {
   void anAuthorityItsUserSuppliesWhileOthersAreMadeIsNotReplaced() {
     FakeCluster cluster = new FakeCluster(1);
     cluster.table.settle();
-    String begun = cluster.table.operations.keySet().iterator().next();
+    String begun = cluster.table.operations().keySet().iterator().next();
     cluster.table.create(users("c1-ca", Map.of("tls.crt", "eA==", "tls.key", "eA==")));
     cluster.table.settle();
     assertThat(types(cluster)).containsExactly(Certificates.GENERATE);
-    assertThat(cluster.table.operations).doesNotContainKey(begun);
+    assertThat(cluster.table.operations()).doesNotContainKey(begun);
     for (String name : List.of("c1-etcd", "c1-proxy", "c1-sa")) {
       cluster.table.create(users(name, Map.of("tls.crt", "eA==", "tls.key", "eA==")));
     }
@@ -557,7 +559,7 @@ class ControlPlaneStepsTest {
     FakeCluster cluster = grown(1);
     cluster.change(spec -> spec.replicas = 3);
     cluster.table.settle();
-    for (OperationState operation : List.copyOf(cluster.table.operations.values())) {
+    for (OperationState operation : List.copyOf(cluster.table.operations().values())) {
       if (operation.type().equals(EtcdWatch.OBSERVE)) {
         run(cluster, EtcdWatch.OBSERVE);
       }
@@ -584,7 +586,7 @@ class ControlPlaneStepsTest {
   /** Ends the operation of this type that is in flight. */
   private static void run(FakeCluster cluster, String type) {
     OperationState operation =
-        cluster.table.operations.values().stream()
+        cluster.table.operations().values().stream()
             .filter(found -> found.type().equals(type))
             .findFirst()
             .orElseThrow();
@@ -597,7 +599,7 @@ class ControlPlaneStepsTest {
   }
 
   private static List<String> types(FakeCluster cluster) {
-    return cluster.table.operations.values().stream().map(OperationState::type).toList();
+    return cluster.table.operations().values().stream().map(OperationState::type).toList();
   }
 
   private static Condition condition(FakeCluster cluster, String type) {

@@ -36,7 +36,7 @@ class DefragmentationTest {
             new Note(SnapshotReason.Scheduled, "it is due")));
     pass(0);
     assertThat(cluster.defragmented).as("during a snapshot").isEmpty();
-    cluster.table.operations.remove("take");
+    cluster.table.apply(new Effect.Forget("take"));
     pass(0);
     assertThat(cluster.defragmented).containsExactly(names.get(1), names.get(2), names.get(0));
 
@@ -169,7 +169,7 @@ class DefragmentationTest {
   }
 
   private List<OperationIntent> running() {
-    return cluster.table.operations.values().stream()
+    return cluster.table.operations().values().stream()
         .map(OperationState::intent)
         .filter(intent -> intent.type().equals(Defragmentation.DEFRAGMENT))
         .toList();

@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -146,6 +147,9 @@ final class FakeCluster {
   /** Why the extension cannot update a Machine in place; empty if it can. */
   String obstacle = "";
 
+  /** What the check of etcd has last reported; null before its first report. */
+  Object noticed;
+
   boolean kubeadmConfig;
   DeletionStage stage = DeletionStage.NONE;
   private int taken;
@@ -171,7 +175,7 @@ final class FakeCluster {
   }
 
   KubeadmControlPlane controlPlane() {
-    return (KubeadmControlPlane) table.objects.get("KubeadmControlPlane/cp");
+    return (KubeadmControlPlane) table.objects().get("KubeadmControlPlane/cp");
   }
 
   void change(java.util.function.Consumer<KubeadmControlPlaneSpec> change) {
@@ -218,14 +222,33 @@ final class FakeCluster {
     return actors;
   }
 
+  /** What the control plane wants observed. */
+  Map<String, Object> watchRequests() {
+    return controlPlane() == null ? Map.of() : table.watchRequests(Metadata.uid(controlPlane()));
+  }
+
+  Optional<EtcdCheck> etcdCheck() {
+    return watchRequests().values().stream()
+        .filter(EtcdCheck.class::isInstance)
+        .map(EtcdCheck.class::cast)
+        .findFirst();
+  }
+
   private boolean checkEtcd() {
-    String uid = controlPlane() == null ? "" : Metadata.uid(controlPlane());
-    EtcdCheck check = table.etcdChecks.get(uid);
-    return check != null
-        && !table.now.isBefore(
+    EtcdCheck check = etcdCheck().orElse(null);
+    if (check == null) {
+      return false;
+    }
+    String uid = Metadata.uid(controlPlane());
+    if (table.now.isBefore(
             EtcdCheck.nextPlace(uid, Instant.ofEpochMilli(check.known().observedAt())))
-        && !check.isConfirmedBy(etcd(parse(check.request())))
-        && !check.outdated().equals(table.observations.put(uid, check.outdated()));
+        || check.isConfirmedBy(etcd(parse(check.request())))
+        || check.outdated().equals(noticed)) {
+      return false;
+    }
+    noticed = check.outdated();
+    table.notice(uid, noticed);
+    return true;
   }
 
   /** Lets a second pass while something waits for the clock within the next ten. */
@@ -323,7 +346,7 @@ final class FakeCluster {
   }
 
   private void join(FakeMachine machine) {
-    Secret secret = (Secret) table.objects.get("Secret/" + machine.name());
+    Secret secret = (Secret) table.objects().get("Secret/" + machine.name());
     if (ClusterSecrets.readValue(secret).contains("snapshot restore")) {
       if (machines.size() > 1) {
         throw new AssertionError(machine.name() + " restores beside " + machines.keySet());
@@ -367,16 +390,16 @@ final class FakeCluster {
       leader = members.stream().findFirst().orElse("");
     }
     table.delete("KubeadmConfig/" + machine.name());
-    table.unsee(MachineDesired.class, "Machine", machine.name());
-    table.unsee(MachineObserved.class, "Machine", machine.name());
-    table.unsee(NodeObserved.class, "Node", machine.name());
+    table.retract(MachineDesired.class, "Machine", machine.name());
+    table.retract(MachineObserved.class, "Machine", machine.name());
+    table.retract(NodeObserved.class, "Node", machine.name());
     table.ownerGone(machine.uid);
     done.add("terminate " + machine.name());
     publishMachines();
   }
 
   private boolean runOperation() {
-    for (OperationState operation : List.copyOf(table.operations.values())) {
+    for (OperationState operation : List.copyOf(table.operations().values())) {
       if (operation.inFlight() && !stalled.contains(operation.type()) && isPossible(operation)) {
         run(operation.intent());
         return true;

@@ -231,7 +231,8 @@ joinConfiguration:
       updates++;
     }
     assertThat(cluster.controlPlane().getStatus().upToDateReplicas).isEqualTo(3);
-    assertThat(cluster.table.operations.keySet()).noneMatch(id -> id.contains(InPlaceUpdates.ASK));
+    assertThat(cluster.table.operations().keySet())
+        .noneMatch(id -> id.contains(InPlaceUpdates.ASK));
     return updates;
   }
 

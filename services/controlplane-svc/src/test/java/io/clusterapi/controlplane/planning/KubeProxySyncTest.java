@@ -2,7 +2,6 @@ package io.clusterapi.controlplane.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
@@ -49,14 +48,13 @@ class KubeProxySyncTest {
   @Test
   void isLookedAtOnceWhereNobodyKnowsWhatItIs() {
     play();
-    String uid = Metadata.uid(cluster.controlPlane());
-    ((ObjectNode) cluster.table.memories.get(uid)).remove("kubeProxySynced");
+    cluster.table.forget(cluster.controlPlane(), "kubeProxySynced");
     play();
     assertThat(cluster.done).containsOnlyOnce(KubeProxySync.UPDATE);
   }
 
   private List<OperationIntent> begun() {
-    return cluster.table.operations.values().stream()
+    return cluster.table.operations().values().stream()
         .filter(operation -> operation.type().equals(KubeProxySync.UPDATE))
         .map(OperationState::intent)
         .toList();

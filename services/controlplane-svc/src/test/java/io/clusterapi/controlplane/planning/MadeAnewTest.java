@@ -25,15 +25,14 @@ class MadeAnewTest {
     while (cluster.actors().get("command").getAsBoolean()) {}
     FakeMachine first = cluster.machines.values().iterator().next();
     KubeadmControlPlane old = cluster.controlPlane();
-    cluster.table.objects.remove("KubeadmControlPlane/cp");
-    cluster.table.operations.clear();
+    cluster.table.lose(old);
     cluster.table.ownerGone(Metadata.uid(old));
     declareAgain(old);
     runAll();
     assertThat(asked()).as("the first is still there").isEqualTo(1);
     assertThat(scalingUp()).contains(first.name());
     cluster.machines.clear();
-    cluster.table.unsee(MachineDesired.class, "Machine", first.name());
+    cluster.table.retract(MachineDesired.class, "Machine", first.name());
     cluster.table.settle();
     assertThat(asked()).isEqualTo(2);
   }
@@ -60,7 +59,7 @@ class MadeAnewTest {
   }
 
   private void runAll() {
-    List.copyOf(cluster.table.operations.values()).stream()
+    List.copyOf(cluster.table.operations().values()).stream()
         .map(OperationState::intent)
         .forEach(cluster::run);
     cluster.table.settle();

@@ -8,7 +8,6 @@ import io.clusterapi.planning.FixedPoint;
 import io.clusterapi.planning.Seeds;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -55,7 +54,7 @@ class ManySeedsTest {
       for (int trouble = 0; trouble < 3; trouble++) {
         trouble(cluster, random);
         // Some of what follows has happened when the next trouble comes.
-        List<BooleanSupplier> actors = List.copyOf(actors(cluster).values());
+        List<BooleanSupplier> actors = List.copyOf(cluster.actors().values());
         for (int step = random.nextInt(40); step > 0; step--) {
           boolean unused = actors.get(random.nextInt(actors.size())).getAsBoolean();
           check(cluster);
@@ -128,15 +127,9 @@ class ManySeedsTest {
     }
   }
 
-  private static Map<String, BooleanSupplier> actors(FakeCluster cluster) {
-    Map<String, BooleanSupplier> actors = cluster.actors();
-    actors.put("plan", cluster.table::settleIfChanged);
-    return actors;
-  }
-
   private static void settle(FakeCluster cluster, long seed) {
     new FixedPoint(
-            actors(cluster).entrySet().stream()
+            cluster.actors().entrySet().stream()
                 .map(actor -> new FixedPoint.Actor(actor.getKey(), actor.getValue()))
                 .toList(),
             () -> check(cluster),

@@ -246,7 +246,7 @@ class MembersGoSafelyTest {
   }
 
   private static void look(FakeCluster cluster) {
-    cluster.table.operations.values().stream()
+    cluster.table.operations().values().stream()
         .filter(operation -> operation.type().equals(EtcdWatch.OBSERVE))
         .map(OperationState::intent)
         .toList()
@@ -255,7 +255,7 @@ class MembersGoSafelyTest {
   }
 
   private static List<OperationState> removals(FakeCluster cluster) {
-    return cluster.table.operations.values().stream()
+    return cluster.table.operations().values().stream()
         .filter(operation -> operation.type().equals(MemberRemoval.REMOVE))
         .toList();
   }

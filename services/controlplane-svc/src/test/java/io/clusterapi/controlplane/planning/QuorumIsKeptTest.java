@@ -8,12 +8,14 @@ import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.model.Mapper;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -22,8 +24,12 @@ import org.apache.avro.specific.SpecificRecord;
 /** Whatever is heard of machines and etcd, no plan takes away a majority. */
 class QuorumIsKeptTest {
 
-  @Property(tries = 300, shrinking = ShrinkingMode.OFF)
+  @Property(tries = 30, shrinking = ShrinkingMode.OFF)
   void noPlanTakesTheMajorityAway(@ForAll long seed) {
+    LongStream.range(0, Samples.allRun() ? 10 : 1).forEach(step -> check(seed + step));
+  }
+
+  private static void check(long seed) {
     Random random = new Random(seed);
     FakeCluster cluster = new FakeCluster(3);
     cluster.play(seed, () -> {});
@@ -55,7 +61,7 @@ class QuorumIsKeptTest {
         voters.stream().filter(healthy::contains).count() >= EtcdQuorum.votes(voters.size());
     cluster.table.settle();
     for (int look = 0; look < 3; look++) {
-      for (OperationState operation : List.copyOf(cluster.table.operations.values())) {
+      for (OperationState operation : List.copyOf(cluster.table.operations().values())) {
         if (operation.inFlight() && operation.type().equals(EtcdWatch.OBSERVE)) {
           cluster.table.succeed(operation.intent(), etcd(members, learner, quorate), List.of());
         }
@@ -63,7 +69,7 @@ class QuorumIsKeptTest {
       cluster.table.settle();
     }
     // Then what is begun leaves a majority of what remains
-    for (OperationState operation : cluster.table.operations.values()) {
+    for (OperationState operation : cluster.table.operations().values()) {
       if (operation.type().equals(MemberRemoval.REMOVE)) {
         String gone = operation.intent().id().substring(operation.intent().id().lastIndexOf('/'));
         String victim = gone.replace("/machine-", "");
@@ -82,7 +88,7 @@ class QuorumIsKeptTest {
       } else if (command instanceof CreateMachine) {
         assertThat(healthy).as("nothing grows unhealthy").hasSize(3);
         assertThat(learner || !quorate).isFalse();
-        assertThat(cluster.table.operations.values())
+        assertThat(cluster.table.operations().values())
             .noneMatch(operation -> operation.type().equals(MemberRemoval.REMOVE));
       }
     }

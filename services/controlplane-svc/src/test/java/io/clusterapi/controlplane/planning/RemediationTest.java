@@ -210,6 +210,8 @@ class RemediationTest {
     mark(cluster, 3);
     deleteNext(cluster);
     assertThat(deleted(cluster)).containsExactly(names.get(3));
+    cluster.act("command");
+    cluster.table.settle();
     assertThat(said(cluster, names.get(1)).getReason()).isEqualTo("RemediationDeferred");
     play(cluster);
     assertThat(cluster.machines).hasSize(5).doesNotContainKeys(names.get(1), names.get(3));

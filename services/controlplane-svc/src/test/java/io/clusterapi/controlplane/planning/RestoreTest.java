@@ -3,7 +3,6 @@ package io.clusterapi.controlplane.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.DeletionStage;
-import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdRestoreSpec;
 import io.clusterapi.model.operations.EtcdSnapshot;
@@ -13,7 +12,6 @@ import io.clusterapi.model.operations.Progress;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,6 +31,7 @@ class RestoreTest {
     EtcdSnapshot snapshot = new EtcdSnapshot();
     snapshot.setMetadata(metadata("noon"));
     snapshot.setSpec(new EtcdSnapshotSpec());
+    snapshot.getSpec().clusterName = "c1";
     snapshot.getSpec().storeName = "main";
     snapshot.setStatus(new EtcdSnapshotStatus());
     snapshot.getStatus().phase = "Ready";
@@ -56,7 +55,7 @@ class RestoreTest {
     assertThat(cluster.done)
         .doesNotContain(MemberRemoval.REMOVE)
         .containsOnlyOnce(Restores.COPY, Restores.DISCARD);
-    assertThat(cluster.table.objects.keySet()).noneMatch(id -> id.startsWith("Secret/restore-"));
+    assertThat(cluster.table.objects().keySet()).noneMatch(id -> id.startsWith("Secret/restore-"));
     assertThat(restore("r").getMetadata().getFinalizers()).isEmpty();
   }
 
@@ -85,15 +84,11 @@ class RestoreTest {
   @Test
   void aDamagedSnapshotIsRefusedForGood() {
     runUntil("r", Restores.COPY);
-    cluster.table.operations.replaceAll(
-        (id, copy) ->
-            new OperationState(
-                copy.intent(),
-                OperationState.Phase.FAILED,
-                1,
-                Optional.of(new OperationState.Problem("SnapshotDamaged", "wrong hash")),
-                Optional.empty(),
-                Optional.empty()));
+    cluster
+        .table
+        .operations()
+        .keySet()
+        .forEach(id -> cluster.table.fail(id, "SnapshotDamaged", "wrong hash"));
     resume();
 
     assertRefused("r", "SnapshotDamaged");

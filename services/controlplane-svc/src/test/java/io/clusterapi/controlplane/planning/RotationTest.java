@@ -113,7 +113,7 @@ class RotationTest {
         .containsKey(CredentialRotation.WORKERS_AFTER);
 
     showWorker("new", 101);
-    table.unsee(NodeObserved.class, "Node", "lonely");
+    table.retract(NodeObserved.class, "Node", "lonely");
     play(0);
     assertThat(describe("r")).isEqualTo("Switch Reconciling Switch");
   }
@@ -201,6 +201,7 @@ class RotationTest {
   @Test
   void aSecondRotationWaitsAndARunningOneOutlivesItsDeletion() {
     create("a", spec -> spec.advanceTo = "Trust");
+    table.settle();
     create("b", spec -> {});
     play(0);
     table.delete("CredentialRotation/a");
@@ -217,7 +218,7 @@ class RotationTest {
                 Metadata.annotations(cluster.controlPlane()).get(CertificateEnds.ANNOTATION)))
         .containsOnlyKeys("ca", "etcd", "proxy", "kubeconfig")
         .containsEntry("ca", Instant.parse("2035-12-30T00:00:00Z"));
-    assertThat(((CertificateReport) table.watchRequests.get(CertificateReport.WATCH)).ends())
+    assertThat(((CertificateReport) cluster.watchRequests().get(CertificateReport.WATCH)).ends())
         .containsKey("machines");
   }
 
@@ -265,7 +266,7 @@ class RotationTest {
   }
 
   private void assertNothingIsLeftOf(int generation) {
-    assertThat(table.objects.keySet()).noneMatch(id -> id.startsWith("Secret/rotation-"));
+    assertThat(table.objects().keySet()).noneMatch(id -> id.startsWith("Secret/rotation-"));
     assertThat(Metadata.annotations(cluster.controlPlane()))
         .doesNotContainKey(CredentialRotation.STEP);
     known.forEach(

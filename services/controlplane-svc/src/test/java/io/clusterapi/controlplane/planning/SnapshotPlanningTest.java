@@ -57,7 +57,7 @@ class SnapshotPlanningTest {
     pass(1);
     assertThat(snapshots()).isEmpty();
     assertThat(reason()).isEmpty();
-    assertThat(table.watchRequests).doesNotContainKey(SnapshotHealth.WATCH);
+    assertThat(cluster.watchRequests()).doesNotContainKey(SnapshotHealth.WATCH);
   }
 
   @Test
@@ -268,13 +268,13 @@ class SnapshotPlanningTest {
   }
 
   private SnapshotHealth health() {
-    return (SnapshotHealth) table.watchRequests.get(SnapshotHealth.WATCH);
+    return (SnapshotHealth) cluster.watchRequests().get(SnapshotHealth.WATCH);
   }
 
   private void pass(int minutes) {
     Instant end = table.now.plusSeconds(60L * minutes);
     while (!table.now.isAfter(end)) {
-      if (!table.settleIfChanged()
+      if (!table.settle()
           && !playStore()
           && Stream.of("command", "machine", "operation")
               .map(cluster.actors()::get)
@@ -291,7 +291,7 @@ class SnapshotPlanningTest {
 
   private boolean playStore() {
     List<OperationState> waiting =
-        table.operations.values().stream()
+        table.operations().values().stream()
             .filter(one -> one.inFlight() && one.type().startsWith(StoreAction.TYPE))
             .toList();
     waiting.forEach(operation -> play(operation.intent()));
@@ -305,15 +305,7 @@ class SnapshotPlanningTest {
       tries.add(table.now);
     }
     if (storeFails) {
-      table.operations.put(
-          intent.id(),
-          new OperationState(
-              intent,
-              OperationState.Phase.FAILED,
-              1,
-              Optional.of(new OperationState.Problem("StoreUnavailable", "the store is full")),
-              Optional.empty(),
-              Optional.empty()));
+      table.fail(intent.id(), "StoreUnavailable", "the store is full");
       return;
     }
     if (action == StoreAction.DELETE) {

@@ -35,7 +35,7 @@ class StandaloneMachinesTest {
     assertThat(secret("b")).isNull();
     Secret authority = secret("c1-ca");
 
-    table.unsee(MachineDesired.class, "Machine", "a");
+    table.retract(MachineDesired.class, "Machine", "a");
     table.ownerGone("machine-a");
     play();
     assertThat(ClusterSecrets.readValue(secret("b"))).contains("kubeadm init");
@@ -61,8 +61,8 @@ class StandaloneMachinesTest {
     start("v1.35.3", "a");
     List<Secret> certificates =
         Stream.of("c1-ca", "c1-etcd", "c1-proxy", "c1-sa").map(this::secret).toList();
-    table.unsee(MachineDesired.class, "Machine", "a");
-    table.objects.clear();
+    table.retract(MachineDesired.class, "Machine", "a");
+    table.objects().values().forEach(table::lose);
     table.see(
         "Cluster",
         "c1",
@@ -74,8 +74,7 @@ class StandaloneMachinesTest {
     assertThat(secret("c1-ca")).isNull();
     assertThat(secret("b")).isNull();
 
-    certificates.forEach(
-        certificate -> table.objects.put("Secret/" + Metadata.name(certificate), certificate));
+    certificates.forEach(table::create);
     play();
     assertThat(ClusterSecrets.readValue(secret("b"))).contains("kubeadm init");
     assertThat(secret("c1-kubeconfig")).isNull();
@@ -143,7 +142,7 @@ class StandaloneMachinesTest {
   }
 
   private void start(String version, String... machines) {
-    table.objects.clear();
+    table.objects().values().forEach(table::lose);
     table.see(
         "Cluster", "c1", ClusterDesired.newBuilder().setMeta(withControlPlane.getMeta()).build());
     for (String name : machines) {
@@ -184,7 +183,7 @@ class StandaloneMachinesTest {
   }
 
   private Secret secret(String name) {
-    return (Secret) table.objects.get("Secret/" + name);
+    return (Secret) table.objects().get("Secret/" + name);
   }
 
   private List<String> reported() {
