@@ -6,6 +6,6 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class AwsIgnitionContractTest extends ProviderContract {
   AwsIgnitionContractTest() {
-    super(new AwsIgnitionFixture(), 7);
+    super(new AwsIgnitionFixture(), FURTHER_FIXTURE);
   }
 }

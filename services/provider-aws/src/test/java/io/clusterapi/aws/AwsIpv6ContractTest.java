@@ -6,6 +6,6 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class AwsIpv6ContractTest extends ProviderContract {
   AwsIpv6ContractTest() {
-    super(new AwsIpv6Fixture(), 7);
+    super(new AwsIpv6Fixture(), FURTHER_FIXTURE);
   }
 }

@@ -6,6 +6,6 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class EksContractTest extends ProviderContract {
   EksContractTest() {
-    super(new EksFixture(), 7);
+    super(new EksFixture(), FURTHER_FIXTURE);
   }
 }

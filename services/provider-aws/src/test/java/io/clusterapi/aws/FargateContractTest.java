@@ -16,6 +16,6 @@ class FargateContractTest extends ProviderContract {
             return List.of(controlPlane(NAME, ""), template(), NodeGroupFixture.profile("pods"));
           }
         },
-        7);
+        FURTHER_FIXTURE);
   }
 }

@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class AzureEdgeZoneContractTest extends ProviderContract {
   AzureEdgeZoneContractTest() {
-    super(new AzureNetworksFixture(AzureNetworksFixture.EDGE), 7);
+    super(new AzureNetworksFixture(AzureNetworksFixture.EDGE), FURTHER_FIXTURE);
   }
 }

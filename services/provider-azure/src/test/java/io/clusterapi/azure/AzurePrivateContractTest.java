@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class AzurePrivateContractTest extends ProviderContract {
   AzurePrivateContractTest() {
-    super(new AzureNetworksFixture(AzureNetworksFixture.PRIVATE), 7);
+    super(new AzureNetworksFixture(AzureNetworksFixture.PRIVATE), FURTHER_FIXTURE);
   }
 }

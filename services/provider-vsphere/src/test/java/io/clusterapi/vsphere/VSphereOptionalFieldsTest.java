@@ -114,6 +114,11 @@ class VSphereOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   @Override
+  protected boolean isSampled() {
+    return true;
+  }
+
+  @Override
   protected Map<String, String> values() {
     Map<String, String> values = new HashMap<>();
     for (String spec :

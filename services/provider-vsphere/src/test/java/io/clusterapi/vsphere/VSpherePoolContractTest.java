@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class VSpherePoolContractTest extends ProviderContract {
   VSpherePoolContractTest() {
-    super(new WithPool(), 7);
+    super(new WithPool(), FURTHER_FIXTURE);
   }
 
   private static final class WithPool extends VSphereFixture {

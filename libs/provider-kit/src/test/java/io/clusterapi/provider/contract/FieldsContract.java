@@ -26,12 +26,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
  * Every field that a user can declare works, is refused, or is listed in {@code
  * docs/guide/fields.md} with the reason why it has no effect. The refusals on that page are those
  * of the provider.
  */
+@TestInstance(Lifecycle.PER_CLASS)
 public abstract class FieldsContract {
   private final String provider;
   private final DeclaredFields fields;

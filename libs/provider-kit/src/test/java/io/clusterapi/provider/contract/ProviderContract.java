@@ -31,6 +31,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 public abstract class ProviderContract {
+  /** The turns of a provider's further fixtures, which mostly repeat the calls of its first. */
+  protected static final int FURTHER_FIXTURE = 7;
+
   /** The cases of a family in one run. */
   private static final int SAMPLE = 2;
 
@@ -45,8 +48,7 @@ public abstract class ProviderContract {
   }
 
   /**
-   * @param turns in how many runs a family takes part once. A provider's further fixtures mostly
-   *     repeat the calls of its first.
+   * @param turns in how many runs a family takes part once
    */
   protected ProviderContract(ProviderFixture fixture, int turns) {
     this.turns = turns;
