@@ -131,7 +131,7 @@
     <!-- Tests are short-lived JVMs that spend most of their time loading classes. The first compiler tier and the serial
          collector halve the CPU of a start. The other options spare collections and the verification of bytecode,
          which the services of the end-to-end tests still do. -->
-    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -Xmx${surefire.heap} -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsun.reflect.inflationThreshold=2000 ${surefire.pages}</surefire.argLine>
+    <surefire.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -Xmx${surefire.heap} -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsun.reflect.inflationThreshold=2000 ${surefire.pages}</surefire.argLine>
     <surefire.heap>512m</surefire.heap>
     <surefire.pages></surefire.pages>
     <!-- A test that waits for ever fails, with the stacks of all threads: a method after 8 minutes, a module's tests

@@ -60,7 +60,6 @@ class ClassFlavorsTest {
   /** Upstream has no class for MAAS. */
   @ParameterizedTest
   @ValueSource(strings = {"aws", "azure", "vsphere"})
-  @Tag("ci")
   void upstreams(String provider) throws Exception {
     Assumptions.assumeTrue(
         Files.isDirectory(manifests().resolve("classes")), "needs upstream's classes");

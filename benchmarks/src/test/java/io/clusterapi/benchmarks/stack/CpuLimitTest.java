@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
+@Tag("ci")
 class CpuLimitTest {
   private static final Duration WORK = Duration.ofMillis(200);
 

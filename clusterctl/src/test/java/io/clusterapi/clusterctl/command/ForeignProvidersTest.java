@@ -93,7 +93,7 @@ class ForeignProvidersTest extends HostClusterTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("ci")
   void aRepositoryOfUpstreamsLayoutUpgradesOnlyOnRequest() throws IOException {
     String file = "repository/infrastructure-moon/%s/infrastructure-components.yaml";
     write(file.formatted("v1.2.0"), components.replace("manager:v1", "manager:v1.2"));
@@ -156,7 +156,7 @@ class ForeignProvidersTest extends HostClusterTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("ci")
   void deletionSparesClustersAndObjects() {
     ok("init -i moon=moon.yaml");
     serve(GROUP + "/v1alpha1", "MoonCluster", true);

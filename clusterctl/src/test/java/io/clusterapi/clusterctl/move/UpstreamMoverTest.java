@@ -329,7 +329,7 @@ class UpstreamMoverTest {
         .hasMessageContaining("has no Cluster team/sohp");
   }
 
-  @Tag("long")
+  @Tag("ci")
   @Test
   void aTakeOverThatIsKilledAtAnyStepEndsByTheSameCommandOrByAnAbort() {
     Set<Boolean> aborted = new HashSet<>();
@@ -349,7 +349,7 @@ class UpstreamMoverTest {
     assertThat(aborted).containsOnly(true, false);
   }
 
-  @Tag("long")
+  @Tag("ci")
   @Test
   void aHandOverThatIsKilledAtAnyStepEndsByTheSameCommandOrByAnAbort() throws IOException {
     for (int step = 0; ; step += STRIDE) {

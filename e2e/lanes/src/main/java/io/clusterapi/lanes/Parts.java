@@ -81,7 +81,8 @@ final class Parts {
     modules.remove(E2E);
     return Stream.concat(
             modules.stream().map(module -> ciOf(module, false)),
-            Stream.of(ciOf(E2E, false), ciOf(E2E, true)))
+            // The last part needs the whole machine, so it waits for the simulation to end.
+            Stream.of(ciOf(E2E, true), ciOf(E2E, false)))
         .toList();
   }
 

@@ -53,7 +53,7 @@ class ProjectLanesTest {
     assertThat(classes)
         .contains(
             new TestClass(
-                "services/provider-maas", "maas.MaasInheritanceTest", Set.of("long"), Set.of()))
+                "services/provider-maas", "maas.MaasInheritanceTest", Set.of("ci"), Set.of()))
         .noneMatch(test -> test.name().endsWith(".InheritanceContract"));
   }
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apicurio's deserializer reads the copies from a real broker, with the simulator's registry. */
-@Tag("long")
+@Tag("ci")
 class MirrorTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final Topic STATES = Topics.RESOURCE_CHANGED;

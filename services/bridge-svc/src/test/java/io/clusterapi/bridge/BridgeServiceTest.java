@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The service beside a host that fails. RealHostTest in e2e has a real host. */
-@Tag("long")
+@Tag("ci")
 @QuarkusTest
 @QuarkusTestResource(EmbeddedStack.class)
 @QuarkusTestResource(BridgeServiceTest.FailingHost.class)

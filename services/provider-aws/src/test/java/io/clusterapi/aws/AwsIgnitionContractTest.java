@@ -3,7 +3,7 @@ package io.clusterapi.aws;
 import io.clusterapi.provider.contract.ProviderContract;
 import org.junit.jupiter.api.Tag;
 
-@Tag("long")
+@Tag("ci")
 class AwsIgnitionContractTest extends ProviderContract {
   AwsIgnitionContractTest() {
     super(new AwsIgnitionFixture(), FURTHER_FIXTURE);

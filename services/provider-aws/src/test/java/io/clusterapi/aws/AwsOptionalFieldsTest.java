@@ -27,7 +27,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the AWS kinds may be left out. */
-@Tag("long")
+@Tag("ci")
 class AwsOptionalFieldsTest extends OptionalFieldsContract {
   private static final String POOL = "AWSMachinePoolTemplate spec.template.spec.";
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Each accepted edit of a kind of EKS has its effect. */
-@Tag("long")
+@Tag("ci")
 class EksChangesTest extends ChangesContract {
   EksChangesTest() {
     super(new EksOptionalFieldsTest(), new NodeGroupOptionalFieldsTest());

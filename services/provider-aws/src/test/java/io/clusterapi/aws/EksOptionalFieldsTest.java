@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the kinds of EKS may be left out. */
-@Tag("long")
+@Tag("ci")
 class EksOptionalFieldsTest extends OptionalFieldsContract {
   EksOptionalFieldsTest() {
     super(

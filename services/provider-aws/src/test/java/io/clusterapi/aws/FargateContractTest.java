@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** The contract for an EKS cluster with a Fargate profile. */
-@Tag("long")
+@Tag("ci")
 class FargateContractTest extends ProviderContract {
   FargateContractTest() {
     super(

@@ -50,7 +50,7 @@ import software.amazon.awssdk.services.ec2.model.Instance;
  * clients are the real ones. moto names hosts at amazonaws.com, so nothing here resolves or calls
  * the address of a load balancer or cluster.
  */
-@Tag("long")
+@Tag("ci")
 class MotoTest extends OnSimulator<MotoTest.Fixture> {
   private static final String IMAGE = "ami-0123456789abcdef0";
   private static Moto moto;

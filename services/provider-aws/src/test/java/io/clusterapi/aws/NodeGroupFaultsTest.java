@@ -3,7 +3,7 @@ package io.clusterapi.aws;
 import io.clusterapi.provider.contract.PoolFaultsContract;
 import org.junit.jupiter.api.Tag;
 
-@Tag("long")
+@Tag("ci")
 class NodeGroupFaultsTest extends PoolFaultsContract<NodeGroupFixture> {
   NodeGroupFaultsTest() {
     super(new NodeGroupFixture());

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of node groups and Fargate profiles may be left out. */
-@Tag("long")
+@Tag("ci")
 class NodeGroupOptionalFieldsTest extends OptionalFieldsContract {
   private static final String POOL = "AWSManagedMachinePool spec.";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.eks.model.Nodegroup;
 
 /** Node groups and Fargate profiles on the simulator. */
-@Tag("long")
+@Tag("ci")
 class NodeGroupTest extends PoolContract<NodeGroupFixture> {
   NodeGroupTest() {
     super(new NodeGroupFixture());

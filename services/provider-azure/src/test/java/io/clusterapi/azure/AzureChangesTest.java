@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 /** Each accepted edit of an Azure kind has its effect, in a public and in a private cluster. */
-@Tag("long")
+@Tag("ci")
 class AzureChangesTest extends ChangesContract {
   AzureChangesTest() {
     super(new AzureOptionalFieldsTest(), new AzurePrivateOptionalFieldsTest());

@@ -4,7 +4,7 @@ import io.clusterapi.provider.contract.ProviderContract;
 import org.junit.jupiter.api.Tag;
 
 /** The contract for a cluster in an edge zone whose API server has two load balancers. */
-@Tag("long")
+@Tag("ci")
 class AzureEdgeZoneContractTest extends ProviderContract {
   AzureEdgeZoneContractTest() {
     super(new AzureNetworksFixture(AzureNetworksFixture.EDGE), FURTHER_FIXTURE);

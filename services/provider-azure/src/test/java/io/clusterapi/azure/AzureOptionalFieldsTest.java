@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of the Azure kinds may be left out. */
-@Tag("long")
+@Tag("ci")
 class AzureOptionalFieldsTest extends OptionalFieldsContract {
   private static final String CLUSTER_TEMPLATE =
       """

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
+@Tag("ci")
 class AzurePoolTest extends PoolContract<AzureFixture> {
   private static final String SET =
       ArmType.SCALE_SET.id(AzureFixture.SUBSCRIPTION, "demo", "workers");

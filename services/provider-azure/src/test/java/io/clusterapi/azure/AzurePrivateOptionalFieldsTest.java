@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** Every optional field of a private AzureCluster may be left out. */
-@Tag("long")
+@Tag("ci")
 class AzurePrivateOptionalFieldsTest extends OptionalFieldsContract {
   AzurePrivateOptionalFieldsTest() {
     super(

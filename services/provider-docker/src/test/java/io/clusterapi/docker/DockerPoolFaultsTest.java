@@ -3,7 +3,7 @@ package io.clusterapi.docker;
 import io.clusterapi.provider.contract.PoolFaultsContract;
 import org.junit.jupiter.api.Tag;
 
-@Tag("long")
+@Tag("ci")
 class DockerPoolFaultsTest extends PoolFaultsContract<DockerFixture> {
   DockerPoolFaultsTest() {
     super(new DockerFixture());

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** The contract for machines that take their addresses from a pool. */
-@Tag("long")
+@Tag("ci")
 class VSpherePoolContractTest extends ProviderContract {
   VSpherePoolContractTest() {
     super(new WithPool(), FURTHER_FIXTURE);

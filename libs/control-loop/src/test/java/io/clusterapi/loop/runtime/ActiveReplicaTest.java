@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A whole service as an active replica, beside a second one that plans nothing. */
-@Tag("long")
+@Tag("ci")
 @QuarkusTest
 @TestProfile(ActiveReplicaTest.Active.class)
 @QuarkusTestResource(value = Broker.class, restrictToAnnotatedClass = true)

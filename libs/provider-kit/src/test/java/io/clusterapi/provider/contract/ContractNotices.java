@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  * tested protections, and passes for the intact one. A provider's test subclasses this with its
  * fixture.
  */
-@Tag("long")
+@Tag("ci")
 @TestInstance(Lifecycle.PER_CLASS)
 public abstract class ContractNotices {
   /** How many cases of a family are tried before one must fail. */

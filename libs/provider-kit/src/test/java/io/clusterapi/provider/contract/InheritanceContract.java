@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * The take-over of a cluster whose resources are laid out as upstream's provider lays them out. The
  * cluster has the machines cp-0 and w-0. The simulator's ledger is the evidence.
  */
-@Tag("long")
+@Tag("ci")
 public abstract class InheritanceContract<F extends ProviderFixture> extends OnSimulator<F> {
   private static final List<String> MACHINES = List.of("cp-0", "w-0");
 

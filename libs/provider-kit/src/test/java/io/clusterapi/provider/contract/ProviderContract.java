@@ -74,7 +74,7 @@ public abstract class ProviderContract {
   }
 
   /** The rest of each family's sample, or of all its cases. */
-  @Tag("long")
+  @Tag("ci")
   @TestFactory
   List<DynamicContainer> keepsMoreOfTheContract() {
     return families(inTurn -> (Samples.allRun() ? inTurn : inTurn.limit(SAMPLE)).skip(1));
