@@ -7,6 +7,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
+import io.clusterapi.provider.driver.Repetition;
 import io.clusterapi.provider.limit.CallClass;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.part.Account;
@@ -70,6 +71,14 @@ public final class MaasClient implements AutoCloseable {
     return call(account, WRITE, action, HttpMethod.DELETE, path, Form.NONE);
   }
 
+  /** A POST allocates, deploys or releases, so the provider looks at its result before another. */
+  private static Repetition repetition(HttpMethod method) {
+    if (method.equals(HttpMethod.GET)) {
+      return Repetition.READS;
+    }
+    return method.equals(HttpMethod.POST) ? Repetition.MAKES_ANOTHER : Repetition.SETS;
+  }
+
   private Uni<JsonNode> call(
       Account account,
       CallClass callClass,
@@ -80,6 +89,7 @@ public final class MaasClient implements AutoCloseable {
     return calls.call(
         account,
         callClass,
+        repetition(method),
         action,
         () ->
             Uni.createFrom()
