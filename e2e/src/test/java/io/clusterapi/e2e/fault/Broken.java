@@ -25,12 +25,15 @@ final class Broken {
 
   private Broken() {}
 
-  /** F7's worst case: a host is started, its answer lost, and it is not listed for a while. */
+  /**
+   * F7's worst case: a host is started, the answers to all four calls of that try are lost, and the
+   * host is not listed for a while.
+   */
   static void lostAnswer(Recording run) throws Exception {
     faults(
         run,
         """
-        [{"action":"ec2:RunInstances","kind":"fail-after","count":2},
+        [{"action":"ec2:RunInstances","kind":"fail-after","count":4},
          {"action":"ec2:DescribeInstances","kind":"stale","millis":6000}]""");
     FaultCluster cluster = run.cluster("aws", 1, 1).apply();
     run.converge(Duration.ofSeconds(90), cluster);

@@ -46,10 +46,16 @@ class ReplayTest {
     Map<String, String> before = StateHash.of(stack, run.namespace());
     JsonNode timeline = readTimeline(run, cluster);
     int entries = stack.ledger().history(cluster.name()).size();
-    List<ConsumerRecord<String, byte[]>> heard =
-        stack.events().records().stream()
-            .filter(record -> String.valueOf(record.key()).startsWith(run.namespace() + "/"))
-            .toList();
+    List<ConsumerRecord<String, byte[]>> heard = recordsOf(run);
+
+    // Heard together, a request and its end cancel each other. A relay may die between the two.
+    List<ConsumerRecord<String, byte[]>> requests =
+        heard.stream().filter(record -> record.key().contains("/ProvisionMachine/")).toList();
+    int told = recordsOf(run).size() + replay.publishAgain(requests, 1, run.random("requests"));
+    run.awaitQuiet(quiet);
+    unchanged(run, cluster, before, entries, "requests for hosts published again");
+    assertThat(requests).hasSize(3);
+    assertThat(recordsOf(run).size()).as("records after repeated requests").isEqualTo(told);
 
     for (Component service :
         List.of(
@@ -75,6 +81,12 @@ class ReplayTest {
     cluster.scale(1, 2);
     run.converge(Duration.ofSeconds(60), cluster);
     cluster.delete().awaitGone();
+  }
+
+  private static List<ConsumerRecord<String, byte[]>> recordsOf(Recording run) {
+    return run.stack().events().records().stream()
+        .filter(record -> String.valueOf(record.key()).startsWith(run.namespace() + "/"))
+        .toList();
   }
 
   private static JsonNode readTimeline(Recording run, FaultCluster cluster) {
