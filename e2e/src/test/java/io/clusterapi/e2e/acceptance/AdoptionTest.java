@@ -13,7 +13,9 @@ import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.schemas.Topics;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -100,6 +102,7 @@ class AdoptionTest {
       user.patch(object, "metadata: {finalizers: null}");
     }
     cluster.awaitGone();
+    cluster.await("that the services have read its end", this::isEndRead);
 
     for (int i = lost.size() - 1; i >= 0; i--) {
       ObjectNode old = lost.get(i);
@@ -120,6 +123,15 @@ class AdoptionTest {
             cluster.machines().stream()
                 .allMatch(machine -> machine.path("status").has("addresses")));
     user.patch(user.the("KubeadmControlPlane"), resume);
+  }
+
+  /** Until then, the old Cluster can adopt a new control plane and take it along (api.md). */
+  private boolean isEndRead() {
+    String topic = Topics.CLUSTER_DESIRED.name();
+    return stack.events().records(topic).stream().anyMatch(record -> record.value() == null)
+        && Stream.of("controlplane-svc", "machine-svc", "provider-aws")
+            .allMatch(
+                service -> stack.plane().log().unread(service, List.of(topic), false).isEmpty());
   }
 
   private void awaitAdopted(List<String> machines) throws InterruptedException {

@@ -25,10 +25,10 @@ class SeedsTest {
   private static final Duration CONVERGES_WITHIN = Duration.ofSeconds(60);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(6);
 
-  /** {@code capi.simulation.seeds} says how many. They begin with the suite's seed. */
+  /** {@code capi.simulation.seeds} says how many. */
   static LongStream seeds() {
     int count = Integer.getInteger("capi.simulation.seeds", Settings.byLane(1, 8, 1000));
-    return LongStream.range(0, count).map(number -> Settings.seed() + number);
+    return LongStream.range(0, count).map(number -> Settings.turningSeed() + number);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -12,18 +12,15 @@ import java.util.TreeMap;
 
 /** How the suite runs; every system property has a default. */
 public final class Settings {
-  private static final long SEED = Long.getLong("capi.e2e.seed", defaultSeed());
+  private static final String SEED_KEY = "capi.e2e.seed";
+  private static final long USUAL_SEED = 1_283_000;
+
+  /** A simulated story is the same in each run, so that a failure comes from a change. */
+  private static final long SEED =
+      Long.getLong(
+          SEED_KEY, Agent.isInstalled() && !thorough() ? USUAL_SEED : new SecureRandom().nextInt());
 
   private Settings() {}
-
-  /**
-   * A commit always simulates the same seeds, and the next commit others. The long lane explores.
-   */
-  private static long defaultSeed() {
-    return Agent.isInstalled() && !thorough()
-        ? 1000 * Long.getLong("capi.test.turn", 0)
-        : new SecureRandom().nextInt();
-  }
 
   /** {@code capi.root}: the project's folder, where the built programs are. */
   public static Path root() {
@@ -35,6 +32,13 @@ public final class Settings {
   /** {@code capi.e2e.seed}: what every choice of the run is made from; printed. */
   public static long seed() {
     return SEED;
+  }
+
+  /** The seed of a test that looks for new faults. Each commit has another one. */
+  public static long turningSeed() {
+    return thorough() || Long.getLong(SEED_KEY) != null
+        ? SEED
+        : 1000 * Long.getLong("capi.test.turn", 0);
   }
 
   /** Random choices of one purpose, the same for the same seed whatever else the run chose. */
