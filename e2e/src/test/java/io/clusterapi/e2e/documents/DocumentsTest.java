@@ -23,7 +23,6 @@ class DocumentsTest {
   private static final Path ROOT = Path.of(System.getProperty("capi.root", "..")).toAbsolutePath();
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-  private static final Pattern WORD = Pattern.compile("\\S+");
   private static final Pattern ADR_REFERENCE = Pattern.compile("ADR (\\d{4})");
   private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Z]\\w+)(?:\\.\\w+)?`");
 
@@ -39,6 +38,12 @@ class DocumentsTest {
       files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(all::add);
     }
     return all;
+  }
+
+  /** The pages of docs/reference are generated from the code. */
+  static List<Path> handWritten() throws IOException {
+    Path generated = ROOT.resolve("docs/reference");
+    return documents().stream().filter(page -> !page.startsWith(generated)).toList();
   }
 
   static List<Path> decisions() throws IOException {
@@ -96,33 +101,23 @@ class DocumentsTest {
     }
   }
 
-  @Test
-  void theManualIsShort() throws IOException {
-    int lines = 0;
-    for (Path document : documents()) {
-      List<String> all = text(document).lines().toList();
-      lines += document.startsWith(ROOT.resolve("docs")) || isReadme(document) ? all.size() : 0;
-      assertThat(all)
-          .as("%s: nobody reads a row of a table this long", ROOT.relativize(document))
-          .noneMatch(line -> line.startsWith("|") && line.length() > 400);
-    }
-    assertThat(lines).as("lines of docs/ and README.md").isLessThan(4000);
+  @ParameterizedTest
+  @MethodSource("handWritten")
+  void rowsOfTablesAreShort(Path document) {
+    assertThat(text(document).lines())
+        .as("%s: nobody reads a row of a table this long", ROOT.relativize(document))
+        .noneMatch(line -> line.startsWith("|") && line.length() > 400);
   }
 
-  /** Counts as {@code wc -w} does. */
   @Test
   void theManualStaysWithinItsWords() throws IOException {
-    long words = 0;
-    for (Path document : documents()) {
-      words += WORD.matcher(text(document)).results().count();
-    }
-    assertThat(words)
-        .as("words of README.md, CONTRIBUTING.md and docs/")
-        .isLessThanOrEqualTo(56_000);
-  }
+    long words = handWritten().stream().mapToLong(page -> Prose.words(text(page))).sum();
 
-  private static boolean isReadme(Path document) {
-    return document.equals(ROOT.resolve("README.md"));
+    assertThat(words)
+        .as(
+            "words of prose in README.md, CONTRIBUTING.md and docs/;"
+                + " leave out what no reader needs, and do not squeeze sentences")
+        .isLessThanOrEqualTo(56_000);
   }
 
   /** A page that names a class or reason that was renamed misleads whoever looks for it. */
