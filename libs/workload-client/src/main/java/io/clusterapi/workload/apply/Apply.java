@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.workload.api.ApiConnection;
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadException.Problem;
+import io.fabric8.kubernetes.api.model.APIGroup;
 import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GroupVersionForDiscovery;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -19,7 +21,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Puts arbitrary objects into a workload cluster, as a ClusterResourceSet does. */
 public final class Apply {
@@ -52,6 +56,9 @@ public final class Apply {
    * @param message why it failed; empty otherwise
    */
   public record Outcome(String object, Action action, Problem problem, String message) {}
+
+  /** The groups that took over the kinds of the removed group {@code extensions}. */
+  private static final List<String> HEIRS_OF_EXTENSIONS = List.of("apps", "networking.k8s.io");
 
   // Dependencies come first: a Namespace before its content, a definition before its objects. Other
   // kinds follow in their given order. The list is upstream's.
@@ -265,6 +272,14 @@ public final class Apply {
       return known;
     }
     // Every miss repeats the discovery, because a new CustomResourceDefinition adds kinds.
+    APIResource found = readKinds(apiVersion).get(kind);
+    if (found == null) {
+      throw new WorkloadException(Problem.NOT_FOUND, explainMiss(apiVersion, kind));
+    }
+    return found;
+  }
+
+  private Map<String, APIResource> readKinds(String apiVersion) {
     APIResourceList list =
         connection.call(
             "discover " + apiVersion, () -> connection.client().getApiResources(apiVersion));
@@ -275,17 +290,42 @@ public final class Apply {
                 .filter(r -> !r.getName().contains("/"))
                 .collect(Collectors.toMap(APIResource::getKind, r -> r, (a, b) -> a));
     discovered.put(apiVersion, kinds);
-    APIResource found = kinds.get(kind);
-    if (found == null) {
-      throw new WorkloadException(
-          Problem.NOT_FOUND,
-          "the cluster does not know kind "
-              + kind
-              + " of "
-              + apiVersion
-              + "; apply its CustomResourceDefinition first");
+    return kinds;
+  }
+
+  /** Says why the cluster lacks a kind in this version, and what helps. */
+  private String explainMiss(String apiVersion, String kind) {
+    String group = apiVersion.contains("/") ? apiVersion.split("/", 2)[0] : "";
+    Optional<String> served =
+        (group.equals("extensions") ? HEIRS_OF_EXTENSIONS : List.of(group))
+            .stream()
+                .flatMap(this::versionsOf)
+                .filter(other -> !other.equals(apiVersion) && readKinds(other).containsKey(kind))
+                .findFirst();
+    if (served.isPresent()) {
+      return "the cluster serves kind %s as %s, not as %s; set the object's apiVersion to %2$s"
+          .formatted(kind, served.get(), apiVersion);
     }
-    return found;
+    // The group of a CustomResourceDefinition must have a dot.
+    return "the cluster does not know kind %s of %s; %s"
+        .formatted(
+            kind,
+            apiVersion,
+            group.contains(".")
+                ? "apply its CustomResourceDefinition first"
+                : "correct the object's kind and apiVersion, or remove the object if Kubernetes has dropped the kind");
+  }
+
+  /** The versions in which the cluster serves a group, the preferred one first. */
+  private Stream<String> versionsOf(String group) {
+    if (group.isEmpty()) {
+      return Stream.of("v1");
+    }
+    APIGroup served =
+        connection.call("discover " + group, () -> connection.client().getApiGroup(group));
+    return served == null
+        ? Stream.empty()
+        : served.getVersions().stream().map(GroupVersionForDiscovery::getGroupVersion);
   }
 
   private static String requireText(ObjectNode object, String field, JsonNode value) {

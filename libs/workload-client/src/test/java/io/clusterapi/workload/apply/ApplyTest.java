@@ -11,9 +11,12 @@ import io.clusterapi.workload.apply.Apply.Action;
 import io.clusterapi.workload.apply.Apply.Mode;
 import io.clusterapi.workload.apply.Apply.Outcome;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ApplyTest {
   private static final ObjectNode CONFIG =
@@ -216,6 +219,68 @@ class ApplyTest {
         .isEqualTo("Namespace (no name): metadata.name is missing");
     assertThat(outcomes.get(2).problem()).isEqualTo(Problem.NOT_FOUND);
     assertThat(outcomes.get(2).message()).contains("does not know kind Gadget of v1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          policy/v1beta1     | PodDisruptionBudget | serves kind PodDisruptionBudget as policy/v1, not as policy/v1beta1
+          extensions/v1beta1 | DaemonSet           | set the object's apiVersion to apps/v1
+          v1beta1            | ConfigMap           | set the object's apiVersion to v1
+          policy/v1beta1     | PodSecurityPolicy   | remove the object if Kubernetes has dropped the kind
+          example.com/v1     | Gadget              | apply its CustomResourceDefinition first
+          """)
+  void aKindThatIsNotServedAsWrittenGetsTheRemedyThatHelps(
+      String apiVersion, String kind, String remedy) {
+    serve("policy", "PodDisruptionBudget");
+    serve("apps", "DaemonSet");
+    for (String absent :
+        List.of(
+            "/apis/policy/v1beta1",
+            "/apis/extensions/v1beta1",
+            "/api/v1beta1",
+            "/apis/example.com",
+            "/apis/example.com/v1")) {
+      api.server().expect().get().withPath(absent).andReturn(404, "").always();
+    }
+    ObjectNode object =
+        object("{apiVersion: %s, kind: %s, metadata: {name: x}}".formatted(apiVersion, kind));
+
+    Outcome outcome = connection.apply().apply(List.of(object), Mode.CREATE_IF_ABSENT).get(0);
+
+    assertThat(outcome.problem()).isEqualTo(Problem.NOT_FOUND);
+    assertThat(outcome.message()).contains(remedy);
+    if (outcome.message().contains("apiVersion to ")) {
+      object.put("apiVersion", outcome.message().split("apiVersion to ", 2)[1]);
+      assertThat(connection.apply().apply(List.of(object), Mode.CREATE_IF_ABSENT))
+          .extracting(Outcome::action)
+          .containsExactly(Action.CREATED);
+    }
+  }
+
+  private void serve(String group, String kind) {
+    String versions =
+        """
+        {"kind":"APIGroup","name":"%s","versions":[{"groupVersion":"%1$s/v1","version":"v1"}]}
+        """;
+    String kinds =
+        """
+        {"kind":"APIResourceList","resources":[{"name":"%ss","kind":"%s","namespaced":true}]}
+        """;
+    api.server()
+        .expect()
+        .get()
+        .withPath("/apis/" + group)
+        .andReturn(200, versions.formatted(group))
+        .always();
+    api.server()
+        .expect()
+        .get()
+        .withPath("/apis/" + group + "/v1")
+        .andReturn(200, kinds.formatted(kind.toLowerCase(Locale.ROOT), kind))
+        .always();
   }
 
   private String value() {
