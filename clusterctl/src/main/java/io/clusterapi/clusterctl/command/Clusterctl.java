@@ -92,7 +92,8 @@ public final class Clusterctl implements Runnable {
     return Version.read();
   }
 
-  static CommandLine commandLine(Terminal terminal) {
+  /** All commands. The manual's reference is generated from them. */
+  public static CommandLine commandLine(Terminal terminal) {
     CommandLine line = new CommandLine(Clusterctl.class, new Factory(terminal));
     line.setOut(terminal.out());
     line.setErr(terminal.err());

@@ -141,8 +141,7 @@ class ManifestsTest {
     List<Pattern> known =
         SETTING_ROW
             .matcher(
-                Files.readString(
-                    MANIFESTS.resolve("../../docs/guide/configuration.md").normalize()))
+                Files.readString(MANIFESTS.resolve("../../docs/reference/settings.md").normalize()))
             .results()
             .map(
                 row ->

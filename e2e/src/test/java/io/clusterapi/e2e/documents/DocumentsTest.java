@@ -1,15 +1,15 @@
 package io.clusterapi.e2e.documents;
 
+import static io.clusterapi.e2e.documents.Manual.ROOT;
+import static io.clusterapi.e2e.documents.Manual.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The documents hold together: links lead somewhere, decisions are numbered, sources exist. */
 class DocumentsTest {
-  private static final Path ROOT = Path.of(System.getProperty("capi.root", "..")).toAbsolutePath();
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern ADR_REFERENCE = Pattern.compile("ADR (\\d{4})");
@@ -158,26 +157,7 @@ class DocumentsTest {
     }
   }
 
-  /** Anchors as they are made of headings where the documents are shown. */
   private static List<String> anchors(Path file) {
-    List<String> anchors = new ArrayList<>();
-    Matcher heading = HEADING.matcher(text(file));
-    while (heading.find()) {
-      anchors.add(
-          heading
-              .group(1)
-              .toLowerCase(Locale.ROOT)
-              .replaceAll("[^a-z0-9 -]", "")
-              .replace(' ', '-'));
-    }
-    return anchors;
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return HEADING.matcher(text(file)).results().map(each -> Manual.anchor(each.group(1))).toList();
   }
 }

@@ -28,6 +28,7 @@ public record Distribution(Path project, String version) {
           "LICENSE",
           "examples",
           "docs/guide",
+          "docs/reference",
           "docs/releases.md",
           "docs/status.md",
           "simulator/README.md",

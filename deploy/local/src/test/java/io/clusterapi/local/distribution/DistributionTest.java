@@ -45,6 +45,7 @@ class DistributionTest {
           "LICENSE",
           "examples/a",
           "docs/guide/b",
+          "docs/reference/settings.md",
           "docs/releases.md",
           "docs/status.md",
           "simulator/README.md",
@@ -72,6 +73,7 @@ class DistributionTest {
         .contains(
             "capi-1.2.3/capi-1.2.3.cdx.json",
             "capi-1.2.3/LICENSE",
+            "capi-1.2.3/docs/reference/settings.md",
             "capi-1.2.3/licences/shared/LICENSE.txt",
             "capi-1.2.3/programs/gateway/quarkus-run.jar",
             "capi-1.2.3/programs/simulator/capi-simulator.jar",

@@ -1,0 +1,10 @@
+# The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
+All services:
+  capi.http.max-body: Most bytes of a request body, and of a submission on `capi.manifests.v1`; larger ones get 413.
+  capi.internal.token-file:
+    default: none, required
+    meaning: File with the secret the services of an installation share, at least 16 characters; [several](../guide/keys.md#a-key-has-leaked) during a rotation. With this secret, a client can make requests on behalf of any user.
+  capi.internal.tls.certificate: PEM file with the certificate by which the [services know each other](../guide/configuration.md#tls-between-services).
+  capi.internal.tls.key: PEM file with the key of `capi.internal.tls.certificate`, not encrypted.
+  capi.internal.tls.ca: PEM file with the authority of these certificates.
+  capi.services.<owner>.url: Address of the service that owns a kind, `http://HOST:PORT`, with TLS `https://HOST:PORT`; `<owner>` is `cluster`, `machine`, `controlplane`, or a provider's name. The gateway serves the kinds of the services whose address it has. The three core services need all addresses; providers need that of `controlplane`.
