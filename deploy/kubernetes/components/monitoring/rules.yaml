@@ -1,4 +1,4 @@
-# What docs/guide/operations.md says to watch.
+# The annotation runbook is a path in the package and in the repository.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata: {name: capi, namespace: capi-system}
@@ -14,6 +14,7 @@ spec:
       annotations:
         summary: "{{ $value }} processes of {{ $labels.deployment }} lead, and not one."
         description: "See whether its Pods run, and whether capi.postgres.url leads to a primary that answers."
+        runbook: "docs/guide/runbooks.md#capinosingleleader"
     - alert: CapiRelayLags
       expr: capi_relay_lag > 0 and deriv(capi_relay_lag[1m]) > 0
       for: 1m
@@ -21,6 +22,7 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} does not publish its journal entries."
         description: "Kafka may be away, or refuse a record: see the log."
+        runbook: "docs/guide/runbooks.md#capirelaylags"
     - alert: CapiClustersWait
       expr: min_over_time(capi_reconcile_waiting[10m]) > 0 and deriv(capi_reconcile_waiting[10m]) >= 0
       for: 5m
@@ -28,6 +30,7 @@ spec:
       annotations:
         summary: "Clusters wait for a reconciliation by {{ $labels.pod }}, and their number does not fall."
         description: "See its CPU and the latency of PostgreSQL."
+        runbook: "docs/guide/runbooks.md#capiclusterswait"
     - alert: CapiLinksWait
       expr: capi_links_waiting > 0
       for: 5m
@@ -35,6 +38,7 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} has not checked {{ $value }} workload clusters since its start."
         description: "See whether their API servers can be reached."
+        runbook: "docs/guide/runbooks.md#capilinkswait"
     - alert: CapiPlanningFails
       expr: increase(capi_planning_faults_total[10m]) > 0
       for: 0m
@@ -42,13 +46,15 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} cannot plan an object of kind {{ $labels.kind }}."
         description: "The object has the reason InternalError, and the log the details."
+        runbook: "docs/guide/runbooks.md#capiplanningfails"
     - alert: CapiDeadLetters
       expr: increase(capi_dlq_records_total[10m]) > 0
       for: 0m
       labels: {severity: warning}
       annotations:
         summary: "{{ $labels.pod }} could not read or apply a record."
-        description: "See the page on operations, dead letters."
+        description: "See ./capi dlq list."
+        runbook: "docs/guide/runbooks.md#capideadletters"
     - alert: CapiWritesConflict
       expr: rate(capi_transitions_conflicts_total[10m]) > 0.2 * rate(capi_transitions_total[10m])
       for: 30m
@@ -56,6 +62,7 @@ spec:
       annotations:
         summary: "More than a fifth of the writes of {{ $labels.pod }} conflict."
         description: "Something writes the same objects all the time."
+        runbook: "docs/guide/runbooks.md#capiwritesconflict"
     - alert: CapiReconcilesIdly
       expr: rate(capi_reconcile_idle_total[10m]) > 0.9 * rate(capi_reconcile_total[10m]) and rate(capi_reconcile_total[10m]) > 10
       for: 30m
@@ -63,6 +70,7 @@ spec:
       annotations:
         summary: "Nine of ten reconciliations of {{ $labels.pod }} change nothing."
         description: "Something triggers reconciliations without a change."
+        runbook: "docs/guide/runbooks.md#capireconcilesidly"
     - alert: CapiOperationsAtLimit
       expr: min_over_time(capi_operations_in_flight[10m]) >= 64
       for: 0m
@@ -70,6 +78,7 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} tries as many operations at once as capi.operations.at-once allows."
         description: "The cloud may be slow or throttle."
+        runbook: "docs/guide/runbooks.md#capioperationsatlimit"
     - alert: CapiAuditLost
       expr: increase(capi_audit_lost_total[10m]) > 0
       for: 0m
@@ -77,6 +86,7 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} lost audit events."
         description: "Kafka was away."
+        runbook: "docs/guide/runbooks.md#capiauditlost"
     - alert: CapiMoveOpen
       expr: capi_move_namespaces > 0
       for: 15m
@@ -84,6 +94,7 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} does not manage the clusters of a move that has not ended."
         description: "Run the same clusterctl move again, or add --abort."
+        runbook: "docs/guide/runbooks.md#capimoveopen"
     - alert: CapiClustersHeld
       expr: capi_restore_held_clusters > 0
       for: 1h
@@ -91,6 +102,7 @@ spec:
       annotations:
         summary: "{{ $labels.pod }} does not manage the clusters that a restore has held."
         description: "See clusterctl restore --status."
+        runbook: "docs/guide/runbooks.md#capiclustersheld"
     - alert: CapiCertificateEnds
       expr: capi_certificate_end_timestamp_seconds - time() < 30 * 24 * 3600
       for: 1h
@@ -98,6 +110,7 @@ spec:
       annotations:
         summary: "A certificate of the cluster {{ $labels.cluster_namespace }}/{{ $labels.cluster_name }} ends within 30 days."
         description: "See clusterctl get certificates -A --within 30."
+        runbook: "docs/guide/runbooks.md#capicertificateends"
     - alert: CapiSecretsLackTheirKey
       expr: capi_stored_secrets{line=~"removed|none"} > 0
       for: 1m
@@ -105,3 +118,4 @@ spec:
       annotations:
         summary: "{{ $value }} stored Secrets need a key that capi.secrets.key-file lacks."
         description: "Add the former key as a further line, and do not stop {{ $labels.pod }} before that."
+        runbook: "docs/guide/runbooks.md#capisecretslacktheirkey"
