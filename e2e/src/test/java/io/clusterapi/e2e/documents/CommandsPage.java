@@ -20,8 +20,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandsPage {
   private CommandsPage() {}
 
-  /** All commands that the help lists, each before its subcommands. */
-  static List<CommandSpec> commands() {
+  static CommandSpec program() {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Terminal terminal =
         new Terminal(
@@ -32,9 +31,10 @@ final class CommandsPage {
             Map.of(),
             Path.of(""),
             Clock.systemUTC());
-    return below(Clusterctl.commandLine(terminal).getCommandSpec()).toList();
+    return Clusterctl.commandLine(terminal).getCommandSpec();
   }
 
+  /** All commands that the help lists, each before its subcommands. */
   private static Stream<CommandSpec> below(CommandSpec parent) {
     return parent.subcommands().values().stream()
         .map(CommandLine::getCommandSpec)
@@ -45,7 +45,7 @@ final class CommandsPage {
   }
 
   static String render() {
-    List<CommandSpec> commands = commands().stream().filter(CommandsPage::acts).toList();
+    List<CommandSpec> commands = below(program()).filter(CommandsPage::acts).toList();
     StringBuilder page =
         new StringBuilder(
             """
@@ -66,7 +66,7 @@ final class CommandsPage {
   }
 
   /** A command that only groups others needs no section. */
-  private static boolean acts(CommandSpec command) {
+  static boolean acts(CommandSpec command) {
     return command.subcommands().isEmpty() || !arguments(command).isEmpty();
   }
 
