@@ -1,5 +1,6 @@
 package io.clusterapi.model.admission;
 
+import io.clusterapi.model.rollout.Rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
@@ -36,6 +37,7 @@ public final class MetadataRules {
     labels(metadata.path("labels"), "metadata.labels", problems);
     annotations(metadata.path("annotations"), "metadata.annotations", problems);
     protection(kind, object, existing, problems);
+    checkSafeguardLabels(kind, object, existing, problems);
     checkWaiver(kind, object, existing, problems);
     finalizers(metadata.path("finalizers"), problems);
     owners(metadata.path("ownerReferences"), problems);
@@ -164,6 +166,42 @@ public final class MetadataRules {
     } else if (!kind.group().equals(Groups.CORE)) {
       problems.forbidden(path, "has no effect on this kind: annotate the Cluster");
     }
+  }
+
+  /**
+   * Safeguards are annotations, so the same key as a label guards nothing. Only a Cluster is
+   * refused: other kinds may take their labels from a stored template or from a host's Namespace.
+   */
+  private static void checkSafeguardLabels(
+      Kind kind, ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
+    boolean cluster = kind.kind().equals("Cluster");
+    if (isNewBareLabel(Protection.ANNOTATION, object, existing)) {
+      String path = "metadata.labels[" + Protection.ANNOTATION + "]";
+      String why =
+          "a label protects nothing: use the annotation %s=true on the %s"
+              .formatted(
+                  Protection.ANNOTATION, Protection.appliesTo(kind.kind()) ? kind.kind() : "Cluster");
+      if (cluster) {
+        problems.forbidden(path, why);
+      } else {
+        problems.warn(path + ": " + why);
+      }
+    }
+    // A stage may select by this label, so it is no error.
+    if (cluster && isNewBareLabel(Rollouts.POLICY, object, existing)) {
+      problems.warn(
+          "metadata.labels[%s]: a label names no RolloutPolicy: use the annotation"
+              .formatted(Rollouts.POLICY));
+    }
+  }
+
+  /** A label that repeats the annotation tells the truth, and a stored one stays valid. */
+  private static boolean isNewBareLabel(
+      String key, ObjectNode object, Optional<ObjectNode> existing) {
+    JsonNode label = object.at("/metadata/labels").path(key);
+    return !label.isMissingNode()
+        && !label.equals(object.at("/metadata/annotations").path(key))
+        && existing.filter(old -> old.at("/metadata/labels").path(key).equals(label)).isEmpty();
   }
 
   private static void finalizers(JsonNode finalizers, Problems problems) {
