@@ -28,6 +28,12 @@ spec:
         - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
           name: Reason
           type: string
+        - jsonPath: .status.clusters
+          name: Clusters
+          type: integer
+        - jsonPath: ".status.conditions[?(@.type==\"CoversClusters\")].reason"
+          name: Coverage
+          type: string
         - jsonPath: .metadata.creationTimestamp
           name: Age
           type: date
@@ -126,6 +132,10 @@ spec:
               type: object
             status:
               properties:
+                clusters:
+                  description: Number of Clusters that it covers. The condition CoversClusters is False if there is none.
+                  format: int32
+                  type: integer
                 conditions:
                   description: "Conditions of the object, such as Ready, Reconciling and Stalled."
                   items:

@@ -12,9 +12,7 @@ import io.clusterapi.model.order.Orders;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads the objects of {@code operations.clusterapi.io}. Pure. */
@@ -89,11 +87,9 @@ public final class OperationObjects {
    * Whether a shared object, such as a schedule, selects a Cluster. A policy does so by its stages.
    */
   public static boolean selects(JsonNode object, JsonNode cluster) {
-    Map<String, String> labels = new HashMap<>();
-    cluster.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
     return object.path("spec").findValues("clusterSelector").stream()
         .anyMatch(
             selector ->
-                LabelSelectors.matches(Mapper.value(selector, LabelSelector.class), labels));
+                LabelSelectors.selects(Mapper.value(selector, LabelSelector.class), cluster));
   }
 }

@@ -1,8 +1,10 @@
 package io.clusterapi.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +32,17 @@ public final class LabelSelectors {
       return false;
     }
     return selector.getMatchExpressions().stream().allMatch(r -> matches(r, found));
+  }
+
+  /** Whether the labels of an object meet every requirement. */
+  public static boolean selects(LabelSelector selector, JsonNode object) {
+    return matches(selector, labelsOf(object));
+  }
+
+  public static Map<String, String> labelsOf(JsonNode object) {
+    Map<String, String> labels = new HashMap<>();
+    object.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
+    return labels;
   }
 
   /** The selector in the form {@code a=b,c in (d,e),!f}, as in {@code status.selector}. */

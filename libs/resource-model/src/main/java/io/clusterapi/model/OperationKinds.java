@@ -29,6 +29,11 @@ public final class OperationKinds {
   private static final Column CLUSTER = column("Cluster", "string", ".spec.clusterName");
   private static final Column STORE = column("Store", "string", ".spec.storeName");
 
+  private static final List<Column> COVERAGE =
+      List.of(
+          column("Clusters", "integer", ".status.clusters"),
+          column("Coverage", "string", ".status.conditions[?(@.type==\"CoversClusters\")].reason"));
+
   static final List<Kind> ALL =
       List.of(
           row(
@@ -36,7 +41,7 @@ public final class OperationKinds {
               "snapshotstores",
               Owner.CONTROLPLANE,
               column("Location", "string", ".status.location")),
-          row(
+          safeguard(
               EtcdSnapshotSchedule.class,
               "etcdsnapshotschedules",
               Owner.CONTROLPLANE,
@@ -80,12 +85,12 @@ public final class OperationKinds {
               Owner.CLUSTER,
               CLUSTER,
               column("Delete at", "string", ".status.deleteAt")),
-          row(
+          safeguard(
               RolloutPolicy.class,
               "rolloutpolicies",
               Owner.CLUSTER,
               column("Stage", "string", ".status.currentStage")),
-          row(
+          safeguard(
               MaintenanceWindow.class,
               "maintenancewindows",
               Owner.CLUSTER,
@@ -117,18 +122,33 @@ public final class OperationKinds {
 
   private static Kind row(
       Class<? extends HasMetadata> type, String plural, Owner owner, Column... own) {
-    Stream<Column> progress =
+    return row(type, plural, owner, List.of(own), List.of());
+  }
+
+  /** A kind that selects the Clusters that it guards. */
+  private static Kind safeguard(
+      Class<? extends HasMetadata> type, String plural, Owner owner, Column... own) {
+    return row(type, plural, owner, List.of(own), COVERAGE);
+  }
+
+  private static Kind row(
+      Class<? extends HasMetadata> type,
+      String plural,
+      Owner owner,
+      List<Column> own,
+      List<Column> coverage) {
+    Stream<List<Column>> columns =
         Stream.of(
-            condition("Ready", "Ready"),
-            column("Reason", "string", READY + ".reason"),
-            AGE,
-            wide("Message", "string", READY + ".message"));
+            own,
+            List.of(condition("Ready", "Ready"), column("Reason", "string", READY + ".reason")),
+            coverage,
+            List.of(AGE, wide("Message", "string", READY + ".message")));
     return entry(type, Groups.OPERATIONS, owner)
         .plural(plural)
         .onlyVersion(Groups.V1ALPHA1)
         .specRequired()
         .status()
-        .columns(Stream.concat(Stream.of(own), progress).toArray(Column[]::new))
+        .columns(columns.flatMap(List::stream).toArray(Column[]::new))
         .build();
   }
 }

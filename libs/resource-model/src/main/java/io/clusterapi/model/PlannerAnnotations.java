@@ -3,6 +3,7 @@ package io.clusterapi.model;
 import io.clusterapi.model.operations.CertificateEnds;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.EtcdRestore;
+import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.model.runtime.InPlaceMarks;
@@ -19,6 +20,7 @@ public final class PlannerAnnotations {
           StageMember.ANNOTATION,
           InPlaceMarks.UPDATER,
           EtcdRestore.SNAPSHOT_TIME,
+          EtcdSnapshotSchedule.IN_FORCE,
           CredentialRotation.STEP,
           CredentialRotation.BEGUN,
           CredentialRotation.WORKERS_AFTER,

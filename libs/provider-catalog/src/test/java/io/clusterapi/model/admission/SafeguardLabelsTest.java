@@ -48,7 +48,9 @@ class SafeguardLabelsTest {
   void aNamespaceMayBeTheCopyOfAHostsAndGetsAWarning() {
     assertThat(
             admit(
-                parse("{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: %s}}", PROTECTED),
+                parse(
+                    "{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: %s}}",
+                    PROTECTED),
                 null))
         .singleElement()
         .asString()

@@ -1,12 +1,12 @@
 package io.clusterapi.model.admission;
 
-import io.clusterapi.model.rollout.Rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.rollout.Rollouts;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Locale;
@@ -180,7 +180,8 @@ public final class MetadataRules {
       String why =
           "a label protects nothing: use the annotation %s=true on the %s"
               .formatted(
-                  Protection.ANNOTATION, Protection.appliesTo(kind.kind()) ? kind.kind() : "Cluster");
+                  Protection.ANNOTATION,
+                  Protection.appliesTo(kind.kind()) ? kind.kind() : "Cluster");
       if (cluster) {
         problems.forbidden(path, why);
       } else {

@@ -20,6 +20,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
 public class EtcdSnapshotSchedule
     extends CustomResource<EtcdSnapshotScheduleSpec, EtcdSnapshotScheduleStatus>
     implements Namespaced {
+
+  /** On a control plane: the names of the schedules that take its snapshots, with commas. */
+  public static final String IN_FORCE = Groups.OPERATIONS + "/snapshot-schedules";
+
   @Override
   protected EtcdSnapshotScheduleSpec initSpec() {
     return null;

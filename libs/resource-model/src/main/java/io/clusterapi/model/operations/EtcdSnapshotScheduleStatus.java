@@ -1,4 +1,4 @@
 package io.clusterapi.model.operations;
 
 /** Whether the schedule can run. */
-public class EtcdSnapshotScheduleStatus extends ProgressStatus {}
+public class EtcdSnapshotScheduleStatus extends SafeguardStatus {}

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterapi.model.schema.Format;
 
 /** The state of this object's calendar. Other objects may select the same Clusters. */
-public class MaintenanceWindowStatus extends ProgressStatus {
+public class MaintenanceWindowStatus extends SafeguardStatus {
   @JsonPropertyDescription("Whether it lets a replacement begin.")
   public Boolean open;
 

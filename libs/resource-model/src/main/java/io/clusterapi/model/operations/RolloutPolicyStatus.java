@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
 /** How far the rollout is. It names only the Clusters that act or need attention. */
-public class RolloutPolicyStatus extends ProgressStatus {
+public class RolloutPolicyStatus extends SafeguardStatus {
   @JsonPropertyDescription("The first stage that is not complete.")
   @Size(min = 1, max = 63)
   public String currentStage;

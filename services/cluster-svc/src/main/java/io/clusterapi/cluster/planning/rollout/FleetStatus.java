@@ -7,6 +7,7 @@ import io.clusterapi.model.operations.RolloutPolicyStatus;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Phase;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Problem;
 import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.safety.Coverage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -79,6 +80,7 @@ final class FleetStatus {
     }
     progress.writeTo(status, policy, now);
     writePaused();
+    Coverage.ofStages(status.stages).writeTo(status, policy, now);
   }
 
   private boolean isRunning() {

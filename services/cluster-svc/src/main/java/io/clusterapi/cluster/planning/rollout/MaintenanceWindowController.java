@@ -8,14 +8,15 @@ import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.MaintenanceWindowStatus;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.rollout.MaintenanceCalendar;
+import io.clusterapi.model.safety.Coverage;
 import io.clusterapi.planning.Note;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports when a MaintenanceWindow opens and closes. Each Cluster keeps to it by itself: see {@link
- * RolloutStep}.
+ * Reports when a MaintenanceWindow opens and closes, and how many Clusters it covers. Each Cluster
+ * keeps to it by itself: see {@link RolloutStep}.
  */
 public final class MaintenanceWindowController implements Controller<MaintenanceWindow> {
   @Override
@@ -25,7 +26,7 @@ public final class MaintenanceWindowController implements Controller<Maintenance
 
   @Override
   public boolean isAffectedBy(MaintenanceWindow window, Object change) {
-    return false;
+    return SelectedClusters.of(window).isAnsweredBy(change);
   }
 
   @Override
@@ -54,6 +55,9 @@ public final class MaintenanceWindowController implements Controller<Maintenance
       plan.because(state);
     }
     progress.writeTo(status, window, snapshot.now());
+    SelectedClusters.of(window)
+        .ask(plan, snapshot)
+        .ifPresent(count -> Coverage.of(window, count).writeTo(status, window, snapshot.now()));
     return plan.build();
   }
 }

@@ -9,15 +9,20 @@ import io.clusterapi.loop.runtime.TestCluster;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.gate.Admission;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.MaintenanceWindowStatus;
 import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.safety.Coverage;
 import io.clusterapi.model.schema.FieldValidation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +47,39 @@ class MaintenanceWindowControllerTest {
     assertThat(Progress.of(status))
         .isEqualTo(Progress.ready("WindowOpen", "open until 2026-01-04T02:00:00Z"));
     assertThat(status.opensAt).isEqualTo("2026-01-10T22:00:00Z");
+  }
+
+  @Test
+  void aWindowThatSelectsNoClusterSaysSoAndStaysReady() {
+    TestCluster shared = new TestCluster(new ClusterService(), "default", "");
+    MaintenanceWindow window = admit("windows: [{start: '02:00', duration: 1h}]");
+    window.getSpec().clusterSelector.setMatchLabels(Map.of("tier", "production"));
+    String uid = shared.put(window).getMetadata().getUid();
+    SelectedClusters request = SelectedClusters.of(window);
+    assertThat(
+            Stream.of(
+                    "{labels: {tier: production}}",
+                    "{labels: {tier: prod}}",
+                    "{labels: {tier: production}, deletionTimestamp: now}")
+                .map(own -> request.read(Manifests.value("metadata: " + own, Limits.DEFAULT))))
+        .containsExactly(Optional.of(true), Optional.empty(), Optional.empty());
+
+    shared.notice(uid, request.answer(List.of()));
+    shared.reconcile();
+
+    MaintenanceWindowStatus status = shared.get(MaintenanceWindow.class, "nights").getStatus();
+    assertThat(Progress.of(status).isReady()).isTrue();
+    assertThat(status.clusters).isZero();
+    assertThat(Conditions.message(status.conditions, Coverage.CONDITION))
+        .isEqualTo(
+            "selects no Cluster: this namespace has no Cluster that matches tier=production");
+
+    shared.notice(uid, request.answer(List.of(true, true)));
+    shared.reconcile();
+
+    status = shared.get(MaintenanceWindow.class, "nights").getStatus();
+    assertThat(status.clusters).isEqualTo(2);
+    assertThat(Conditions.isTrue(status.conditions, Coverage.CONDITION)).isTrue();
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.cluster.planning.ClusterWorld;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.model.operations.RolloutPolicy;
@@ -14,6 +15,7 @@ import io.clusterapi.model.operations.UpgradeCheck;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.StageMember;
+import io.clusterapi.model.safety.Coverage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -263,6 +265,9 @@ class RolloutPolicyTest {
   void anEmptyStageBlocksOnlyPendingChanges() {
     FleetWorld fleet = new FleetWorld(1, "b1");
     assertThat(fleet.progress().isReady()).isTrue();
+    assertThat(fleet.policy().getStatus().clusters).isEqualTo(1);
+    assertThat(Conditions.message(fleet.policy().getStatus().conditions, Coverage.CONDITION))
+        .startsWith("stages a, c select no Cluster");
     fleet.want("v2");
     fleet.pass(DAY);
 

@@ -2,16 +2,20 @@ package io.clusterapi.controlplane.planning.snapshot;
 
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneSpecs;
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
+import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.operations.EtcdSnapshot;
+import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * How well snapshots cover a cluster, for the control plane's condition and the metrics.
@@ -44,6 +48,7 @@ public record SnapshotHealth(Optional<Instant> newest, boolean late, boolean fai
             .filter(EtcdSnapshots::hasFailed)
             .findFirst();
 
+    nameSchedules(scope.object(), all);
     KubeadmControlPlaneStatus status = scope.object().getStatus();
     if (!all.isEmpty()) {
       status.conditions =
@@ -67,6 +72,18 @@ public record SnapshotHealth(Optional<Instant> newest, boolean late, boolean fai
               late.isPresent(),
               failed.isPresent() || ended.stream().limit(1).anyMatch(EtcdSnapshots::hasFailed));
       scope.effect(new Effect.Observe(scope.uid(), WATCH, health));
+    }
+  }
+
+  /** The schedules count their clusters by this annotation. */
+  private static void nameSchedules(KubeadmControlPlane controlPlane, List<SnapshotSeries> all) {
+    String names =
+        all.isEmpty() || ControlPlaneSpecs.externalEtcd(controlPlane)
+            ? null
+            : all.stream().map(SnapshotSeries::name).collect(Collectors.joining(","));
+    if (!Objects.equals(
+        names, Metadata.annotations(controlPlane).get(EtcdSnapshotSchedule.IN_FORCE))) {
+      Metadata.setAnnotation(controlPlane, EtcdSnapshotSchedule.IN_FORCE, names);
     }
   }
 

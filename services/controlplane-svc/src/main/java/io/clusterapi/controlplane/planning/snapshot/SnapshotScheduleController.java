@@ -7,10 +7,11 @@ import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.operations.EtcdSnapshotScheduleStatus;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.SnapshotStore;
+import io.clusterapi.model.safety.Coverage;
 
 /**
- * Reports whether a schedule's store can be used. Each control plane runs the schedule for its own
- * cluster: see {@link SnapshotSchedules}.
+ * Reports whether a schedule's store can be used, and how many Clusters it covers. Each control
+ * plane runs the schedule for its own cluster: see {@link SnapshotSchedules}.
  */
 public final class SnapshotScheduleController implements Controller<EtcdSnapshotSchedule> {
   @Override
@@ -20,7 +21,8 @@ public final class SnapshotScheduleController implements Controller<EtcdSnapshot
 
   @Override
   public boolean isAffectedBy(EtcdSnapshotSchedule schedule, Object change) {
-    return change instanceof SnapshotStore;
+    return change instanceof SnapshotStore
+        || ScheduledControlPlanes.of(schedule).isAnsweredBy(change);
   }
 
   @Override
@@ -43,6 +45,11 @@ public final class SnapshotScheduleController implements Controller<EtcdSnapshot
                     : store)
         .orElseGet(() -> EtcdSnapshots.storeMissing(name))
         .writeTo(schedule.getStatus(), schedule, snapshot.now());
-    return ResourcePlan.of(schedule).build();
+    ResourcePlan.Builder<EtcdSnapshotSchedule> plan = ResourcePlan.of(schedule);
+    ScheduledControlPlanes.of(schedule)
+        .ask(plan, snapshot)
+        .map(count -> Coverage.of(schedule, count))
+        .ifPresent(coverage -> coverage.writeTo(schedule.getStatus(), schedule, snapshot.now()));
+    return plan.build();
   }
 }

@@ -14,17 +14,47 @@ import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.operations.EtcdSnapshotSpec;
 import io.clusterapi.planning.Note;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Runs the schedules that select a control plane's cluster: makes snapshots, and expires old ones.
  */
 public final class SnapshotSchedules {
+  /** A schedule apart from its status. A new count of its clusters must not wake them all. */
+  private record Declared(EtcdSnapshotSchedule schedule) {
+
+    static List<Declared> of(List<EtcdSnapshotSchedule> schedules) {
+      return schedules.stream()
+          .filter(schedule -> !Metadata.isDeleting(schedule))
+          .sorted(Comparator.comparing(Metadata::name))
+          .map(Declared::new)
+          .toList();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Declared declared && version().equals(declared.version());
+    }
+
+    @Override
+    public int hashCode() {
+      return version().hashCode();
+    }
+
+    private String version() {
+      return Metadata.uid(schedule) + "/" + schedule.getMetadata().getGeneration();
+    }
+  }
+
   private SnapshotSchedules() {}
 
   public static List<EtcdSnapshotSchedule> selecting(ClusterSnapshot snapshot) {
-    return snapshot.shared(EtcdSnapshotSchedule.class).stream()
-        .filter(schedule -> !Metadata.isDeleting(schedule))
+    return snapshot
+        .sharedAnswer(EtcdSnapshotSchedule.class, Set.of(snapshot.namespace()), Declared::of)
+        .stream()
+        .map(Declared::schedule)
         .filter(
             schedule ->
                 snapshot

@@ -13,6 +13,7 @@ import io.clusterapi.loop.plan.OperationIntent;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
@@ -62,6 +63,30 @@ class SnapshotPlanningTest {
     assertThat(snapshots()).isEmpty();
     assertThat(reason()).isEmpty();
     assertThat(cluster.watchRequests()).doesNotContainKey(SnapshotHealth.WATCH);
+    assertThat(isCountedBy("s")).isFalse();
+  }
+
+  @Test
+  void aScheduleCountsAControlPlaneOnlyWhileItCanTakeItsSnapshots() {
+    schedule();
+    assertThat(isCountedBy("s")).isTrue();
+    assertThat(isCountedBy("s2")).isFalse();
+
+    cluster.change(
+        spec ->
+            spec.kubeadmConfigSpec =
+                Mapper.value(
+                    Manifests.value(
+                        "clusterConfiguration: {etcd: {external: {endpoints: ['https://etcd']}}}",
+                        Limits.DEFAULT),
+                    KubeadmConfigSpec.class));
+    table.settle();
+    assertThat(isCountedBy("s")).isFalse();
+  }
+
+  private boolean isCountedBy(String schedule) {
+    return new ScheduledControlPlanes("default", schedule)
+        .counts(Mapper.toTree(cluster.controlPlane()));
   }
 
   @Test

@@ -1,17 +1,13 @@
-package io.clusterapi.cluster.operation;
+package io.clusterapi.loop.runtime;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.clusterapi.cluster.planning.rollout.FleetCluster;
-import io.clusterapi.cluster.planning.rollout.FleetRequest;
 import io.clusterapi.loop.persistence.ResourceChange;
 import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
-import io.clusterapi.model.Kind;
-import io.clusterapi.model.Kinds;
+import io.clusterapi.loop.plan.CollectionRequest;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.core.Cluster;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.smallrye.mutiny.subscription.Cancellable;
@@ -19,25 +15,25 @@ import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
-/** Follows the stored Clusters for one policy, whichever replica plans them. */
-final class FleetWatch {
-  private static final Logger LOG = Logger.getLogger(FleetWatch.class);
-  private static final Kind CLUSTER = Kinds.of(Cluster.class);
+/** Follows the stored objects of one request, whichever replica plans them. */
+final class CollectionWatch<T> {
+  private static final Logger LOG = Logger.getLogger(CollectionWatch.class);
   private static final int PAGE = 100;
 
-  /** A plan reads every Cluster, so each one adds a millisecond to this pause between two plans. */
+  /** A plan reads every item, so each one adds a millisecond to this pause between two plans. */
   private static final int PAUSE_MILLIS = 250;
 
-  private final FleetRequest request;
+  private final CollectionRequest<T> request;
   private final ResourceStore store;
   private final Vertx vertx;
-  private final Consumer<FleetRequest.Answer> planner;
-  private final Map<String, FleetCluster> clusters = new TreeMap<>();
+  private final Consumer<Object> planner;
+  private final Map<String, T> items = new TreeMap<>();
 
   /** The revisions of the list. Its later pages are newer than the start of the watch. */
   private final Map<String, Long> listed = new HashMap<>();
@@ -47,18 +43,15 @@ final class FleetWatch {
   private boolean due;
   private boolean closed;
 
-  FleetWatch(
-      FleetRequest request,
-      ResourceStore store,
-      Vertx vertx,
-      Consumer<FleetRequest.Answer> planner) {
+  CollectionWatch(
+      CollectionRequest<T> request, ResourceStore store, Vertx vertx, Consumer<Object> planner) {
     this.request = request;
     this.store = store;
     this.vertx = vertx;
     this.planner = planner;
   }
 
-  FleetRequest request() {
+  CollectionRequest<T> request() {
     return request;
   }
 
@@ -66,13 +59,13 @@ final class FleetWatch {
     if (closed) {
       return;
     }
-    clusters.clear();
+    items.clear();
     listed.clear();
     subscription =
         list(Optional.empty())
             .invoke(this::endList)
             .onItem()
-            .transformToMulti(revision -> store.watch(CLUSTER, namespace(), revision))
+            .transformToMulti(revision -> store.watch(request.kind(), request.scope(), revision))
             // Not on the thread of the commits.
             .emitOn(Infrastructure.getDefaultWorkerPool())
             .subscribe()
@@ -84,17 +77,13 @@ final class FleetWatch {
     subscription.cancel();
   }
 
-  private Optional<String> namespace() {
-    return request.everywhere() ? Optional.empty() : Optional.of(request.namespace());
-  }
-
   /** Reads all pages from here on, and answers the revision of the first. */
   private Uni<Long> list(Optional<ResourceQuery.Position> after) {
     return store
-        .listText(new ResourceQuery(CLUSTER, namespace(), PAGE, after))
+        .listText(new ResourceQuery(request.kind(), request.scope(), PAGE, after))
         .chain(
             page -> {
-              page.items().stream().filter(request::mayReach).forEach(this::takeListed);
+              page.items().stream().filter(request::mayConcern).forEach(this::takeListed);
               return page.next().isEmpty()
                   ? Uni.createFrom().item(page.revision())
                   : list(page.next()).replaceWith(page.revision());
@@ -102,16 +91,16 @@ final class FleetWatch {
   }
 
   private synchronized void takeListed(String text) {
-    JsonNode cluster;
+    JsonNode object;
     try {
-      cluster = Mapper.json().readTree(text);
+      object = Mapper.json().readTree(text);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored Cluster is not JSON", e);
+      throw new IllegalStateException("a stored object is not JSON", e);
     }
-    JsonNode own = cluster.path("metadata");
+    JsonNode own = object.path("metadata");
     String key = own.path("namespace").asText() + "/" + own.path("name").asText();
     listed.put(key, own.path("resourceVersion").asLong());
-    FleetCluster.read(cluster, request).ifPresent(read -> clusters.put(key, read));
+    request.read(object).ifPresent(read -> items.put(key, read));
   }
 
   private synchronized void endList() {
@@ -120,26 +109,26 @@ final class FleetWatch {
   }
 
   private synchronized void take(ResourceChange change) {
-    StoredResource cluster = change.resource();
-    String key = cluster.namespace() + "/" + cluster.name();
-    if (cluster.revision() <= listed.getOrDefault(key, 0L)) {
+    StoredResource stored = change.resource();
+    String key = stored.namespace() + "/" + stored.name();
+    if (stored.revision() <= listed.getOrDefault(key, 0L)) {
       return;
     }
     listed.remove(key);
-    boolean known = clusters.remove(key) != null;
-    if (change.type() != ResourceChange.Type.DELETED && request.mayReach(cluster.object())) {
-      FleetCluster.read(cluster.object(), request).ifPresent(read -> clusters.put(key, read));
+    T before = items.remove(key);
+    if (change.type() != ResourceChange.Type.DELETED) {
+      request.read(stored.object()).ifPresent(read -> items.put(key, read));
     }
-    if (known || clusters.containsKey(key)) {
+    if (!Objects.equals(before, items.get(key))) {
       deliverSoon();
     }
   }
 
-  /** The policy must not end a soak on health that nobody observes. */
+  /** A policy must not end a soak on health that nobody observes. */
   private synchronized void openLater(Throwable failure) {
     LOG.warnf(
-        "the Clusters of RolloutPolicy %s/%s are read again: %s",
-        request.namespace(), request.name(), failure.getMessage());
+        "the %s of %s are read again: %s",
+        request.kind().plural(), request.scope().orElse("all namespaces"), failure.getMessage());
     complete = false;
     deliver();
     vertx.setTimer(2_000, timer -> open());
@@ -148,17 +137,14 @@ final class FleetWatch {
   private void deliverSoon() {
     if (!due) {
       due = true;
-      vertx.setTimer((long) PAUSE_MILLIS + clusters.size(), timer -> deliver());
+      vertx.setTimer((long) PAUSE_MILLIS + items.size(), timer -> deliver());
     }
   }
 
   private synchronized void deliver() {
     due = false;
     if (!closed) {
-      planner.accept(
-          complete
-              ? new FleetRequest.Answer(request, List.copyOf(clusters.values()))
-              : FleetRequest.Answer.NONE);
+      planner.accept(complete ? request.answer(List.copyOf(items.values())) : request.noAnswer());
     }
   }
 }

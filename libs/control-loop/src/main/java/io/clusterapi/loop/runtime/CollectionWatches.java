@@ -1,10 +1,8 @@
-package io.clusterapi.cluster.operation;
+package io.clusterapi.loop.runtime;
 
-import io.clusterapi.cluster.planning.rollout.FleetRequest;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.plan.ClusterKey;
-import io.clusterapi.loop.runtime.Observations;
-import io.clusterapi.loop.runtime.WatchRequestListener;
+import io.clusterapi.loop.plan.CollectionRequest;
 import io.vertx.core.Vertx;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,18 +10,18 @@ import jakarta.enterprise.inject.Instance;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps one watch for each RolloutPolicy that this process plans. */
+/** Keeps one watch for each {@link CollectionRequest} of the objects that this process plans. */
 @ApplicationScoped
-class FleetWatches implements WatchRequestListener {
+class CollectionWatches implements WatchRequestListener {
   private final ResourceStore store;
   private final Vertx vertx;
   private final Instance<Observations> observations;
-  private final Map<String, FleetWatch> watches = new HashMap<>();
+  private final Map<String, CollectionWatch<?>> watches = new HashMap<>();
 
   /**
    * @param observations looked up late, because the work queue depends on this bean
    */
-  FleetWatches(ResourceStore store, Vertx vertx, Instance<Observations> observations) {
+  CollectionWatches(ResourceStore store, Vertx vertx, Instance<Observations> observations) {
     this.store = store;
     this.vertx = vertx;
     this.observations = observations;
@@ -31,15 +29,15 @@ class FleetWatches implements WatchRequestListener {
 
   @Override
   public synchronized void observe(ClusterKey key, String uid, Map<String, Object> requests) {
-    FleetRequest wanted = (FleetRequest) requests.get(FleetRequest.WATCH);
-    FleetWatch running = watches.get(uid);
+    CollectionRequest<?> wanted = (CollectionRequest<?>) requests.get(CollectionRequest.WATCH);
+    CollectionWatch<?> running = watches.get(uid);
     if (running != null && !running.request().equals(wanted)) {
       watches.remove(uid).close();
-      observations.get().deliver(key, uid, FleetRequest.Answer.NONE);
+      observations.get().deliver(key, uid, running.request().noAnswer());
     }
     if (wanted != null && !watches.containsKey(uid)) {
-      FleetWatch watch =
-          new FleetWatch(
+      CollectionWatch<?> watch =
+          new CollectionWatch<>(
               wanted, store, vertx, answer -> observations.get().deliver(key, uid, answer));
       watches.put(uid, watch);
       watch.open();
@@ -48,6 +46,6 @@ class FleetWatches implements WatchRequestListener {
 
   @PreDestroy
   synchronized void close() {
-    watches.values().forEach(FleetWatch::close);
+    watches.values().forEach(CollectionWatch::close);
   }
 }
