@@ -37,7 +37,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -81,6 +84,21 @@ final class RealCluster implements DrillSite, AutoCloseable {
     api = ApiClient.of(state.adminKubeconfig());
     workload = ApiClient.of(state.clusterKubeconfig(NAMESPACE, name));
     return output;
+  }
+
+  /** Starts a plane, and makes the cluster of the built-in class, as the edit changes it. */
+  void createFromClass(String version, UnaryOperator<String> edit) {
+    capi(List.of("up", "--detach", "--infrastructure=docker"));
+    api = ApiClient.of(state.adminKubeconfig());
+    String generate =
+        "generate cluster %s -i docker -f topology --worker-machine-count 1 --kubernetes-version %s";
+    apply(api, edit.apply(clusterctl(0, generate.formatted(name, version))));
+    until("the cluster has a kubeconfig", () -> fetchKubeconfig() != null);
+  }
+
+  /** The output of a command that must end with this exit code. */
+  String clusterctl(int exitCode, String line) {
+    return Commands.clusterctl(adminKubeconfig(), exitCode, line);
   }
 
   /** Runs the manual's command, and answers what it printed. The cluster is then its own plane. */
@@ -236,7 +254,7 @@ final class RealCluster implements DrillSite, AutoCloseable {
 
   @Override
   public List<ObjectNode> workers() {
-    return machines("cluster.x-k8s.io/deployment-name=" + name + "-md-0");
+    return machines("cluster.x-k8s.io/deployment-name");
   }
 
   List<ObjectNode> machines(String selector) {
@@ -249,6 +267,26 @@ final class RealCluster implements DrillSite, AutoCloseable {
 
   List<ObjectNode> nodes() {
     return workload.list("v1", "Node", "").items();
+  }
+
+  /** The versions of the API server and of all kubelets. */
+  Set<String> readVersions() {
+    Set<String> versions = new TreeSet<>();
+    nodes().forEach(node -> versions.add(node.at("/status/nodeInfo/kubeletVersion").asText()));
+    versions.add(logReader.getKubernetesVersion().getGitVersion());
+    return versions;
+  }
+
+  /** Writes an empty ConfigMap into the workload cluster. */
+  void write(String configMap) {
+    apply(
+        workload,
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: default}}"
+            .formatted(configMap));
+  }
+
+  List<String> listConfigMaps() {
+    return workload.names("v1", "ConfigMap", NAMESPACE);
   }
 
   static String name(JsonNode object) {
@@ -315,6 +353,12 @@ final class RealCluster implements DrillSite, AutoCloseable {
   public void destroy(JsonNode machine) {
     kill(machine);
     engine("DELETE", container(machine) + "?force=true");
+  }
+
+  /** The output of a shell command in a Machine's container. It fails if the command fails. */
+  String runOn(JsonNode machine, String command) {
+    return run(
+        List.of("podman", "--url", UNIX + socket, "exec", name(machine), "sh", "-c", command));
   }
 
   private static String container(JsonNode machine) {
