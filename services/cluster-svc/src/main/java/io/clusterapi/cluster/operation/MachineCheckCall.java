@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs the pre-flight's check {@code image} for a restore. Quotas do not count, since the old hosts
- * end before the new one starts.
+ * Runs the pre-flight's check {@code image} for a restore, or a rollout without surge. Quotas do
+ * not count, since the old hosts end before the new one starts.
  */
 @ApplicationScoped
 class MachineCheckCall implements InternalCall {

@@ -307,12 +307,18 @@ final class ControlPlaneConditions {
         .toList();
   }
 
-  /** A held upgrade has the wanted number of Machines, so no scaling condition explains it. */
+  /** With the wanted number of Machines, no scaling condition explains why a rollout waits. */
   private Condition rollingOut() {
     Condition rollingOut = RollingOut.of(machines.stream().map(this::upToDate).toList());
-    if (!scope.upgradeHolds().isEmpty()) {
-      rollingOut.setMessage(
-          rollingOut.getMessage() + "\n" + ConditionText.bullets(scope.upgradeHolds()));
+    List<String> causes = new ArrayList<>(scope.upgradeHolds());
+    if (causes.isEmpty()
+        && rollingOut.getStatus().equals("True")
+        && machines.size() == ControlPlaneSpecs.replicas(controlPlane)
+        && !Metadata.isDeleting(controlPlane)) {
+      causes.addAll(scope.blockers());
+    }
+    if (!causes.isEmpty()) {
+      rollingOut.setMessage(rollingOut.getMessage() + "\n" + ConditionText.bullets(causes));
     }
     return rollingOut;
   }

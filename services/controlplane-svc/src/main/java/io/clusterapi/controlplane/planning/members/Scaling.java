@@ -82,6 +82,9 @@ public final class Scaling {
   private static void scale(ControlPlaneScope scope) {
     boolean outdated = isOutdated(scope);
     boolean up = wantsAnother(scope);
+    if (up || !outdated) {
+      SuccessorCheck.cancel(scope);
+    }
     if (!up && held(scope) > 0) {
       // The replacement exists. No other Machine may go before it has joined.
       Preflight.blockers(Optional.empty(), Optional.ofNullable(scope.memory().etcd()), scope)
@@ -195,6 +198,9 @@ public final class Scaling {
             known -> EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), victim.nodeName()));
     if (unsafe.isPresent()) {
       scope.block(unsafe.get());
+      return;
+    }
+    if (!SuccessorCheck.ensure(victim, scope)) {
       return;
     }
     if (!EtcdLeadership.ensureMovedOff(victim, etcd, false, scope)) {

@@ -3,12 +3,12 @@ package io.clusterapi.controlplane.planning.restore;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Versions;
+import io.clusterapi.controlplane.planning.machines.NewMachineQuestion;
 import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.check.MachineCheck;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.operations.EtcdRestoreSpec;
 import io.clusterapi.model.operations.Progress;
@@ -62,10 +62,7 @@ final class NewMachineChecks {
     if (scope.waives(EtcdRestoreSpec.CLOUD) || scope.machines().isEmpty()) {
       return true;
     }
-    ObjectNode question =
-        Mapper.valueToTree(
-            new MachineCheck(
-                scope.cluster().namespace(), scope.cluster().name(), groupOf(scope.specToBoot())));
+    ObjectNode question = NewMachineQuestion.of(scope.cluster(), scope.specToBoot());
     // An answer counts only for the template and the version of its question.
     Operation check =
         scope.operation(Restores.CHECK_MACHINE, ChildNames.token(question.toString()));
@@ -86,20 +83,5 @@ final class NewMachineChecks {
         ? ""
         : ". The control plane's edits are held, and count only if you release them, or name its"
             + " version in the EtcdRestore's spec.version";
-  }
-
-  /** Leaves out kubeadm's configuration, whose files may hold secrets. */
-  private static ObjectNode groupOf(KubeadmControlPlane controlPlane) {
-    ObjectNode group = Mapper.json().createObjectNode().put("kind", controlPlane.getKind());
-    group.putObject("metadata").put("name", Metadata.name(controlPlane));
-    group
-        .putObject("spec")
-        .put("version", controlPlane.getSpec().version)
-        .put("replicas", 0)
-        .withObject("/machineTemplate/spec")
-        .set(
-            "infrastructureRef",
-            Mapper.valueToTree(controlPlane.getSpec().machineTemplate.spec.infrastructureRef));
-    return group;
   }
 }
