@@ -2,6 +2,7 @@ package io.clusterapi.cluster.planning.rollout;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.clusterapi.loop.plan.ClusterSnapshot;
+import io.clusterapi.loop.plan.CollectionRequest;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
@@ -67,7 +68,7 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
         .observation(FleetRequest.Answer.class, uid)
         .filter(answer -> request.equals(answer.request()))
         .ifPresent(answer -> planFleet(answer.clusters(), snapshot, plan));
-    return plan.effect(new Effect.Observe(uid, FleetRequest.WATCH, request))
+    return plan.effect(new Effect.Observe(uid, CollectionRequest.WATCH, request))
         .effect(new Effect.Observe(uid, METRICS, policy))
         .build();
   }
