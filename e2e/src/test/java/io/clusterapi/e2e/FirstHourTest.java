@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.WorkloadCluster;
-import io.clusterapi.embedded.Ports;
-import io.clusterapi.local.Component;
 import io.clusterapi.local.distribution.Distribution;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -202,16 +199,5 @@ class FirstHourTest {
     return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
   }
 
-  private static final int OFFSET = offset();
-
-  private static int offset() {
-    Random random = Settings.random("ports");
-    while (true) {
-      int offset = 1_000 + random.nextInt(11_000);
-      if (Component.values().stream()
-          .allMatch(component -> Ports.isFree(component.defaultPort() + offset))) {
-        return offset;
-      }
-    }
-  }
+  private static final int OFFSET = Settings.freePortOffset();
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.options.Terminal;
+import io.clusterapi.e2e.manual.Page;
+import io.clusterapi.e2e.manual.Reader;
+import io.clusterapi.e2e.manual.Step;
 import io.clusterapi.e2e.real.RestoreDrill;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Leaks;
@@ -33,23 +36,39 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * clusterctl takes a simulated cluster with a pool through a rotation, and part of the way back.
- * Then a restore meets the retired authority.
+ * The manual's steps take a simulated cluster with a pool through a rotation, and part of the way
+ * back. Then a restore meets the retired authority.
  */
 @Tag("ci")
 @Simulated
 class RotateClusterTest {
   private final Stack stack;
   private final TestCluster cluster;
+  private Reader reader;
 
   RotateClusterTest(Stack stack) {
     this.stack = stack;
     this.cluster = new TestCluster(stack, "rotated", "rotated");
+  }
+
+  @BeforeEach
+  void openAShell(@TempDir Path clone) throws Exception {
+    reader =
+        Reader.of(stack, clone)
+            .with("cluster demo", "cluster rotated -n rotated")
+            .with("kubeconfig demo", "kubeconfig rotated -n rotated");
+  }
+
+  @AfterEach
+  void closeTheShell() throws IOException {
+    reader.close();
   }
 
   @Test
@@ -71,18 +90,19 @@ class RotateClusterTest {
     assertThat(rotate(1, "--to undo")).contains("no rotation to undo");
     assertThat(rotate(1, "--targets ClusterKey")).contains("spec.targets", "ClusterCA");
 
-    assertThat(replaceAll("trust"))
+    List<Step> steps = Page.read("rotation.md").steps("Rotate the keys");
+    assertThat(replaceAll(steps.subList(0, 3)))
         .contains("trusts both", "clusterctl rotate cluster rotated -n rotated --to switch");
     String personal = credential(home);
     assertThat(credential(home)).as("from the cache").isEqualTo(personal);
     assertThat(rotate(1, "--targets EtcdCA")).contains("targets cannot change");
     assertThat(ask(leaked)).isEqualTo(200);
     String oldKeyWithBothAuthorities = cluster.kubeconfig();
-    assertThat(replaceAll("switch"))
+    assertThat(replaceAll(steps.subList(3, 6)))
         .contains("still trusts the old", "--to retire")
         .doesNotContain("spec.advanceTo");
     assertThat(ask(oldKeyWithBothAuthorities)).isEqualTo(200);
-    assertThat(replaceAll("retire")).contains("refuses the old credentials");
+    assertThat(replaceAll(steps.subList(6, steps.size()))).contains("refuses the old credentials");
 
     assertThat(ask(oldKeyWithBothAuthorities)).isEqualTo(401);
     String renewed = credential(home);
@@ -96,7 +116,7 @@ class RotateClusterTest {
     List<String> workers = hosts(cluster.workerMachines());
     Optional<String> etcd = cluster.secret("rotated-etcd", "tls.crt");
     rotate(0, "--targets EtcdCA --to trust");
-    assertThat(rotate(0, "--to undo")).contains("only its old credentials");
+    assertThat(reader.follow("rotation.md", "The way back")).contains("only its old credentials");
     assertThat(cluster.secret("rotated-etcd", "tls.crt")).isEqualTo(etcd);
     assertThat(hosts(cluster.workerMachines())).containsExactlyInAnyOrderElementsOf(workers);
 
@@ -114,9 +134,9 @@ class RotateClusterTest {
     assertThat(stack.ledger().live(cluster.name())).isEmpty();
   }
 
-  private String replaceAll(String phase) throws InterruptedException {
+  private String replaceAll(List<Step> phase) throws Exception {
     List<String> before = hosts(cluster.machines());
-    String output = rotate(0, "--to " + phase);
+    String output = reader.follow(phase);
     cluster.await(
         "four new hosts",
         () ->

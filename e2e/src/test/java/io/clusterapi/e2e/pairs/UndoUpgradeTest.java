@@ -6,18 +6,21 @@ import static io.clusterapi.e2e.stack.ClassCluster.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.e2e.manual.Reader;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.SimulatedRun;
 import io.clusterapi.e2e.stack.Stack;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code clusterctl upgrade undo} brings back the version and the data from before an upgrade. */
+/** The manual's steps upgrade a cluster, and bring back its earlier version and data. */
 @Tag("ci")
 @Tag("simulated")
 class UndoUpgradeTest {
@@ -26,19 +29,22 @@ class UndoUpgradeTest {
 
   @ParameterizedTest(name = "class {0}, policy {1}")
   @CsvSource({"true,false", "true,true", "false,true"})
-  void anUpgradeIsUndone(boolean ofClass, boolean held) throws Throwable {
+  void anUpgradeIsUndone(boolean ofClass, boolean held, @TempDir Path clone) throws Throwable {
     Site.Shape shape = new Site.Shape(ofClass, !ofClass, held, false, 1);
     try (SimulatedRun simulation = new SimulatedRun("Undo", Settings.seed())) {
       simulation.inside(
           () -> {
             Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
-            upgradeAndUndo(new Site(stack, shape, simulation.folder()));
+            try (Reader reader = Reader.of(stack, clone)) {
+              reader.with("demo", Site.NAME).with("v1.36.1", NEW);
+              upgradeAndUndo(new Site(stack, shape, simulation.folder()), reader);
+            }
             return null;
           });
     }
   }
 
-  private static void upgradeAndUndo(Site site) throws Exception {
+  private static void upgradeAndUndo(Site site, Reader reader) throws Exception {
     site.create();
     site.cluster().awaitReady(1, site.allWorkers());
     assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("no such verified snapshot");
@@ -51,7 +57,7 @@ class UndoUpgradeTest {
         ApiClient.of(
             Files.writeString(site.folder.resolve("kubeconfig"), site.cluster().kubeconfig()));
     write(workload, "before");
-    clusterctl(site, 0, "upgrade cluster shop --to " + NEW);
+    reader.follow("upgrade-cluster.md", "Upgrade the cluster");
     write(workload, "after");
     if (site.shape.held()) {
       site.apply(
@@ -62,7 +68,7 @@ class UndoUpgradeTest {
     }
     assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("Nothing has changed");
 
-    assertThat(clusterctl(site, 0, "upgrade undo shop --yes --timeout 600"))
+    assertThat(reader.follow("undo-upgrade.md", "Undo the upgrade"))
         .contains("in Git", "version: " + OLD, "runs " + OLD);
 
     site.cluster().await("the older version", () -> site.runs(OLD));

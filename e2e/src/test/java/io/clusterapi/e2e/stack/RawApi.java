@@ -58,13 +58,24 @@ public final class RawApi {
     return send("GET", path, "application/json", "");
   }
 
+  /** A collection as the Table that kubectl prints. */
+  public JsonNode table(String path) throws IOException, InterruptedException {
+    return send("GET", path, "application/json", "", "application/json;as=Table;v=v1;g=meta.k8s.io")
+        .json();
+  }
+
   /** One request. */
   public Answer send(String method, String path, String contentType, String body)
+      throws IOException, InterruptedException {
+    return send(method, path, contentType, body, "application/json");
+  }
+
+  private Answer send(String method, String path, String contentType, String body, String accept)
       throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(address.resolve(path))
             .timeout(Duration.ofSeconds(60))
-            .header("Accept", "application/json")
+            .header("Accept", accept)
             .header("Content-Type", contentType)
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))

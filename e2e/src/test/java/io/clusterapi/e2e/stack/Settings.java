@@ -1,5 +1,7 @@
 package io.clusterapi.e2e.stack;
 
+import io.clusterapi.embedded.Ports;
+import io.clusterapi.local.Component;
 import io.clusterapi.simulation.agent.Agent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,18 @@ public final class Settings {
     return thorough() || Long.getLong(SEED_KEY) != null
         ? SEED
         : 1000 * Long.getLong("capi.test.turn", 0);
+  }
+
+  /** A value for {@code capi.local.port-offset} with which all ports of a stack are free. */
+  public static int freePortOffset() {
+    Random random = random("ports");
+    while (true) {
+      int offset = 1_000 + random.nextInt(11_000);
+      if (Component.values().stream()
+          .allMatch(component -> Ports.isFree(component.defaultPort() + offset))) {
+        return offset;
+      }
+    }
   }
 
   /** Random choices of one purpose, the same for the same seed whatever else the run chose. */

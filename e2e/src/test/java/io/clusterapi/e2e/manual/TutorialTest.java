@@ -1,0 +1,28 @@
+package io.clusterapi.e2e.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterapi.e2e.stack.Simulated;
+import io.clusterapi.e2e.stack.Stack;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tutorial's commands work as they stand, and print what the page shows. */
+@Tag("ci")
+@Simulated
+class TutorialTest {
+  @Test
+  void theTutorialWorksAndLeavesNothingInTheCloud(@TempDir Path folder) throws Exception {
+    try (Stack stack = Stack.start(folder.resolve("state"), List.of("aws"), Map.of());
+        Reader reader = Reader.beforeTheTutorial(stack, folder.resolve("clone"))) {
+      reader.follow(Page.read("tutorial.md").steps());
+
+      assertThat(stack.ledger().live("demo")).isEmpty();
+      assertThat(stack.ledger().live("small")).isEmpty();
+    }
+  }
+}
