@@ -378,4 +378,13 @@ test("certificates are listed by their ends, and a damaged date is left out", ()
   same(found.map(({ holder, end }) => [holder, model.timeLeft(end, NOW).tone]), [["Secret shop-kubeconfig", "bad"], ["Machine m1", "warn"], ["Secret shop-ca", "good"]]);
 });
 
+test("a fleet's row marks a pending deletion and a rotation that is halfway", () => {
+  const shop = object("Cluster", "shop");
+  const own = { clusterName: "shop", clusterUID: "uid-shop" };
+  const rotation = (status) => object("CredentialRotation", "r", own, [], {}, status);
+  const titles = (...orders) => model.orderMarks(shop, orders).map(({ title }) => title);
+  same(titles(object("DeletionRequest", "d", own), rotation({ phase: "Switch" })), ["Deletion scheduled", "Rotation in Switch"]);
+  same(titles(object("DeletionRequest", "d", { ...own, clusterUID: "earlier" }), rotation({ phase: "Checking" }), rotation({ phase: "Completed", finishedAt: ago(1) })), []);
+});
+
 return results;

@@ -10,6 +10,7 @@ import { FleetScreen } from "./views/fleet.js";
 import { handleKey } from "./views/keys.js";
 import { drawNow, redraw, setDrawing } from "./views/redraw.js";
 import { RolloutsScreen } from "./views/rollouts.js";
+import { SafetyScreen } from "./views/safety.js";
 import { shell } from "./views/shell.js";
 import { SignInScreen } from "./views/sign-in.js";
 
@@ -46,6 +47,7 @@ function screenFor({ view, namespace, name }) {
   return holdScreen(`${session.serial}/${view}/${namespace}/${name}`, (signal) => {
     if (view === "cluster") return new ClusterScreen(namespace, name, signal);
     if (view === "create") return new CreateScreen(signal);
+    if (view === "safety") return new SafetyScreen(signal);
     fleetUser = user;
     const fleet = holdFleet(user, (lasting) => new LiveFleet(session.namespaces, lasting));
     if (view === "certificates") return new CertificatesScreen(fleet);

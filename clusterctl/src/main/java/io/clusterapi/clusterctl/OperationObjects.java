@@ -9,6 +9,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Orders;
+import io.clusterapi.model.safety.ClusterGuards;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.time.Instant;
 import java.util.Comparator;
@@ -51,19 +52,17 @@ public final class OperationObjects {
 
   public static boolean isUnfinishedRotation(JsonNode object) {
     return object.path("kind").asText().equals("CredentialRotation")
-        && !object.path("status").has("finishedAt");
+        && ClusterGuards.isUnfinished(object);
   }
 
   /** When a snapshot was taken; until then, when it was ordered. */
   public static Instant takenAt(JsonNode snapshot) {
-    return Instant.parse(
-        snapshot.at("/status/takenAt").asText(snapshot.at("/metadata/creationTimestamp").asText()));
+    return ClusterGuards.takenAt(snapshot);
   }
 
   /** False for a snapshot of an earlier Cluster of the same name, which cannot restore this one. */
   public static boolean isOf(JsonNode snapshot, JsonNode cluster) {
-    JsonNode uid = snapshot.at("/status/clusterUID");
-    return uid.isMissingNode() || uid.equals(cluster.at("/metadata/uid"));
+    return ClusterGuards.isSnapshotOf(snapshot, cluster.at("/metadata/uid").asText());
   }
 
   /** Such a snapshot holds the state that somebody wanted to leave, so it is no default. */
@@ -73,9 +72,7 @@ public final class OperationObjects {
 
   /** The newest verified snapshot that is not being deleted. */
   public static Optional<ObjectNode> findNewest(List<ObjectNode> snapshots) {
-    return snapshots.stream()
-        .filter(one -> progress(one).isReady() && !one.path("metadata").has("deletionTimestamp"))
-        .max(OLDEST_FIRST);
+    return snapshots.stream().filter(ClusterGuards::isReadable).max(OLDEST_FIRST);
   }
 
   public static String describeSelector(JsonNode object) {

@@ -1,7 +1,8 @@
 // Follows all Clusters that the user may list, and notices when a service behind them stops.
 import { byName, CORE, OPERATIONS } from "../model/objects.js";
+import { orderMarks } from "../model/safeguards.js";
 import { summarize } from "../model/summary.js";
-import { redraw } from "../views/redraw.js";
+import { redraw, remember } from "../views/redraw.js";
 import { Collection } from "./collection.js";
 import { CLUSTER, discoverKinds, kindOf, sourceOf } from "./kinds.js";
 import { keepTrying } from "./retry.js";
@@ -41,6 +42,15 @@ export class LiveFleet {
     }
     this.#rows ??= this.#summarize(now);
     return this.#rows;
+  }
+
+  #ordersByCluster = remember((...lists) => Map.groupBy(lists.flat(), ({ metadata, spec }) => `${metadata.namespace}/${spec.clusterName}`));
+
+  /** The marks of a row's pending deletion and unfinished rotation. */
+  marks(id) {
+    const orders = this.#ordersByCluster(this.shared("DeletionRequest").items, this.shared("CredentialRotation").items).get(id);
+    const cluster = orders && itemsOf(this.#collections).find(({ metadata }) => `${metadata.namespace}/${metadata.name}` === id);
+    return cluster ? orderMarks(cluster, orders) : [];
   }
 
   /** The objects of a kind, followed from the first call. The answer stays the same until one changes. */

@@ -33,6 +33,16 @@ export function rotationNotice(objects) {
 export const pendingDeletions = (cluster, objects) =>
   isDeleting(cluster) ? [] : ordersOf(cluster, objects, "DeletionRequest").filter((request) => !isDeleting(request));
 
+/** What the fleet's row says of a Cluster's orders: a deletion that is to come, and a rotation that is halfway. */
+export function orderMarks(cluster, orders) {
+  const [deletion] = pendingDeletions(cluster, orders);
+  const rotation = ofKind(orders, "CredentialRotation").find(({ status }) => status?.phase && status.phase !== "Checking" && !status.finishedAt);
+  return [
+    deletion && { tone: isTrue(deletion, "Stalled") ? "warn" : "bad", title: "Deletion scheduled" },
+    rotation && { tone: "warn", title: `Rotation in ${rotation.status.phase}` },
+  ].filter(Boolean);
+}
+
 /** The newest snapshot that can restore this Cluster. */
 export const newestSnapshot = (cluster, objects) =>
   newestFirst(objects, "EtcdSnapshot").find((found) => isTrue(found, "Ready") && found.status.clusterUID === cluster.metadata.uid && !isDeleting(found));

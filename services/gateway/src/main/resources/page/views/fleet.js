@@ -19,14 +19,14 @@ const TONES = { trouble: "bad", changing: "busy", held: "idle", paused: "idle", 
 /** The page asks for the right to create in at most this many namespaces. */
 const MOST_REVIEWS = 10;
 
-function row(cluster, index, height, now) {
+function row(cluster, marks, index, height, now) {
   const { machines, version, oldestVersion, rollout: { waiting } } = cluster;
   const held = waiting && !cluster.activity && !cluster.problem;
   const { activity, problem } = held ? { activity: "Change held", problem: waiting.message } : cluster;
   return html`<div class="row" role="row" aria-rowindex=${index + 2} data-cluster=${cluster.id} .style=${`top: ${index * height}px`}>
     <span class="name" role="cell"><a data-step href=${clusterLink(cluster.namespace, cluster.name)}>${cluster.name}</a><small>${cluster.namespace}</small></span>
     <span class="health" role="cell">${badge(HEALTH[cluster.health])}</span>
-    <span class="happening" role="cell">${activity ? html`<span class="activity">${activity}</span>` : nothing}${problem}</span>
+    <span class="happening" role="cell">${marks.map(badge)}${activity ? html`<span class="activity">${activity}</span>` : nothing}${problem}</span>
     <span class="provider" role="cell">${cluster.provider}</span>
     <span class="version" role="cell">${oldestVersion === version ? nothing : html`<small>${oldestVersion} → </small>`}${version}</span>
     <span class="machines" role="cell">${meter(machines.ready, machines.present - machines.ready, Math.max(machines.desired, machines.present))}${machines.ready}/${machines.desired}</span>
@@ -85,6 +85,7 @@ export class FleetScreen {
         <h1>Fleet</h1>
         <span class="muted">${loaded ? `${count(all.length, "cluster")} with ${count(machines, "machine")}` : "Loading…"}</span>
         <div class="actions">
+          <a class="button" href="#/safety">Safety</a>
           <a class="button" href="#/certificates">Certificates</a>
           ${rolloutsLink(loaded ? this.fleet.shared("RolloutPolicy").items : [])}
           ${mayCreate ? html`<a class="button primary" href="#/new" data-key="n">New cluster</a>` : nothing}
@@ -114,7 +115,7 @@ export class FleetScreen {
     return html`<div class="table card" role="table" aria-label="Clusters" aria-rowcount=${rows.length + 1} @scroll=${redraw}>
       <div class="row head" role="row" aria-rowindex="1">${COLUMNS.map((column) => heading(column, query.sort))}</div>
       <div class="rows" role="rowgroup" data-steps .style=${`height: ${rows.length * height}px`}>
-        ${repeat(rows.slice(from, to), (cluster) => cluster.id, (cluster, index) => row(cluster, from + index, height, now))}
+        ${repeat(rows.slice(from, to), (cluster) => cluster.id, (cluster, index) => row(cluster, this.fleet.loaded ? this.fleet.marks(cluster.id) : [], from + index, height, now))}
       </div>
     </div>`;
   }

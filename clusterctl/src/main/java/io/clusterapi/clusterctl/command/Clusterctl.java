@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * The entry point. Exit codes: 0 done, 1 failed, 2 wrong usage, 3 the described cluster is not
- * available, a restore holds clusters, or a check could not tell. {@code RolloutStatus} has codes
- * of its own.
+ * available, a restore holds clusters, or a check could not tell. {@code RolloutStatus} and {@code
+ * GetSafety} have codes of their own.
  */
 @Command(
     name = "clusterctl",

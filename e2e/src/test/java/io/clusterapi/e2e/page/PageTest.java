@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.clusterapi.benchmarks.browser.Chromium;
 import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.SimulatedClouds;
@@ -406,7 +407,7 @@ class PageTest {
     assertThat(user.texts(".actions button")).isEmpty();
     user.open("/#/");
     user.sees("h1", "Fleet");
-    assertThat(user.texts(".actions")).containsExactly("Certificates Rollouts");
+    assertThat(user.texts(".actions")).containsExactly("Safety Certificates Rollouts");
     assertThat(user.takeConsole()).as("the page asks for nothing that is forbidden").isEmpty();
 
     user.open("/#/clusters/" + ELSEWHERE + "/foreign");
@@ -421,6 +422,21 @@ class PageTest {
 
   @Test
   @Order(14)
+  void aClusterThatIsDueForDeletionIsMarkedAndUnsafe() throws IOException {
+    Commands.clusterctl(stack.local().kubeconfig(), 0, "delete cluster kiosk -n page --after 24h");
+    user.open("/#/?q=page/kiosk");
+    user.sees("[data-cluster='page/kiosk']", "Deletion scheduled");
+    user.click("Safety");
+    user.sees(".safety [data-cluster='page/kiosk']", "Unsafe", "no readable snapshot", "--cancel");
+    user.capture("safety");
+
+    Commands.clusterctl(stack.local().kubeconfig(), 0, "delete cluster kiosk -n page --cancel");
+    user.click("Check again");
+    user.seesCount("[data-cluster='page/kiosk'] [data-finding=DeletionScheduled]", 0);
+  }
+
+  @Test
+  @Order(15)
   void deletingTakesTheNameAndTheHistoryStays() {
     user.open(KIOSK);
     user.click("Delete");

@@ -15,6 +15,7 @@ import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.page.PageRoutes;
 import io.clusterapi.gateway.plan.Checks;
 import io.clusterapi.gateway.plan.Plans;
+import io.clusterapi.gateway.plan.SafetyReports;
 import io.clusterapi.gateway.reference.AccessRights;
 import io.clusterapi.gateway.reference.NamedSources;
 import io.clusterapi.gateway.reference.OperationRights;
@@ -131,6 +132,7 @@ public class GatewayRoutes {
         new Plans.Services(
             gateway::tryAsUser, connections.forwarding(), connections.client()::call);
     gateway.serve(new Plans(vertx, asUser));
+    gateway.serve(new SafetyReports(vertx, asUser, Clock.systemUTC()));
     gateway.serve(new Checks(vertx, asUser, connections.client()::check));
     gateway.serve(
         new FeatureLevels(

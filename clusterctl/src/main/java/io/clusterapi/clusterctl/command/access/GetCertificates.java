@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.Machine;
+import io.clusterapi.model.safety.CertificateEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +45,7 @@ final class GetCertificates implements Runnable {
     ApiClient api = management.connect(terminal);
     String namespace = everywhere ? "" : management.namespace(api);
     Instant now = terminal.clock().instant();
-    List<FleetCertificates.Entry> entries =
+    List<CertificateEnd> entries =
         FleetCertificates.of(
                 api.list(
                         Kinds.of(KubeadmControlPlane.class).apiVersion(),

@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.ResourceType;
+import io.clusterapi.clusterctl.command.options.FleetOptions;
 import io.clusterapi.clusterctl.command.options.Management;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.rollout.Standing;

@@ -4,6 +4,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.Watch;
 import io.clusterapi.clusterctl.command.options.ExitCodes;
+import io.clusterapi.clusterctl.command.options.FleetOptions;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.rollout.Fleet;
 import io.clusterapi.clusterctl.rollout.FleetStatus;

@@ -6,6 +6,9 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Which Clusters get snapshots, how often, and how many stay. */
@@ -35,6 +38,11 @@ public class EtcdSnapshotScheduleSpec {
   @JsonPropertyDescription(
       "When etcd's members are defragmented. Needs three members, and a database of 100 MiB.")
   public Defragment defragment;
+
+  /** How long after its time a snapshot may come without being late. */
+  public static Duration grace(Duration every) {
+    return Collections.min(List.of(every, Duration.ofMinutes(30)));
+  }
 
   public static class Keep {
     @JsonPropertyDescription("Number of newest snapshots that stay. Default 1.")

@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /** Serves plans. A user has one thread at a time, so costly classes do not hold up other users. */
 public final class Plans implements Endpoint {
-  private static final String API_VERSION = "plans.cluster.x-k8s.io/v1alpha1";
+  static final String API_VERSION = "plans.cluster.x-k8s.io/v1alpha1";
   private static final int THREADS = 2;
 
   private final Services services;

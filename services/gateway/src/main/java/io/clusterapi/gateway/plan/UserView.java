@@ -51,6 +51,15 @@ final class UserView implements StoredObjects {
     this.user = user;
   }
 
+  boolean hasTimeLeft() {
+    return deadline - System.nanoTime() > 0;
+  }
+
+  /** Sends a read, and keeps nothing of it. A refusal is an answer. */
+  Answer send(ApiCall read) {
+    return awaitAnswer(services.tryAsUser().apply(read));
+  }
+
   /** Sends a write as a dry run. A refusal is an answer. */
   Answer tryWrite(ProposedWrite write, String namespace) {
     return awaitAnswer(services.tryAsUser().apply(write.toCall(namespace, user)));

@@ -8,6 +8,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
+import io.clusterapi.model.operations.EtcdSnapshotScheduleSpec;
 import io.clusterapi.model.operations.EtcdSnapshotSpec;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.planning.ChildNames;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,7 +35,6 @@ record SnapshotSeries(
   /** From the start of a snapshot that failed to the start of its successor. */
   static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
 
-  private static final Duration LONGEST_GRACE = Duration.ofMinutes(30);
   private static final DateTimeFormatter NAME_TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -97,7 +96,7 @@ record SnapshotSeries(
 
   /** From when the lack of a newer verified snapshot counts as late; empty before the first try. */
   Optional<Instant> lateAt() {
-    Duration grace = Collections.min(List.of(every(), LONGEST_GRACE));
+    Duration grace = EtcdSnapshotScheduleSpec.grace(every());
     return newest(EtcdSnapshots::isReady)
         .map(taken -> EtcdSnapshots.time(taken).plus(every()))
         .or(() -> newest(any -> true).map(EtcdSnapshots::time))

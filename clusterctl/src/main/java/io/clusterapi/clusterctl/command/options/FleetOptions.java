@@ -1,7 +1,6 @@
-package io.clusterapi.clusterctl.command.rollout;
+package io.clusterapi.clusterctl.command.options;
 
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.command.options.Management;
 import io.clusterapi.clusterctl.generate.YamlText;
 import io.clusterapi.model.Mapper;
 import java.util.List;
@@ -9,16 +8,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of the commands that show a fleet. */
-final class FleetOptions {
+public final class FleetOptions {
   private static final int MOST_CLUSTERS = 10;
 
-  enum Format {
+  public enum Format {
     text,
     json,
     yaml
   }
 
-  @Mixin Management management;
+  @Mixin public Management management;
 
   @Option(
       names = {"-A", "--all-namespaces"},
@@ -30,18 +29,18 @@ final class FleetOptions {
       paramLabel = "json|yaml",
       defaultValue = "text",
       description = "Prints all of it as data.")
-  Format format;
+  public Format format;
 
   /** Empty for all. */
-  String namespace(ApiClient api) {
+  public String namespace(ApiClient api) {
     return allNamespaces ? "" : management.namespace(api);
   }
 
-  static int mostClusters(boolean all) {
+  public static int mostClusters(boolean all) {
     return all ? Integer.MAX_VALUE : MOST_CLUSTERS;
   }
 
-  List<String> render(Object answer, List<String> text) {
+  public List<String> render(Object answer, List<String> text) {
     return switch (format) {
       case text -> text;
       case json -> Mapper.valueToTree(answer).toPrettyString().lines().toList();

@@ -1,0 +1,138 @@
+package io.clusterapi.clusterctl.safety;
+
+import io.clusterapi.clusterctl.TextTable;
+import io.clusterapi.model.safety.SafetyReport;
+import io.clusterapi.model.safety.SafetyReport.Check;
+import io.clusterapi.model.safety.SafetyReport.Finding;
+import io.clusterapi.model.safety.SafetyReport.Row;
+import io.clusterapi.model.safety.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A report as text of at most 100 columns. Only names and commands are never broken. Pure. */
+public final class SafetyText {
+  private static final int WIDTH = 100;
+  private static final int MOST_EXPLAINED = 20;
+  private static final String INDENT = " ".repeat(11);
+
+  private final SafetyReport report;
+  private final boolean withNamespaces;
+  private final List<String> lines = new ArrayList<>();
+
+  private SafetyText(SafetyReport report, boolean withNamespaces) {
+    this.report = report;
+    this.withNamespaces = withNamespaces;
+  }
+
+  /**
+   * @param all whether every cluster's findings are printed, and not only those of the worst
+   */
+  public static List<String> of(SafetyReport report, boolean withNamespaces, boolean all) {
+    SafetyText text = new SafetyText(report, withNamespaces);
+    text.addTable();
+    text.addFindings(all ? Integer.MAX_VALUE : MOST_EXPLAINED);
+    text.addSafeguards();
+    text.addUnread();
+    text.addWrapped(report.verdict() + ". ", report.summary(), "");
+    return text.lines;
+  }
+
+  /** A name that leaves no room for its row stands on a line of its own. */
+  private void addTable() {
+    if (report.clusters().isEmpty()) {
+      return;
+    }
+    TextTable table =
+        new TextTable(
+            "VERDICT", "SNAPSHOT", "SCHEDULE", "PROTECTED", "DELETION", "ROTATION", "CERT", "HOLD");
+    for (Row row : report.clusters()) {
+      table.add(
+          Stream.concat(
+                  Stream.of(row.verdict().name()),
+                  Stream.of(Check.values()).map(check -> row.checks().get(check).text()))
+              .toArray());
+    }
+    List<String> cells = table.lines();
+    List<String> names =
+        Stream.concat(
+                Stream.of("CLUSTER"),
+                report.clusters().stream().map(row -> name(row.namespace(), row.name())))
+            .toList();
+    int room = WIDTH - 2 - cells.stream().mapToInt(String::length).max().orElseThrow();
+    int width =
+        names.stream().mapToInt(String::length).filter(length -> length <= room).max().orElse(1);
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i);
+      if (name.length() > width) {
+        lines.add(name);
+        name = "";
+      }
+      lines.add(name + " ".repeat(width + 2 - name.length()) + cells.get(i));
+    }
+    lines.add("");
+  }
+
+  private void addFindings(int most) {
+    List<Row> notable =
+        report.clusters().stream().filter(row -> !row.findings().isEmpty()).toList();
+    for (Row row : notable.subList(0, Math.min(most, notable.size()))) {
+      lines.add("Cluster " + name(row.namespace(), row.name()));
+      row.findings().forEach(this::addFinding);
+      lines.add("");
+    }
+    if (notable.size() > most) {
+      lines.add("Add --all to see the findings of the other " + (notable.size() - most) + ".");
+      lines.add("");
+    }
+  }
+
+  private void addSafeguards() {
+    for (SafetyReport.Idle idle : report.safeguards()) {
+      lines.add(idle.kind() + " " + name(idle.namespace(), idle.name()));
+      addFinding(idle.finding());
+      lines.add("");
+    }
+  }
+
+  private void addUnread() {
+    if (!report.unread().isEmpty()) {
+      lines.add("Not read");
+      report.unread().forEach(list -> addWrapped(lead(Verdict.Unknown), list.message(), INDENT));
+      lines.add("");
+    }
+  }
+
+  /** A long command goes on after a backslash, so it can still be pasted. */
+  private void addFinding(Finding finding) {
+    addWrapped(lead(finding.verdict()), finding.message(), INDENT);
+    wrap(INDENT + "$ ", finding.next(), INDENT + "    ", " \\");
+  }
+
+  private static String lead(Verdict verdict) {
+    return "  %-9s".formatted(verdict == Verdict.Safe ? "Note" : verdict);
+  }
+
+  private void addWrapped(String lead, String text, String indent) {
+    wrap(lead, text, indent, "");
+  }
+
+  private void wrap(String lead, String text, String indent, String continuation) {
+    StringBuilder line = new StringBuilder(lead);
+    String gap = "";
+    for (String word : text.split(" ", -1)) {
+      if (!gap.isEmpty() && line.length() + 1 + word.length() + continuation.length() > WIDTH) {
+        lines.add(line + continuation);
+        line = new StringBuilder(indent);
+        gap = "";
+      }
+      line.append(gap).append(word);
+      gap = " ";
+    }
+    lines.add(line.toString());
+  }
+
+  private String name(String namespace, String name) {
+    return withNamespaces ? namespace + "/" + name : name;
+  }
+}

@@ -1,0 +1,57 @@
+package io.clusterapi.clusterctl.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterapi.model.safety.SafetyReport;
+import io.clusterapi.model.safety.SafetyReport.Cell;
+import io.clusterapi.model.safety.SafetyReport.Check;
+import io.clusterapi.model.safety.SafetyReport.Finding;
+import io.clusterapi.model.safety.SafetyReport.Row;
+import io.clusterapi.model.safety.Verdict;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class SafetyTextTest {
+  private static final String LONG_NAME = "n".repeat(63);
+  private static final String COMMAND =
+      "clusterctl rotate cluster " + LONG_NAME + " -n retail --targets FrontProxyCA";
+
+  @Test
+  void longNamesMessagesAndCommandsFitAHundredColumnsAndStayWhole() {
+    List<String> lines = SafetyText.of(report(List.of(row(LONG_NAME), row("shop"))), true, false);
+
+    assertThat(lines).allMatch(line -> line.length() <= 100).contains("retail/" + LONG_NAME);
+    assertThat(lines.get(2).indexOf("Unsafe"))
+        .isEqualTo(lines.get(3).indexOf("Unsafe"))
+        .isEqualTo(lines.get(0).indexOf("VERDICT"));
+    assertThat(String.join("\n", lines).replaceAll("\\\\\n +", "")).contains("$ " + COMMAND);
+  }
+
+  @Test
+  void everyClusterHasARowAndOnlyTheWorstAreExplained() {
+    SafetyReport report = report(IntStream.range(0, 23).mapToObj(i -> row("c" + i)).toList());
+
+    assertThat(SafetyText.of(report, false, false))
+        .anyMatch(line -> line.startsWith("c22 "))
+        .contains("Cluster c19", "Add --all to see the findings of the other 3.")
+        .doesNotContain("Cluster c20");
+    assertThat(SafetyText.of(report, false, true)).contains("Cluster c22");
+  }
+
+  private static SafetyReport report(List<Row> rows) {
+    return new SafetyReport(Verdict.Unsafe, "Summary.", Instant.EPOCH, rows, List.of(), List.of());
+  }
+
+  private static Row row(String name) {
+    Map<Check, Cell> cells = new EnumMap<>(Check.class);
+    for (Check check : Check.values()) {
+      cells.put(check, new Cell(Verdict.Unknown, "unknown", null, null));
+    }
+    Finding finding = new Finding(Verdict.Unsafe, "Reason", "Many words. ".repeat(20), COMMAND);
+    return new Row("retail", name, Verdict.Unsafe, cells, List.of(finding));
+  }
+}

@@ -1,0 +1,103 @@
+package io.clusterapi.model.safety;
+
+import static io.clusterapi.model.safety.ClusterGuards.condition;
+import static io.clusterapi.model.safety.ClusterGuards.name;
+import static io.clusterapi.model.safety.ClusterGuards.namespace;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.MachineHealthCheck;
+import io.clusterapi.model.operations.EtcdSnapshotSchedule;
+import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.safety.SafetyReport.Finding;
+import io.clusterapi.model.safety.SafetyReport.Idle;
+import java.util.Optional;
+
+/** Finds out from a safeguard's status whether it guards nothing. */
+final class IdleSafeguards {
+  private static final String OF_A_CLASS = "topology.cluster.x-k8s.io/owned";
+
+  private IdleSafeguards() {}
+
+  /**
+   * @param amongClusters whether its namespace has Clusters. If not, it may just have come first.
+   */
+  static Optional<Idle> find(Kind kind, JsonNode safeguard, boolean amongClusters) {
+    if (ClusterGuards.isDeleting(safeguard)) {
+      return Optional.empty();
+    }
+    return (kind.type() == MachineHealthCheck.class
+            ? judgeHealthCheck(safeguard)
+            : judgeCoverage(kind, safeguard, amongClusters).or(() -> judgeEffect(kind, safeguard)))
+        .map(finding -> new Idle(kind.kind(), namespace(safeguard), name(safeguard), finding));
+  }
+
+  private static Optional<Finding> judgeCoverage(
+      Kind kind, JsonNode safeguard, boolean amongClusters) {
+    JsonNode coverage = condition(safeguard, Coverage.CONDITION);
+    if (coverage.path("observedGeneration").asLong(-1)
+        != safeguard.at("/metadata/generation").asLong()) {
+      return Optional.of(
+          new Finding(
+              Verdict.Unknown,
+              "NotCounted",
+              "It has not counted its Clusters. That takes a moment, and release 0.5 or newer.",
+              "kubectl get %s %s -n %s"
+                  .formatted(kind.singular(), name(safeguard), namespace(safeguard))));
+    }
+    if (coverage.path("status").asText().equals(Conditions.TRUE)) {
+      return Optional.empty();
+    }
+    String reason = coverage.path("reason").asText();
+    boolean none = reason.equals(Coverage.Reason.NoCluster.name());
+    return Optional.of(
+        new Finding(
+            none && amongClusters ? Verdict.Unsafe : Verdict.Warning,
+            reason,
+            (none ? "It " : "Its ") + coverage.path("message").asText() + ".",
+            "kubectl get clusters --show-labels -n " + namespace(safeguard)));
+  }
+
+  private static Optional<Finding> judgeEffect(Kind kind, JsonNode safeguard) {
+    Progress progress = Progress.among(Conditions.read(safeguard));
+    if (kind.type() == EtcdSnapshotSchedule.class && !progress.isReady()) {
+      return Optional.of(
+          new Finding(
+              Verdict.Unsafe,
+              "StoreNotUsable",
+              "It cannot store snapshots: " + progress.message(),
+              "clusterctl snapshot stores -n " + namespace(safeguard)));
+    }
+    JsonNode status = safeguard.path("status");
+    if (kind.type() == MaintenanceWindow.class
+        && status.path("open").asBoolean()
+        && !status.has("closesAt")) {
+      return Optional.of(
+          new Finding(
+              Verdict.Warning,
+              "NeverCloses",
+              "It never closes again, so it holds no change. Give it new times, or delete it.",
+              "kubectl edit maintenancewindow %s -n %s"
+                  .formatted(name(safeguard), namespace(safeguard))));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The selector of a class's check is generated, so only a group without Machines leaves it idle.
+   */
+  private static Optional<Finding> judgeHealthCheck(JsonNode check) {
+    if (check.at("/status/expectedMachines").asInt(-1) != 0
+        || check.at("/metadata/labels").has(OF_A_CLASS)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            Verdict.Warning,
+            "NoMachine",
+            "It selects no Machine of Cluster " + check.at("/spec/clusterName").asText() + ".",
+            "kubectl get machines --show-labels -n " + namespace(check)));
+  }
+}
