@@ -3,6 +3,7 @@ package io.clusterapi.simulator.azure;
 import static io.clusterapi.simulator.cloud.Documents.array;
 import static io.clusterapi.simulator.cloud.Documents.object;
 
+import java.util.UUID;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -85,6 +86,15 @@ public final class ArmApi implements CloudApi {
 
   @Override
   public CompletionStage<CloudResponse> answer(CloudRequest request) {
+    return answerInTime(request)
+        .thenApply(
+            response ->
+                response
+                    .withHeader("x-ms-request-id", UUID.randomUUID().toString())
+                    .withHeader("x-ms-correlation-request-id", UUID.randomUUID().toString()));
+  }
+
+  private CompletionStage<CloudResponse> answerInTime(CloudRequest request) {
     if (NextLinks.asksForRest(request)) {
       return CompletableFuture.completedFuture(secondPage(request));
     }
@@ -361,9 +371,11 @@ public final class ArmApi implements CloudApi {
   }
 
   private static CloudResponse oauth(ArmError e) {
+    String ids =
+        " Trace ID: %s Correlation ID: %s".formatted(UUID.randomUUID(), UUID.randomUUID());
     return json(
         e.status(),
-        object("error", e.code(), "error_description", e.getMessage()).toString(),
+        object("error", e.code(), "error_description", e.getMessage() + ids).toString(),
         Map.of());
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.simulator.http;
 
+import java.util.HashMap;
 import io.clusterapi.simulator.cloud.Faults;
 import java.util.Map;
 
@@ -27,6 +28,12 @@ public record CloudResponse(
       return cut();
     }
     return verdict.halved() ? new CloudResponse(status, contentType, body, headers, true) : this;
+  }
+
+  public CloudResponse withHeader(String name, String value) {
+    Map<String, String> all = new HashMap<>(headers);
+    all.put(name, value);
+    return new CloudResponse(status, contentType, body, all, halved);
   }
 
   public boolean isCut() {

@@ -3,6 +3,7 @@ package io.clusterapi.simulator.maas;
 import static io.clusterapi.simulator.cloud.Documents.array;
 import static io.clusterapi.simulator.cloud.Documents.object;
 
+import java.util.UUID;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.clusterapi.simulator.cloud.Fault;
@@ -192,6 +193,6 @@ final class MaasApi implements CloudApi {
         error.status(),
         json ? "application/json" : "text/plain; charset=utf-8",
         error.getMessage(),
-        Map.of());
+        Map.of("MAAS-trace-id", UUID.randomUUID().toString().replace("-", "")));
   }
 }

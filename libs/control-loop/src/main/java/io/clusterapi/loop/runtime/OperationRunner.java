@@ -1,5 +1,7 @@
 package io.clusterapi.loop.runtime;
 
+import java.util.ArrayList;
+import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
@@ -54,6 +56,7 @@ class OperationRunner {
   private final Seniority seniority;
   private final Ownership ownership;
   private final Fence fence;
+  private final FailedCalls failedCalls;
 
   /** The tries under way, also of forgotten operations, each with its cluster. */
   private final Map<CompletableFuture<Void>, ClusterKey> underWay = new ConcurrentHashMap<>();
@@ -70,7 +73,10 @@ class OperationRunner {
     int attempt;
     boolean forgotten;
     boolean active;
+    boolean ended;
     long timer = -1;
+    Instant since;
+    Problem problem;
     CompletableFuture<Void> reported;
 
     Tried(ClusterKey clusterKey, OperationIntent intent, int attempt, Outcomes outcomes) {
@@ -91,6 +97,7 @@ class OperationRunner {
       Clock clock,
       Seniority seniority,
       Ownership ownership,
+      FailedCalls failedCalls,
       MeterRegistry metrics,
       @ConfigProperty(name = "capi.operations.at-once", defaultValue = "64") int atOnce) {
     handlers.forEach(handler -> this.handlers.put(handler.type(), handler));
@@ -99,6 +106,7 @@ class OperationRunner {
     this.seniority = seniority;
     this.ownership = ownership;
     this.fence = fence;
+    this.failedCalls = failedCalls;
     this.waiting = new OperationQueue<>(atOnce, this::atOnceOf);
     Gauge.builder("capi.operations.in.flight", () -> size())
         .description("Operations begun and not ended")
@@ -116,6 +124,7 @@ class OperationRunner {
       return;
     }
     Tried tried = new Tried(clusterKey, intent, attempt, outcomes);
+    tried.since = clock.instant();
     known.put(intent.id(), tried);
     queue(tried);
     next();
@@ -148,6 +157,20 @@ class OperationRunner {
         .filter(tried -> clusters.test(tried.clusterKey))
         .forEach(tried -> forget(tried.intent.id()));
     handlers.values().forEach(handler -> handler.forget(clusters));
+  }
+
+  synchronized Map<ClusterKey, List<OpenOperations.Open>> findOpen(Predicate<ClusterKey> clusters) {
+    Map<ClusterKey, List<OpenOperations.Open>> found = new HashMap<>();
+    for (Tried tried : known.values()) {
+      if (!tried.ended && clusters.test(tried.clusterKey)) {
+        found
+            .computeIfAbsent(tried.clusterKey, absent -> new ArrayList<>())
+            .add(
+                new OpenOperations.Open(
+                    tried.intent.id(), tried.intent.type(), tried.since, tried.attempt, tried.problem));
+      }
+    }
+    return found;
   }
 
   private boolean mayAct(ClusterKey clusterKey) {
@@ -199,11 +222,13 @@ class OperationRunner {
       run = Uni.createFrom().failure(e);
     }
     CompletableFuture<Void> reported = tried.reported;
+    CallNotes notes = new CallNotes();
     Traces.get()
         .operation(tried.clusterKey, tried.intent.type(), tried.attempt, run)
         .onItemOrFailure()
         .invoke(
             (result, failure) -> {
+              keep(tried, notes, failure);
               if (failure == null) {
                 succeeded(tried, result);
               } else {
@@ -211,7 +236,18 @@ class OperationRunner {
               }
             })
         .subscribe()
-        .with(result -> over(reported), failure -> over(reported));
+        .with(notes.context(), result -> over(reported), failure -> over(reported));
+  }
+
+  private void keep(Tried tried, CallNotes notes, Throwable failure) {
+    boolean terminal =
+        failure instanceof OperationFailure known && known.kind() == OperationFailure.Kind.TERMINAL;
+    notes
+        .calls(failure != null)
+        .forEach(call -> failedCalls.record(tried.clusterKey, call, terminal));
+    synchronized (this) {
+      tried.ended = terminal || failure == null;
+    }
   }
 
   private void over(CompletableFuture<Void> reported) {
@@ -271,6 +307,7 @@ class OperationRunner {
         state(tried, Phase.RETRYING, problem, retryAt, null),
         OperationResult.done());
     synchronized (this) {
+      tried.problem = problem;
       if (!tried.forgotten && !stopped) {
         tried.timer = vertx.setTimer(Math.max(1, delay.toMillis()), id -> again(tried));
       }

@@ -64,6 +64,7 @@ class OperationRunnerTest {
             Clock.systemUTC(),
             new Seniority(),
             AlwaysLeading.alone(),
+ new FailedCalls(Clock.systemUTC()),
             new SimpleMeterRegistry(),
             2);
     List<Phase> told = new CopyOnWriteArrayList<>();
@@ -112,6 +113,7 @@ class OperationRunnerTest {
             Clock.systemUTC(),
             new Seniority(),
             AlwaysLeading.alone(),
+ new FailedCalls(Clock.systemUTC()),
             new SimpleMeterRegistry(),
             1);
     List<String> ended = new CopyOnWriteArrayList<>();

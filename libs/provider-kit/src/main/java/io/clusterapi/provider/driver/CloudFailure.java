@@ -1,5 +1,6 @@
 package io.clusterapi.provider.driver;
 
+import java.util.regex.Pattern;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.part.PartGraph;
 import java.time.Duration;
@@ -16,6 +17,21 @@ import java.util.Optional;
  */
 public record CloudFailure(
     Category category, String code, String message, Optional<Duration> retryAfter) {
+
+  /**
+   * Words that differ in each answer: of Entra ID, of Azure's storage and services, of an AWS
+   * service that quotes another, and EC2's encoded explanation of a missing right.
+   */
+  private static final Pattern OF_ONE_CALL =
+      Pattern.compile(
+          "(?i)[,;]?\\s?\\s?\\b(?:(?:trace|correlation|(?:extended )?request|activity|(?:the )?tracking) ?id(?::| is) ?'?[\\w+/=-]{16,}+'?\\.?"
+              + "|time(?:stamp)?: ?\\d{4}-[\\d:. T-]{14,30}Z"
+              + "|encoded authorization failure message: \\S++)");
+
+  /** A message that stays the same while the failure lasts. Conditions must not flap. */
+  public static String withoutRequestIds(String message) {
+    return OF_ONE_CALL.matcher(message).replaceAll("");
+  }
 
   /** Classes of failures. */
   public enum Category {
@@ -88,6 +104,7 @@ public record CloudFailure(
   }
 
   private String text() {
-    return code.isEmpty() ? message : message + " (" + code + ")";
+    String steady = withoutRequestIds(message);
+    return code.isEmpty() ? steady : steady + " (" + code + ")";
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.driver;
 
+import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.trace.Traces;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.limit.CallClass;
@@ -147,6 +148,23 @@ public final class LimitedCalls {
    * @param call starts a new call for each subscription
    */
   public <R> Uni<R> call(
+      Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
+    return limit(account, callClass, action, call)
+        .withContext(
+            (limited, context) ->
+                limited
+                    .onFailure(CloudException.class)
+                    .invoke(failure -> note(CallNotes.in(context), action, failure)));
+  }
+
+  private static void note(CallNotes notes, String action, CloudException failure) {
+    switch (failure.failure().category()) {
+      case NOT_FOUND, ENDED, ALREADY_EXISTS -> notes.noteExpected(failure.asCall(action));
+      default -> notes.note(failure.asCall(action));
+    }
+  }
+
+  private <R> Uni<R> limit(
       Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
     return limiter
         .acquire(account, callClass)

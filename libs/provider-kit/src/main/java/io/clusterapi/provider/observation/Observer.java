@@ -1,5 +1,9 @@
 package io.clusterapi.provider.observation;
 
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import io.clusterapi.loop.operation.FailedCall;
+import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.WatchRequestListener;
 import io.clusterapi.provider.driver.PartDriver;
@@ -119,6 +123,7 @@ public final class Observer implements WatchRequestListener {
   private final Clock clock;
   private final Clock pace;
   private final ObservationSchedule schedule;
+  private BiConsumer<ClusterKey, FailedCall> failedCalls = (cluster, call) -> {};
   private final Map<Group, GroupState> groups = new HashMap<>();
   private final Map<String, Map<String, Group>> byOwner = new HashMap<>();
 
@@ -149,6 +154,12 @@ public final class Observer implements WatchRequestListener {
     this.clock = clock;
     this.pace = pace;
     this.schedule = schedule;
+  }
+
+  /** Reports each failed call of an observation to the clusters that it was made for. */
+  public Observer reportingTo(BiConsumer<ClusterKey, FailedCall> failedCalls) {
+    this.failedCalls = failedCalls;
+    return this;
   }
 
   @Override
@@ -286,10 +297,14 @@ public final class Observer implements WatchRequestListener {
       batch.forEach(part -> state.find(new Address(part.ownerUid(), part.key())).announced = false);
     }
     PartDriver driver = drivers.get(group.kind());
+    CallNotes notes = new CallNotes();
     Uni.createFrom()
         .deferred(() -> driver.observe(group.account(), batch))
+        .onItemOrFailure()
+        .invoke((sightings, failure) -> report(group, batch, notes.calls(failure != null)))
         .subscribe()
         .with(
+            notes.context(),
             sightings -> finished(group, batch, sightings, askedAt),
             failure -> {
               // The next observation follows anyway, and operations report a cloud that does not
@@ -299,6 +314,39 @@ public final class Observer implements WatchRequestListener {
                   batch.size(), group.kind(), group.account(), failure.getMessage());
               finished(group, batch, List.of(), askedAt);
             });
+  }
+
+  private void report(Group group, List<PartWatchRequest> batch, List<FailedCall> calls) {
+    if (calls.isEmpty()) {
+      return;
+    }
+    List<ClusterKey> clusters = findClusters(group, batch);
+    // The action and the message may name resources of any tenant of the batch.
+    boolean shared =
+        clusters.stream().map(ClusterKey::namespace).distinct().count() > 1
+            || batch.stream().anyMatch(part -> findWatched(group, part) == null);
+    for (FailedCall call : calls) {
+      FailedCall shown =
+          new FailedCall(
+              "Observing each " + group.kind(),
+              call.code(),
+              shared ? "The message may name other namespaces' resources" : call.message(),
+              call.receipt());
+      clusters.forEach(cluster -> failedCalls.accept(cluster, shown));
+    }
+  }
+
+  private List<ClusterKey> findClusters(Group group, List<PartWatchRequest> batch) {
+    return batch.stream()
+        .map(part -> findWatched(group, part))
+        .filter(Objects::nonNull)
+        .map(watched -> watched.clusterKey)
+        .distinct()
+        .toList();
+  }
+
+  private synchronized Watched findWatched(Group group, PartWatchRequest part) {
+    return groups.get(group).find(new Address(part.ownerUid(), part.key()));
   }
 
   private List<PartWatchRequest> due(Group group, GroupState state, long now) {

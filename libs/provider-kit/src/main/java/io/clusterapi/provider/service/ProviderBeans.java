@@ -1,5 +1,6 @@
 package io.clusterapi.provider.service;
 
+import io.clusterapi.loop.runtime.FailedCalls;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.move.Surveyor;
@@ -56,7 +57,7 @@ public class ProviderBeans {
 
   @Produces
   @Singleton
-  Observer observer(PartDrivers drivers, Observations observations, ProviderSettings settings) {
+  Observer observer(PartDrivers drivers, Observations observations, ProviderSettings settings, FailedCalls failedCalls) {
     ObservationSchedule usual = ObservationSchedule.DEFAULT;
     return new Observer(
         drivers.all(),
@@ -65,7 +66,8 @@ public class ProviderBeans {
         Clock.systemUTC(),
         new SteadyClock(Clock.systemUTC()),
         new ObservationSchedule(
-            usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()));
+            usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()))
+.reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
   }
 
   private static ScheduledExecutorService scheduler() {

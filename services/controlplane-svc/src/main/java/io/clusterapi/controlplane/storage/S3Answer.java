@@ -2,6 +2,8 @@ package io.clusterapi.controlplane.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterapi.loop.operation.FailedCall;
+import io.clusterapi.loop.operation.Receipt;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -74,9 +76,11 @@ record S3Answer(int status, MultiMap headers, Buffer body) {
 
   /** Quotes only S3's error code: a tenant must not read other servers' answers through us. */
   IOException refusal(String act) {
-    return new IOException(
+    String message =
         "cannot %s: the server answered %s; %s"
-            .formatted(act, (status + " " + code()).strip(), advice()));
+            .formatted(act, (status + " " + code()).strip(), advice());
+    Receipt receipt = Receipt.of(status, headers::get, "x-amz-request-id", "x-amz-id-2");
+    return new S3Refusal(new FailedCall("S3: " + act, code(), message, receipt));
   }
 
   private String code() {

@@ -1,5 +1,8 @@
 package io.clusterapi.azure.cloud;
 
+import io.clusterapi.loop.operation.FailedCall;
+import io.clusterapi.loop.operation.CallNotes;
+import io.clusterapi.loop.operation.Receipt;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
@@ -216,7 +219,22 @@ public final class ArmCalls {
       return Uni.createFrom().item(Mapper.json().createObjectNode());
     }
     return send(account, READ, "GET", address, Map.of(), null, "Reading the state of an operation")
-        .map(ArmAnswer::body);
+        .map(ArmAnswer::body)
+        .withContext(
+            (read, context) -> read.invoke(state -> note(CallNotes.in(context), address, state)));
+  }
+
+  /** Azure accepts most writes, and refuses them later in their operation. */
+  private static void note(CallNotes notes, String address, ObjectNode state) {
+    if (state.path("error") instanceof ObjectNode error) {
+      String id = address.replaceFirst("\\?.*", "").replaceFirst(".*/", "");
+      notes.note(
+          new FailedCall(
+              "An operation that Azure had accepted",
+              error.path("code").asText(),
+              error.path("message").asText(),
+              Receipt.NONE.with("operation-id", id)));
+    }
   }
 
   private Uni<List<ObjectNode>> pages(Account account, String uri, List<ObjectNode> found) {

@@ -1,5 +1,6 @@
 package io.clusterapi.azure.cloud;
 
+import io.clusterapi.loop.operation.Receipt;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -7,7 +8,7 @@ import java.util.Optional;
 final class ArmFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final int status;
+  private final transient Receipt receipt;
   private final String code;
   private final String target;
   private final transient Optional<Duration> retryAfter;
@@ -16,16 +17,20 @@ final class ArmFailure extends RuntimeException {
    * @param target the subject of the error according to its details; empty when they name none
    */
   ArmFailure(
-      int status, String code, String message, String target, Optional<Duration> retryAfter) {
+      Receipt receipt, String code, String message, String target, Optional<Duration> retryAfter) {
     super(message, null, false, false);
-    this.status = status;
+    this.receipt = receipt;
     this.code = code;
     this.target = target;
     this.retryAfter = retryAfter;
   }
 
   int status() {
-    return status;
+    return receipt.status();
+  }
+
+  Receipt receipt() {
+    return receipt;
   }
 
   String code() {

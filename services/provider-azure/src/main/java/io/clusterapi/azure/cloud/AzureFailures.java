@@ -80,6 +80,7 @@ final class AzureFailures {
               arm.code(),
               action + ": " + arm.getMessage(),
               arm.retryAfter()),
+          arm.receipt(),
           arm);
     }
     return exception(

@@ -1,5 +1,6 @@
 package io.clusterapi.azure.cloud;
 
+import io.clusterapi.loop.operation.Receipt;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -156,7 +157,11 @@ public final class AzureHttp implements AutoCloseable {
             ? body.path("error_description").asText()
             : error.path("message").asText("no message");
     return new ArmFailure(
-        answer.code(),
+        Receipt.of(
+            answer.code(),
+            answer.response()::getHeader,
+            "x-ms-request-id",
+            "x-ms-correlation-request-id"),
         code,
         message,
         error.at("/details/0/target").asText(),

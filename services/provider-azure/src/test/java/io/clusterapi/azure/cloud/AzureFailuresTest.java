@@ -2,6 +2,8 @@ package io.clusterapi.azure.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import java.io.IOException;
@@ -46,7 +48,7 @@ class AzureFailuresTest {
     CloudException failure =
         AzureFailures.of(
             "Creating x",
-            new ArmFailure(429, "TooManyRequests", "slow", "", Optional.of(Duration.ofSeconds(7))));
+            new ArmFailure(new Receipt(429, Map.of()), "TooManyRequests", "slow", "", Optional.of(Duration.ofSeconds(7))));
 
     assertThat(failure.failure().retryAfter()).contains(Duration.ofSeconds(7));
     assertThat(failure.failure().message()).isEqualTo("Creating x: slow");

@@ -1,5 +1,7 @@
 package io.clusterapi.docker.engine;
 
+import java.util.Map;
+import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
@@ -30,6 +32,7 @@ public final class EngineFailures {
             "HTTP " + answer.status(),
             "The container engine could not %s: %s".formatted(action, said),
             category == Category.THROTTLED ? Optional.of(Duration.ofSeconds(1)) : Optional.empty()),
+        new Receipt(answer.status(), Map.of()),
         null);
   }
 

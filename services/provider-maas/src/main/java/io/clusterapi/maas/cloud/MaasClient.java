@@ -137,7 +137,7 @@ public final class MaasClient implements AutoCloseable {
       throw MaasFailures.answered(
           action,
           answer.code(),
-          answer.response().getHeader("Retry-After"),
+          answer.response()::getHeader,
           answer.body().toString());
     }
     if (answer.body().length() == 0) {

@@ -1,5 +1,7 @@
 package io.clusterapi.maas.cloud;
 
+import java.util.function.UnaryOperator;
+import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -34,13 +36,14 @@ final class MaasFailures {
   }
 
   /** The failure MAAS answered with. */
-  static CloudException answered(String action, int status, String retryAfter, String body) {
+  static CloudException answered(String action, int status, UnaryOperator<String> headers, String body) {
     return new CloudException(
         new CloudFailure(
             category(status, body),
             "HTTP " + status,
             action + ": " + said(body),
-            seconds(retryAfter)),
+            seconds(headers.apply("Retry-After"))),
+        Receipt.of(status, headers, "MAAS-trace-id"),
         null);
   }
 

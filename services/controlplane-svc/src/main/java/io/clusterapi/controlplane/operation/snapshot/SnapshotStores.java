@@ -1,5 +1,7 @@
 package io.clusterapi.controlplane.operation.snapshot;
 
+import io.clusterapi.controlplane.storage.S3Refusal;
+import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.certificates.PemException;
 import io.clusterapi.certificates.sealed.SealException;
 import io.clusterapi.certificates.sealed.SealKeys;
@@ -89,7 +91,11 @@ public class SnapshotStores {
                         Kinds.of(Secret.class),
                         namespace,
                         SnapshotStoreController.secretNames(spec))
-                    .map(secrets -> new Store(namespace, name, spec, secrets)));
+                    .attachContext()
+                    .map(
+                        secrets ->
+                            new Store(
+                                namespace, name, spec, secrets.get(), CallNotes.in(secrets.context()))));
   }
 
   private static OperationFailure failure(SnapshotReason reason, String store, String problem) {
@@ -105,12 +111,15 @@ public class SnapshotStores {
     private final String name;
     private final SnapshotStoreSpec spec;
     private final Map<String, StoredResource> secrets;
+    private final CallNotes notes;
 
     private Store(
         String namespace,
         String name,
         SnapshotStoreSpec spec,
-        Map<String, StoredResource> secrets) {
+        Map<String, StoredResource> secrets,
+        CallNotes notes) {
+      this.notes = notes;
       this.namespace = namespace;
       this.name = name;
       this.spec = spec;
@@ -133,8 +142,10 @@ public class SnapshotStores {
       } catch (NoSuchFileException e) {
         throw failure(SnapshotReason.SnapshotNotFound, name, "it has no " + e.getMessage());
       } catch (SnapshotArchive.NotWritable e) {
+        S3Refusal.behind(e).ifPresent(notes::note);
         throw failure(SnapshotReason.StoreNotWritable, name, e.getMessage());
       } catch (IOException e) {
+        S3Refusal.behind(e).ifPresent(notes::note);
         throw failure(SnapshotReason.StoreUnavailable, name, e.getMessage());
       }
     }

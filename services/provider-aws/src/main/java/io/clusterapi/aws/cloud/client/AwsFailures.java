@@ -1,5 +1,7 @@
 package io.clusterapi.aws.cloud.client;
 
+import java.util.Map;
+import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -220,7 +222,12 @@ public final class AwsFailures {
                 .sdkHttpResponse()
                 .firstMatchingHeader("Retry-After")
                 .flatMap(AwsFailures::seconds);
-    return exception(category, code, action + ": " + said, retryAfter, failure);
+    return new CloudException(
+        new CloudFailure(category, code, action + ": " + said, retryAfter),
+        new Receipt(failure.statusCode(), Map.of())
+            .with("request-id", failure.requestId())
+            .with("x-amz-id-2", failure.extendedRequestId()),
+        failure);
   }
 
   /**

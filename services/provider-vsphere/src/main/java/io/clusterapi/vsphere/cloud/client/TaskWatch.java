@@ -101,7 +101,7 @@ final class TaskWatch {
       switch (task.text("info.state")) {
         case "success" -> emitters(task.object()).forEach(emitter -> emitter.complete(null));
         case "error" -> {
-          VimFault error = error(task);
+          VimFault error = error(task).withId("task", task.object().id());
           emitters(task.object()).forEach(emitter -> emitter.fail(error));
         }
         default -> seen(task.object());

@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.cloud.client;
 
+import java.util.concurrent.ThreadLocalRandom;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -57,8 +58,14 @@ final class VCenter {
 
   /** Calls a method of an object, in the session. */
   Uni<XmlNode> call(String method, ManagedObject self, Xml arguments) {
-    String envelope = arguments.envelope(method, self);
-    return soap.with(cookie -> send(envelope, cookie, arguments.version()).map(VCenter::result));
+    String id = "capi-%016x".formatted(ThreadLocalRandom.current().nextLong());
+    String envelope = arguments.envelope(method, self, id);
+    return soap.with(
+        cookie ->
+            send(envelope, cookie, arguments.version())
+                .map(VCenter::result)
+                .onFailure(VimFault.class)
+                .transform(fault -> fault.withId("opID", id)));
   }
 
   /** For each privilege, whether the session has it on the object. */

@@ -93,6 +93,7 @@ public final class VSphereFailures {
         fault.status() == 503 ? Optional.of(Duration.ofSeconds(1)) : Optional.empty();
     return new CloudException(
         new CloudFailure(category(fault), fault.name(), action + ": " + fault.getMessage(), pause),
+        fault.receipt(),
         null);
   }
 

@@ -1,20 +1,36 @@
 package io.clusterapi.vsphere.cloud.client;
 
+import java.util.Map;
+import io.clusterapi.loop.operation.Receipt;
+
 /** A fault of vCenter before its classification. */
 final class VimFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String name;
-  private final int status;
+  private final transient Receipt receipt;
 
   /**
    * @param name of the fault in the API, such as InvalidLogin; empty when the answer had none
    * @param status HTTP status; 0 for the error of a task
    */
   VimFault(String name, int status, String message) {
+    this(name, new Receipt(status, Map.of()), message);
+  }
+
+  private VimFault(String name, Receipt receipt, String message) {
     super(message, null, false, false);
     this.name = name;
-    this.status = status;
+    this.receipt = receipt;
+  }
+
+  /** The same fault with an ID by which vCenter's log or its list of tasks finds it. */
+  VimFault withId(String kind, String id) {
+    return new VimFault(name, receipt.with(kind, id), getMessage());
+  }
+
+  Receipt receipt() {
+    return receipt;
   }
 
   String name() {
@@ -22,6 +38,6 @@ final class VimFault extends RuntimeException {
   }
 
   int status() {
-    return status;
+    return receipt.status();
   }
 }

@@ -87,6 +87,12 @@ public final class Xml {
     return envelope("urn:vim25", "", method, self);
   }
 
+  /** vCenter names no call itself. It logs the ID that the client sends, as {@code opID}. */
+  String envelope(String method, ManagedObject self, String operationId) {
+    String header = new Xml().text("operationID", operationId).out.toString();
+    return envelope("urn:vim25", "<soapenv:Header>" + header + "</soapenv:Header>", method, self);
+  }
+
   /**
    * Like {@link #envelope}, for the storage policy service, which takes the session from a header.
    */
