@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.GatheredBundle;
 import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.e2e.stack.OnTheStack;
 import io.clusterapi.e2e.stack.Settings;
@@ -22,12 +23,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What opens a cluster is where its owner asks for it, and nowhere else. */
 @OnTheStack
@@ -44,6 +47,8 @@ class SecretsStayInsideTest {
 
   private static final String HISTORY =
       "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/clusterhistories/secretive";
+
+  @TempDir private Path folder;
 
   private final Stack stack;
   private final TestCluster cluster;
@@ -75,6 +80,7 @@ class SecretsStayInsideTest {
     assertThat(leaks.inFiles(stack.local().options().state().logs())).as("in logs").isEmpty();
     assertThat(leaks.inDatabase(stack.local())).as("in PostgreSQL").isEmpty();
 
+    assertNothingInBundles(canaries);
     cluster.deleteAndAwaitGone(bundle);
     assertThat(leaks.inRecords(stack.events().records())).as("in Kafka, at its end").isEmpty();
     assertThat(leaks.inFiles(stack.local().options().state().logs()))
@@ -128,6 +134,10 @@ class SecretsStayInsideTest {
                     .edit(topology -> topology.withObject("/controlPlane").put("replicas", 3)))
         .as("the answer to the writer")
         .hasMessageContaining(VARIABLE);
+    GatheredBundle gathered = gather("shop -n secretive-class");
+    assertThat(gathered.text("clusters/secretive-class/shop/objects.yaml"))
+        .contains("\nkind: ClusterClass");
+    assertThat(gathered.find(leaks)).as("in its support bundle").isEmpty();
     shop.deleteAndAwaitGone(new Bundle(objects));
     assertThat(leaks.inRecords(stack.events().records())).as("in Kafka").isEmpty();
     assertThat(leaks.inFiles(stack.local().options().state().logs())).as("in logs").isEmpty();
@@ -139,6 +149,23 @@ class SecretsStayInsideTest {
       ObjectNode file = object.withArray("/spec/kubeadmConfigSpec/files").addObject();
       file.put("path", "/etc/registry-login").put("content", INLINE);
     }
+  }
+
+  private void assertNothingInBundles(Map<String, String> keys) throws IOException {
+    Map<String, String> canaries = new HashMap<>(keys);
+    canaries.putAll(Map.of("inline", INLINE, "annotation", ANNOTATED));
+    for (String subject : List.of("secretive -n default", "--max-clusters 100")) {
+      GatheredBundle bundle = gather(subject);
+      assertThat(bundle.text("clusters/default/secretive/objects.yaml"))
+          .contains("/etc/registry-login");
+      assertThat(bundle.text("settings.yaml")).contains("capi.postgres.url");
+      assertThat(bundle.text("consumer-lag.yaml")).contains("machine-svc");
+      assertThat(bundle.find(new Leaks(canaries))).as("in the bundle of %s", subject).isEmpty();
+    }
+  }
+
+  private GatheredBundle gather(String arguments) throws IOException {
+    return GatheredBundle.of(stack.local().kubeconfig(), folder, arguments);
   }
 
   private void assertNothingInTheHistory(Leaks leaks, Instant ready) throws SQLException {
@@ -160,9 +187,9 @@ class SecretsStayInsideTest {
   private Map<String, String> canaries() throws IOException {
     Map<String, String> canaries = cluster.keys();
     Path state = stack.local().options().state().root();
-    StateFolder folder = new StateFolder(state);
-    canaries.put("internal token", Files.readString(folder.internalToken()).strip());
-    canaries.put("database password", Files.readString(folder.postgresPassword()).strip());
+    StateFolder files = new StateFolder(state);
+    canaries.put("internal token", Files.readString(files.internalToken()).strip());
+    canaries.put("database password", Files.readString(files.postgresPassword()).strip());
     cluster.machines().stream()
         .map(machine -> machine.at("/spec/bootstrap/dataSecretName").asText())
         .flatMap(name -> cluster.secret(name, "value").stream())

@@ -5,6 +5,7 @@ import io.clusterapi.clusterctl.command.access.Get;
 import io.clusterapi.clusterctl.command.access.PrintCredential;
 import io.clusterapi.clusterctl.command.access.Rotate;
 import io.clusterapi.clusterctl.command.cluster.Describe;
+import io.clusterapi.clusterctl.command.cluster.GatherBundle;
 import io.clusterapi.clusterctl.command.generate.Convert;
 import io.clusterapi.clusterctl.command.generate.Generate;
 import io.clusterapi.clusterctl.command.move.BackupCommand;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
       Check.class,
       Get.class,
       Describe.class,
+      GatherBundle.class,
       Delete.class,
       Rollout.class,
       Snapshot.class,

@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.move;
 
+import io.clusterapi.clusterctl.DraftFile;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
@@ -9,7 +10,6 @@ import io.clusterapi.model.move.MoveItem;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -107,19 +107,12 @@ final class Archive implements Store {
   }
 
   static void writeFile(Path file, String passphrase, Store source, Index index) {
-    try {
-      Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), FILE, ".draft");
-      try {
-        byte[] salt = ArchiveCipher.random(16);
-        Archive archive = new Archive(draft, new ArchiveCipher(passphrase, salt), index);
-        archive.fill(salt, source);
-        archive.verified();
-        sync(draft);
-        Files.move(draft, file);
-        sync(file.getParent());
-      } finally {
-        Files.deleteIfExists(draft);
-      }
+    try (DraftFile draft = new DraftFile(file)) {
+      byte[] salt = ArchiveCipher.random(16);
+      Archive archive = new Archive(draft.path(), new ArchiveCipher(passphrase, salt), index);
+      archive.fill(salt, source);
+      archive.verified();
+      draft.publish();
     } catch (IOException | GeneralSecurityException e) {
       Refusal.ifAny(
           List.of(
@@ -203,12 +196,6 @@ final class Archive implements Store {
     }
     try (InputStream in = zip.getInputStream(entry)) {
       return in.readAllBytes();
-    }
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path)) {
-      channel.force(true);
     }
   }
 

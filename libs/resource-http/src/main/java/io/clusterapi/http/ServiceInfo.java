@@ -3,9 +3,13 @@ package io.clusterapi.http;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.redaction.SettingRedaction;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
+import java.util.Map;
+import java.util.TreeMap;
+import org.eclipse.microprofile.config.Config;
 
 /** What a service is and runs on, at {@code /q/info} and in the form of Quarkus' info endpoint. */
 public final class ServiceInfo {
@@ -26,6 +30,25 @@ public final class ServiceInfo {
         .handler(
             context ->
                 context.response().putHeader("Content-Type", "application/json").end(info.copy()));
+  }
+
+  /** The {@code capi.*} settings that have a value in this process, without secrets. */
+  public static ObjectNode settings(Config config) {
+    // A variable of the environment is listed too, with dots where its key has dashes.
+    Map<String, String> keys = new TreeMap<>();
+    for (String key : config.getPropertyNames()) {
+      if (key.startsWith("capi.")) {
+        keys.merge(key.replace('-', '.'), key, (one, other) -> one.contains("-") ? one : other);
+      }
+    }
+    ObjectNode settings = JsonNodeFactory.instance.objectNode();
+    for (String key : keys.values()) {
+      String value = config.getConfigValue(key).getValue();
+      if (value != null) {
+        settings.put(key, SettingRedaction.redact(key, value));
+      }
+    }
+    return settings;
   }
 
   static ObjectNode document(String artifact, String version) {

@@ -46,7 +46,7 @@ public record KafkaSetup(
    */
   public int run(Duration timeout, BooleanSupplier leads)
       throws TimeoutException, InterruptedException {
-    try (Admin admin = Admin.create(properties(timeout))) {
+    try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       // Before the creation: brokers may not know a new topic for a moment.
       TopicCheck.run(admin, replication, timeout);
       int created = TopicCreation.createMissing(admin, partitions, replication, timeout);
@@ -64,7 +64,7 @@ public record KafkaSetup(
 
   /** Takes the places of a predecessor in the consumer groups. Blocking. */
   public void takePlaces(Duration timeout) throws InterruptedException {
-    try (Admin admin = Admin.create(properties(timeout))) {
+    try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       Predecessors.remove(admin, groups, timeout);
     }
   }
@@ -79,7 +79,7 @@ public record KafkaSetup(
     throw away;
   }
 
-  private Map<String, Object> properties(Duration timeout) {
+  static Map<String, Object> adminProperties(Map<String, ?> client, Duration timeout) {
     Map<String, Object> properties = new HashMap<>(client);
     // The Admin client would log a warning about this consumer property.
     properties.remove("group.id");

@@ -25,6 +25,8 @@ import io.clusterapi.gateway.reference.TopologyWriters;
 import io.clusterapi.gateway.routing.FeatureLevels;
 import io.clusterapi.gateway.routing.MoveSteps;
 import io.clusterapi.gateway.routing.OwnerConnections;
+import io.clusterapi.gateway.support.DiagnosticsEndpoint;
+import io.clusterapi.gateway.support.PlaneProbes;
 import io.clusterapi.gateway.write.IdentityUsers;
 import io.clusterapi.gateway.write.Writes;
 import io.clusterapi.http.OpenWatches;
@@ -73,6 +75,7 @@ public class GatewayRoutes {
       Writes writes,
       HostLink host,
       PageRoutes page,
+      PlaneProbes probes,
       Config config,
       @ConfigProperty(name = "capi.gateway.tokens-file") Optional<String> tokensFile,
       @ConfigProperty(name = "capi.gateway.roles-file") Optional<String> rolesFile,
@@ -141,6 +144,7 @@ public class GatewayRoutes {
             connections.owners().present(),
             (owner, request) -> connections.client().call(owner, "feature-level", request),
             Features.BUILT_IN.newestLevel()));
+    gateway.serve(new DiagnosticsEndpoint(authorization, probes));
     Gateway.PATHS.forEach(
         path ->
             router.route(path).handler(this::closeConnectionIfStopping).handler(gateway::handle));

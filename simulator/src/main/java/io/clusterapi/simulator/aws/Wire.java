@@ -72,7 +72,10 @@ enum Wire {
   CloudResponse error(AwsError error) {
     String id = UUID.randomUUID().toString();
     return switch (this) {
-      case S3 -> S3Protocol.error(error).withHeader("x-amz-request-id", id).withHeader("x-amz-id-2", id + "/host=");
+      case S3 ->
+          S3Protocol.error(error)
+              .withHeader("x-amz-request-id", id)
+              .withHeader("x-amz-id-2", id + "/host=");
       case JSON, EKS ->
           json(
               error.status(),

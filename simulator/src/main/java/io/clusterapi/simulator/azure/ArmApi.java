@@ -3,7 +3,6 @@ package io.clusterapi.simulator.azure;
 import static io.clusterapi.simulator.cloud.Documents.array;
 import static io.clusterapi.simulator.cloud.Documents.object;
 
-import java.util.UUID;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,6 +21,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -371,8 +371,7 @@ public final class ArmApi implements CloudApi {
   }
 
   private static CloudResponse oauth(ArmError e) {
-    String ids =
-        " Trace ID: %s Correlation ID: %s".formatted(UUID.randomUUID(), UUID.randomUUID());
+    String ids = " Trace ID: %s Correlation ID: %s".formatted(UUID.randomUUID(), UUID.randomUUID());
     return json(
         e.status(),
         object("error", e.code(), "error_description", e.getMessage() + ids).toString(),

@@ -1,7 +1,7 @@
 package io.clusterapi.simulator.http;
 
-import java.util.HashMap;
 import io.clusterapi.simulator.cloud.Faults;
+import java.util.HashMap;
 import java.util.Map;
 
 /**

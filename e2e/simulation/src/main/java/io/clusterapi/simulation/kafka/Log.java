@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -84,6 +85,18 @@ public final class Log {
       found.addAll(records.subList(fromStart ? 0 : committed(group, key), records.size()));
     }
     return found;
+  }
+
+  /** The number of records that each of these groups has not committed, by topic. */
+  public Map<String, Map<String, Long>> lag(Collection<String> groups) {
+    Map<String, Map<String, Long>> lag = new TreeMap<>();
+    for (String group : groups) {
+      for (TopicPartition key : committed.getOrDefault(group, Map.of()).keySet()) {
+        lag.computeIfAbsent(group, absent -> new TreeMap<>())
+            .put(key.topic(), (long) unread(group, List.of(key.topic()), false).size());
+      }
+    }
+    return lag;
   }
 
   /** Forgets the offsets of a group, whose consumers must not run meanwhile. */

@@ -1,13 +1,18 @@
 package io.clusterapi.simulation.replacement;
 
 import io.clusterapi.loop.messaging.Backlog;
+import io.clusterapi.schemas.kafka.ConsumerLag;
 import io.clusterapi.schemas.kafka.KafkaSetup;
+import io.clusterapi.simulation.kafka.Log;
 import io.clusterapi.simulation.kernel.Replaces;
 import io.clusterapi.simulation.kernel.VirtualProcess;
 import io.clusterapi.simulation.wiring.Service;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.Config;
 
@@ -43,6 +48,16 @@ public final class Platform {
 
   @Replaces(SETUP + "takePlaces")
   public static void takePlaces(KafkaSetup setup, Duration timeout) {}
+
+  @Replaces("io.clusterapi.schemas.kafka.ConsumerLag.read")
+  public static Map<String, Map<String, Long>> readLag(
+      ConsumerLag lag, Collection<String> groups, Duration timeout) throws TimeoutException {
+    Log log = Service.current().channels().log();
+    if (!log.isUp()) {
+      throw new TimeoutException();
+    }
+    return log.lag(groups);
+  }
 
   @Replaces(BACKLOG + "isEmpty")
   public static boolean isEmpty(Backlog backlog, Set<String> namespaces, Duration wait) {

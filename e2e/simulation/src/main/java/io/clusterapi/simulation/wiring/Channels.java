@@ -121,6 +121,10 @@ public final class Channels {
                     record.key() != null && namespaces.contains(record.key().split("/", 2)[0])));
   }
 
+  public Log log() {
+    return log;
+  }
+
   private Optional<String> setting(String channel, String key) {
     return config.getOptionalValue("mp.messaging.incoming." + channel + "." + key, String.class);
   }

@@ -113,6 +113,7 @@ public final class Service {
     beans.fire(Router.class, router);
     beans.fire(StartupEvent.class, new StartupEvent(), connect + 1, Integer.MAX_VALUE);
     router.get("/q/metrics").handler(request -> request.end(metrics.scrape()));
+    router.get("/q/health").handler(request -> request.reroute("/q/health/ready"));
     router
         .get("/q/health/ready")
         .handler(request -> request.response().setStatusCode(isReady() ? 200 : 503).end());

@@ -94,7 +94,10 @@ public class FailedCalls {
     before.ifPresent(entries::remove);
     Entry entry =
         new Entry(
-            call, before.map(Entry::first).orElse(now), now, before.map(Entry::count).orElse(0) + 1);
+            call,
+            before.map(Entry::first).orElse(now),
+            now,
+            before.map(Entry::count).orElse(0) + 1);
     entries.add(entry);
     while (entries.stream().mapToInt(Entry::cost).sum() > SHARE) {
       entries.remove(0);

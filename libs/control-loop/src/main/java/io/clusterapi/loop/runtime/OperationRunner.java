@@ -1,8 +1,7 @@
 package io.clusterapi.loop.runtime;
 
-import java.util.ArrayList;
-import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.leadership.Ownership;
+import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -26,6 +25,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +167,11 @@ class OperationRunner {
             .computeIfAbsent(tried.clusterKey, absent -> new ArrayList<>())
             .add(
                 new OpenOperations.Open(
-                    tried.intent.id(), tried.intent.type(), tried.since, tried.attempt, tried.problem));
+                    tried.intent.id(),
+                    tried.intent.type(),
+                    tried.since,
+                    tried.attempt,
+                    tried.problem));
       }
     }
     return found;

@@ -1,6 +1,7 @@
 package io.clusterapi.loop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.Receipt;

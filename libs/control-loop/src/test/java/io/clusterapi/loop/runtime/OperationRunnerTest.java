@@ -64,7 +64,7 @@ class OperationRunnerTest {
             Clock.systemUTC(),
             new Seniority(),
             AlwaysLeading.alone(),
- new FailedCalls(Clock.systemUTC()),
+            new FailedCalls(Clock.systemUTC()),
             new SimpleMeterRegistry(),
             2);
     List<Phase> told = new CopyOnWriteArrayList<>();
@@ -113,7 +113,7 @@ class OperationRunnerTest {
             Clock.systemUTC(),
             new Seniority(),
             AlwaysLeading.alone(),
- new FailedCalls(Clock.systemUTC()),
+            new FailedCalls(Clock.systemUTC()),
             new SimpleMeterRegistry(),
             1);
     List<String> ended = new CopyOnWriteArrayList<>();

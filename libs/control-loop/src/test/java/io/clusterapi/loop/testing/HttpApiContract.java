@@ -3,11 +3,13 @@ package io.clusterapi.loop.testing;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.notNullValue;
+import static org.hamcrest.Matchers.nullValue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -161,6 +163,28 @@ public abstract class HttpApiContract {
         .atMost(Duration.ofSeconds(40))
         .pollInSameThread()
         .untilAsserted(() -> caller().get(path).then().statusCode(404));
+  }
+
+  @Test
+  public void theDiagnosticsHaveSettingsOnlyForThePlaneAndNoPassword() {
+    String path = "/internal/v1/calls/diagnostics";
+    given().contentType(JSON).body("{}").post(path).then().statusCode(401);
+    withBody(JSON, "{\"namespace\": \"nobody\"}")
+        .post(path)
+        .then()
+        .statusCode(200)
+        .body("featureLevel", notNullValue())
+        .body("operations", empty())
+        .body("failedCalls", empty())
+        .body("settings", nullValue());
+    withBody(JSON, "{\"plane\": true}")
+        .post(path)
+        .then()
+        .statusCode(200)
+        .body("meters.'capi.dlq.records'", notNullValue())
+        .body("settings.'capi.kafka.bootstrap-servers'", containsString(":"))
+        .body("settings.'capi.postgres.password'", anyOf(nullValue(), equalTo("[hidden]")));
+    given().get("/q/health").then().body("checks.name", hasItem("control-loop"));
   }
 
   private static ValidatableResponse select(String collection, String labels) {

@@ -1,10 +1,10 @@
 package io.clusterapi.provider.driver;
 
-import java.util.regex.Pattern;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.part.PartGraph;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A cloud's refusal, in terms that all clouds share. A provider translates its errors once; the

@@ -1,9 +1,7 @@
 package io.clusterapi.provider.observation;
 
-import java.util.Objects;
-import java.util.function.BiConsumer;
-import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.CallNotes;
+import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.WatchRequestListener;
 import io.clusterapi.provider.driver.PartDriver;
@@ -21,9 +19,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;

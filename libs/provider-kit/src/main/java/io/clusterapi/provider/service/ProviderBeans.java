@@ -1,10 +1,10 @@
 package io.clusterapi.provider.service;
 
-import io.clusterapi.loop.runtime.FailedCalls;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.runtime.FailedCalls;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.provider.driver.PartOperations;
 import io.clusterapi.provider.limit.RateLimiter;
@@ -57,17 +57,21 @@ public class ProviderBeans {
 
   @Produces
   @Singleton
-  Observer observer(PartDrivers drivers, Observations observations, ProviderSettings settings, FailedCalls failedCalls) {
+  Observer observer(
+      PartDrivers drivers,
+      Observations observations,
+      ProviderSettings settings,
+      FailedCalls failedCalls) {
     ObservationSchedule usual = ObservationSchedule.DEFAULT;
     return new Observer(
-        drivers.all(),
-        observations::deliver,
-        scheduler(),
-        Clock.systemUTC(),
-        new SteadyClock(Clock.systemUTC()),
-        new ObservationSchedule(
-            usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()))
-.reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
+            drivers.all(),
+            observations::deliver,
+            scheduler(),
+            Clock.systemUTC(),
+            new SteadyClock(Clock.systemUTC()),
+            new ObservationSchedule(
+                usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()))
+        .reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
   }
 
   private static ScheduledExecutorService scheduler() {

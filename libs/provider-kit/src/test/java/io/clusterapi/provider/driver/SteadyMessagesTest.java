@@ -1,6 +1,7 @@
 package io.clusterapi.provider.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -36,7 +36,7 @@ public final class FieldRedaction {
           publisher region resourceGroup resourceID resourcePool role routeTableId scheme
           secretName serviceDomain sku sshKeyName status storageAccountType strategy subnetName
           template tenancy type uid unhealthyInRange unhealthyLessThanOrEqualTo version vmSize
-          zone zones zoneType
+          zone zones zoneType bucket days duration every from start storeName timeZone to
           """
               .strip()
               .split("\\s+"));
@@ -202,7 +202,7 @@ public final class FieldRedaction {
 
   private static JsonNode redactSpec(String field, JsonNode node) {
     // Such a field is hidden as a whole, with its numbers and the keys of its maps.
-    if (isSecret(field)) {
+    if (isSecret(field) || isOfClass(field, node)) {
       return HIDDEN;
     }
     if (node instanceof ObjectNode object) {
@@ -224,6 +224,11 @@ public final class FieldRedaction {
     return !node.isTextual() || isPlain(field, node.textValue()) ? node : HIDDEN;
   }
 
+  /** The default of a variable and the template of a patch may hold any value. */
+  private static boolean isOfClass(String field, JsonNode node) {
+    return field.equals("openAPIV3Schema") || (field.equals("valueFrom") && node.has("template"));
+  }
+
   private static boolean isPlain(String field, String text) {
     boolean urlWithPassword = text.contains("://") && (text.contains("@") || text.contains("?"));
     return text.isEmpty() || (PLAIN.contains(field) && !urlWithPassword);
@@ -242,7 +247,7 @@ public final class FieldRedaction {
   }
 
   private static JsonNode redactStatus(String name, JsonNode node) {
-    if (CONFIDENTIAL.contains(name)) {
+    if (CONFIDENTIAL.contains(name) || isOfClass(name, node)) {
       return HIDDEN;
     }
     if (node instanceof ObjectNode object) {

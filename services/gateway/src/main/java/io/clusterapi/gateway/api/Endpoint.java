@@ -4,11 +4,13 @@ import io.clusterapi.gateway.access.User;
 import io.clusterapi.http.protocol.ApiPath;
 import io.vertx.core.Future;
 
-/**
- * A resource of the API that takes a POST, is no stored object, and checks the user's rights
- * itself.
- */
+/** A resource of the API that is no stored object, and checks the user's rights itself. */
 public interface Endpoint {
+  /** The only method that it takes. */
+  default String method() {
+    return "POST";
+  }
+
   boolean serves(ApiPath path);
 
   Future<Answer> answer(User user, ApiPath path, byte[] body);

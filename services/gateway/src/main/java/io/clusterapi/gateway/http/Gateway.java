@@ -292,14 +292,19 @@ public final class Gateway {
   }
 
   private void callEndpoint(HttpServerRequest request, User user, ApiPath path) {
-    if (!request.method().name().equals("POST")) {
-      throw ApiFailure.methodNotAllowed(path.resource() + " are created, not read");
+    Endpoint endpoint = findEndpoint(path).orElseThrow();
+    boolean reads = endpoint.method().equals("GET");
+    if (!request.method().name().equals(endpoint.method())) {
+      throw ApiFailure.methodNotAllowed(
+          path.resource() + (reads ? " are read-only" : " are created, not read"));
     }
     respond(
         request,
         Representation.JSON,
-        RequestBody.read(request, maxBody)
-            .compose(body -> findEndpoint(path).orElseThrow().answer(user, path, body)));
+        reads
+            ? endpoint.answer(user, path, new byte[0])
+            : RequestBody.read(request, maxBody)
+                .compose(body -> endpoint.answer(user, path, body)));
   }
 
   private void forwardMoveStep(RoutingContext context, User user, ApiPath path) {

@@ -1,11 +1,11 @@
 package io.clusterapi.azure.cloud;
 
-import io.clusterapi.loop.operation.FailedCall;
-import io.clusterapi.loop.operation.CallNotes;
-import io.clusterapi.loop.operation.Receipt;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.loop.operation.CallNotes;
+import io.clusterapi.loop.operation.FailedCall;
+import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;

@@ -1,10 +1,10 @@
 package io.clusterapi.azure.cloud;
 
-import io.clusterapi.loop.operation.Receipt;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.WholeAnswer;
+import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.proxy.Proxy;
 import io.clusterapi.provider.proxy.ProxyEnvironment;

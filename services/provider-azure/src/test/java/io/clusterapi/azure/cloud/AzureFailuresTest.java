@@ -2,12 +2,12 @@ package io.clusterapi.azure.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +48,12 @@ class AzureFailuresTest {
     CloudException failure =
         AzureFailures.of(
             "Creating x",
-            new ArmFailure(new Receipt(429, Map.of()), "TooManyRequests", "slow", "", Optional.of(Duration.ofSeconds(7))));
+            new ArmFailure(
+                new Receipt(429, Map.of()),
+                "TooManyRequests",
+                "slow",
+                "",
+                Optional.of(Duration.ofSeconds(7))));
 
     assertThat(failure.failure().retryAfter()).contains(Duration.ofSeconds(7));
     assertThat(failure.failure().message()).isEqualTo("Creating x: slow");

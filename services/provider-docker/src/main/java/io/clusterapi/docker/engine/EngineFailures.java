@@ -1,6 +1,5 @@
 package io.clusterapi.docker.engine;
 
-import java.util.Map;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudException;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Translates an engine's failures into the terms that all providers share. */

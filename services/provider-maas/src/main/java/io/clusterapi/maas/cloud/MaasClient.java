@@ -135,10 +135,7 @@ public final class MaasClient implements AutoCloseable {
   private static JsonNode read(String action, WholeAnswer answer) {
     if (answer.code() >= 300) {
       throw MaasFailures.answered(
-          action,
-          answer.code(),
-          answer.response()::getHeader,
-          answer.body().toString());
+          action, answer.code(), answer.response()::getHeader, answer.body().toString());
     }
     if (answer.body().length() == 0) {
       return MissingNode.getInstance();

@@ -1,6 +1,5 @@
 package io.clusterapi.maas.cloud;
 
-import java.util.function.UnaryOperator;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 
 /** Classifies the errors of MAAS. */
 final class MaasFailures {
@@ -36,7 +36,8 @@ final class MaasFailures {
   }
 
   /** The failure MAAS answered with. */
-  static CloudException answered(String action, int status, UnaryOperator<String> headers, String body) {
+  static CloudException answered(
+      String action, int status, UnaryOperator<String> headers, String body) {
     return new CloudException(
         new CloudFailure(
             category(status, body),

@@ -1,7 +1,5 @@
 package io.clusterapi.controlplane.operation.snapshot;
 
-import io.clusterapi.controlplane.storage.S3Refusal;
-import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.certificates.PemException;
 import io.clusterapi.certificates.sealed.SealException;
 import io.clusterapi.certificates.sealed.SealKeys;
@@ -12,9 +10,11 @@ import io.clusterapi.controlplane.storage.AllowedEndpoints;
 import io.clusterapi.controlplane.storage.FolderStore;
 import io.clusterapi.controlplane.storage.ObjectStore;
 import io.clusterapi.controlplane.storage.S3Connection;
+import io.clusterapi.controlplane.storage.S3Refusal;
 import io.clusterapi.controlplane.storage.S3Requests;
 import io.clusterapi.controlplane.storage.S3Store;
 import io.clusterapi.controlplane.storage.SnapshotArchive;
+import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -95,7 +95,11 @@ public class SnapshotStores {
                     .map(
                         secrets ->
                             new Store(
-                                namespace, name, spec, secrets.get(), CallNotes.in(secrets.context()))));
+                                namespace,
+                                name,
+                                spec,
+                                secrets.get(),
+                                CallNotes.in(secrets.context()))));
   }
 
   private static OperationFailure failure(SnapshotReason reason, String store, String problem) {

@@ -1,7 +1,7 @@
 package io.clusterapi.vsphere.cloud.client;
 
-import java.util.Map;
 import io.clusterapi.loop.operation.Receipt;
+import java.util.Map;
 
 /** A fault of vCenter before its classification. */
 final class VimFault extends RuntimeException {

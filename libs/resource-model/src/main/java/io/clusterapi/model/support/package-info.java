@@ -1,0 +1,2 @@
+/** What clusterctl and the services share for support bundles. */
+package io.clusterapi.model.support;
