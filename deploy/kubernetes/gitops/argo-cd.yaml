@@ -17,8 +17,8 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
-    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Suspended', message = 'Paused'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Healthy', message = 'Paused'} end
     if (get('TopologyReconciled').observedGeneration or obj.metadata.generation) ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the topology'} end
     if get('TopologyReconciled').reason == 'ReconcileFailed' then return {status = 'Degraded', message = explain('TopologyReconciled')} end
     if get('FaultFree').reason == 'MachineHasFault' then return {status = 'Degraded', message = explain('FaultFree')} end
@@ -29,8 +29,8 @@ data:
     if get('RollingOut').status ~= 'False' then return {status = 'Progressing', message = explain('RollingOut')} end
     if get('ControlPlaneMachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('ControlPlaneMachinesReady')} end
     if get('WorkerMachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('WorkerMachinesReady')} end
-    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Suspended', message = explain('RollingOut')} end
-    if get('TopologyReconciled').reason == 'MachineDeploymentsUpgradeDeferred' or get('TopologyReconciled').reason == 'MachinePoolsUpgradeDeferred' then return {status = 'Suspended', message = explain('TopologyReconciled')} end
+    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Healthy', message = explain('RollingOut')} end
+    if get('TopologyReconciled').reason == 'MachineDeploymentsUpgradeDeferred' or get('TopologyReconciled').reason == 'MachinePoolsUpgradeDeferred' then return {status = 'Healthy', message = explain('TopologyReconciled')} end
     if get('TopologyReconciled').status == 'False' then return {status = 'Progressing', message = explain('TopologyReconciled')} end
     if get('ControlPlaneMachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('ControlPlaneMachinesUpToDate')} end
     if get('WorkerMachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('WorkerMachinesUpToDate')} end
@@ -48,8 +48,8 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
-    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Suspended', message = 'Paused'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Healthy', message = 'Paused'} end
     if get('FaultFree').status == 'False' then return {status = 'Degraded', message = explain('FaultFree')} end
     if get('Available').status ~= 'True' then return {status = 'Progressing', message = explain('Available')} end
     if get('ScalingUp').status ~= 'False' then return {status = 'Progressing', message = explain('ScalingUp')} end
@@ -57,7 +57,7 @@ data:
     if get('Remediating').status ~= 'False' then return {status = 'Progressing', message = explain('Remediating')} end
     if get('RollingOut').status ~= 'False' then return {status = 'Progressing', message = explain('RollingOut')} end
     if get('MachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesReady')} end
-    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Suspended', message = explain('RollingOut')} end
+    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Healthy', message = explain('RollingOut')} end
     if get('MachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesUpToDate')} end
     return {status = 'Healthy'}
   resource.customizations.health.cluster.x-k8s.io_MachinePool: |
@@ -73,8 +73,8 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
-    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Suspended', message = 'Paused'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Healthy', message = 'Paused'} end
     if get('FaultFree').status == 'False' then return {status = 'Degraded', message = explain('FaultFree')} end
     if get('Available').status ~= 'True' then return {status = 'Progressing', message = explain('Available')} end
     if get('ScalingUp').status ~= 'False' then return {status = 'Progressing', message = explain('ScalingUp')} end
@@ -82,7 +82,7 @@ data:
     if get('Remediating').status ~= 'False' then return {status = 'Progressing', message = explain('Remediating')} end
     if get('RollingOut').status ~= 'False' then return {status = 'Progressing', message = explain('RollingOut')} end
     if get('MachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesReady')} end
-    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Suspended', message = explain('RollingOut')} end
+    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Healthy', message = explain('RollingOut')} end
     if get('MachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesUpToDate')} end
     return {status = 'Healthy'}
   resource.customizations.health.controlplane.cluster.x-k8s.io_KubeadmControlPlane: |
@@ -98,8 +98,8 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
-    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Suspended', message = 'Paused'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Available').status == 'True' and (get('Paused').status == 'True' or (obj.spec or {}).paused) then return {status = 'Healthy', message = 'Paused'} end
     if get('FaultFree').status == 'False' then return {status = 'Degraded', message = explain('FaultFree')} end
     if get('Available').status ~= 'True' then return {status = 'Progressing', message = explain('Available')} end
     if get('ScalingUp').status ~= 'False' then return {status = 'Progressing', message = explain('ScalingUp')} end
@@ -107,7 +107,7 @@ data:
     if get('Remediating').status ~= 'False' then return {status = 'Progressing', message = explain('Remediating')} end
     if get('RollingOut').status ~= 'False' then return {status = 'Progressing', message = explain('RollingOut')} end
     if get('MachinesReady').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesReady')} end
-    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Suspended', message = explain('RollingOut')} end
+    if get('RollingOut').reason == 'RolloutHeld' then return {status = 'Healthy', message = explain('RollingOut')} end
     if get('MachinesUpToDate').status ~= 'True' then return {status = 'Progressing', message = explain('MachinesUpToDate')} end
     return {status = 'Healthy'}
   resource.customizations.health.operations.clusterapi.io_SnapshotStore: |
@@ -123,7 +123,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
@@ -140,7 +140,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
@@ -157,7 +157,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
@@ -174,7 +174,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
@@ -191,7 +191,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
@@ -208,7 +208,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
@@ -225,9 +225,9 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
-    if get('Ready').reason == 'GracePeriod' then return {status = 'Suspended', message = explain('Ready')} end
+    if get('Ready').reason == 'GracePeriod' then return {status = 'Healthy', message = explain('Ready')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
   resource.customizations.health.operations.clusterapi.io_RolloutPolicy: |
@@ -243,10 +243,9 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
-    if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
-    if get('Ready').reason == 'AwaitingApproval' or get('Ready').reason == 'StageSoaking' or get('Ready').reason == 'Paused' or get('Ready').reason == 'StageWaiting' then return {status = 'Suspended', message = explain('Ready')} end
-    if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if get('Stalled').status == 'True' then return {status = 'Healthy', message = explain('Stalled')} end
+    if get('Ready').status ~= 'True' then return {status = 'Healthy', message = explain('Ready')} end
     return {status = 'Healthy'}
   resource.customizations.health.operations.clusterapi.io_MaintenanceWindow: |
     local status = obj.status or {}
@@ -261,7 +260,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}
@@ -278,7 +277,7 @@ data:
       return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
     end
     if obj.metadata.deletionTimestamp ~= nil then return {status = 'Progressing', message = 'Being deleted'} end
-    if status.observedGeneration ~= obj.metadata.generation then return {status = 'Progressing', message = 'Waiting for the controller'} end
+    if status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil then return {status = 'Progressing', message = 'Waiting for the controller'} end
     if get('Stalled').status == 'True' then return {status = 'Degraded', message = explain('Stalled')} end
     if get('Ready').status ~= 'True' then return {status = 'Progressing', message = explain('Ready')} end
     return {status = 'Healthy'}

@@ -219,17 +219,11 @@ spec:
     kind: RolloutPolicy
     failed: |
       [has(status.v1beta2) ? status.v1beta2 : status].all(s,
-        has(metadata.deletionTimestamp) ? false :
-        !has(status.observedGeneration) || !has(s.conditions) ? false :
-        s.conditions.exists(c, c.type == 'Stalled' && c.status == 'True') ? true :
         false)
     current: |
       [has(status.v1beta2) ? status.v1beta2 : status].all(s,
         has(metadata.deletionTimestamp) ? false :
         !has(status.observedGeneration) || !has(s.conditions) ? false :
-        s.conditions.exists(c, c.type == 'Stalled' && c.status == 'True') ? false :
-        s.conditions.exists(c, c.type == 'Ready' && c.reason in ['AwaitingApproval', 'StageSoaking', 'Paused', 'StageWaiting']) ? true :
-        !s.conditions.exists(c, c.type == 'Ready' && c.status == 'True') ? false :
         true)
   - apiVersion: operations.clusterapi.io/v1alpha1
     kind: MaintenanceWindow

@@ -119,7 +119,7 @@ class GitOpsHealthTest {
 
     govern("RolloutPolicy", "stages: [{name: all, clusterSelector: {}, approval: Manual}]");
     stop("hold", HELD, List.of(CLUSTER), () -> setMachineType("m5.large"));
-    await(HELD, List.of("RolloutPolicy"));
+    awaitHeldPolicy("Ready: ");
     replace(
         "release",
         SECOND,
@@ -128,7 +128,7 @@ class GitOpsHealthTest {
 
     stop("finding", HELD, List.of(CLUSTER), () -> setMachineType("m9.huge"));
     String operations = CurrentTopology.kind("RolloutPolicy").apiVersion();
-    await(FAILED, List.of("RolloutPolicy"));
+    awaitHeldPolicy("Stalled: ");
     stop(
         "failure",
         FAILED,
@@ -220,6 +220,16 @@ class GitOpsHealthTest {
                       .get()
                       .matches(one -> one.health() == health, health.name()));
     }
+  }
+
+  private void awaitHeldPolicy(String condition) {
+    Awaitility.await()
+        .atMost(Settings.patience())
+        .untilAsserted(
+            () ->
+                assertThat(revisions.last("RolloutPolicy"))
+                    .get()
+                    .matches(one -> one.health() == HELD && one.message().startsWith(condition)));
   }
 
   private void watch(String name, String... judged) throws IOException, InterruptedException {

@@ -4,8 +4,11 @@ package io.clusterapi.e2e.gitops;
 enum Health {
   READY("Healthy", "Current"),
   IN_PROGRESS("Progressing", "InProgress"),
-  /** Flux has no such state, and would time out for days. */
-  HELD("Suspended", "Current"),
+  /**
+   * It waits for a person or a date. Any other status would block later waves and dependants, and
+   * with them the commit that ends the wait. Argo CD's message tells it from ready.
+   */
+  HELD("Healthy", "Current"),
   FAILED("Degraded", "Failed");
 
   final String argo;

@@ -79,7 +79,7 @@ final class HealthFiles {
     List<Row> rows = HealthTable.rows(kind.kind());
     boolean otherwise = Health.READY.flux.equals(status);
     int end = rows.size();
-    while (rows.get(end - 1).health().flux.equals(status) == otherwise) {
+    while (end > 0 && rows.get(end - 1).health().flux.equals(status) == otherwise) {
       end--;
     }
     // Flux has no cel.bind, so a list of one element gives the value its name.

@@ -26,7 +26,6 @@ class HealthFilesTest {
     for (Kind kind : HealthTable.kinds()) {
       String vocabulary =
           switch (kind.kind()) {
-            case "RolloutPolicy" -> planning + "rollout/StageReason.java";
             case "DeletionRequest" -> planning + "state/ClusterReason.java";
             default ->
                 "libs/control-loop/src/test/java/io/clusterapi/loop/testing/KnownConditions.java";

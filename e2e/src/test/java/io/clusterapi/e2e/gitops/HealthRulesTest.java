@@ -56,11 +56,31 @@ class HealthRulesTest {
     EtcdRestore, Ready=False Reconciling=True, IN_PROGRESS
     UpgradeCheck, Ready=False Stalled=True, FAILED
     DeletionRequest, Ready=False/GracePeriod, HELD
-    RolloutPolicy, Ready=False Stalled=True, FAILED
     """)
   void theConditionsDecide(String kind, String conditions, Health health) {
     assertThat(judge.judge(object(CurrentTopology.kind(kind), conditions)).health())
         .isEqualTo(health);
+  }
+
+  /** Argo CD ends a wave only at Healthy, and Flux applies a dependant only after Current. */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+    RolloutPolicy, Ready=False/Halted Stalled=True, Stalled
+    RolloutPolicy, Ready=False/AwaitingApproval, AwaitingApproval
+    RolloutPolicy, Ready=False/Rolling Reconciling=True, Rolling
+    Cluster, RollingOut=False/RolloutHeld ControlPlaneMachinesUpToDate=False, RolloutHeld
+    Cluster, Paused=True, Paused
+    KubeadmControlPlane, RollingOut=False/RolloutHeld MachinesUpToDate=False, RolloutHeld
+    DeletionRequest, Ready=False/GracePeriod, GracePeriod
+    """)
+  void aWaitDoesNotBlockTheCommitThatEndsIt(String kind, String conditions, String words) {
+    Judge.Verdict verdict = judge.judge(object(CurrentTopology.kind(kind), conditions));
+
+    assertThat(verdict.health().argo).isEqualTo("Healthy");
+    assertThat(verdict.health().flux).isEqualTo("Current");
+    assertThat(verdict.message()).contains(words);
   }
 
   @Test

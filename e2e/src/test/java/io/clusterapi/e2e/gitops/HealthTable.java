@@ -33,7 +33,7 @@ final class HealthTable {
   private static final Row UNOBSERVED =
       new Row(
           IN_PROGRESS,
-          "status.observedGeneration ~= obj.metadata.generation",
+          "status.observedGeneration ~= obj.metadata.generation or (status.v1beta2 or status).conditions == nil",
           "!has(status.observedGeneration) || !has(s.conditions)",
           "'Waiting for the controller'");
 
@@ -103,10 +103,13 @@ final class HealthTable {
               onReason(HELD, "RollingOut", RolloutWait.CONDITION_REASON),
               await("True", "MachinesUpToDate"));
       case "DeletionRequest" -> ofOperation(onReason(HELD, "Ready", "GracePeriod"));
+      // A policy is applied before its Clusters, so its state must never keep their revert out.
       case "RolloutPolicy" ->
-          ofOperation(
-              onReason(
-                  HELD, "Ready", "AwaitingApproval", "StageSoaking", "Paused", "StageWaiting"));
+          List.of(
+              DELETING,
+              UNOBSERVED,
+              onStatus(HELD, "Stalled", "True"),
+              unless(HELD, "True", "Ready"));
       default -> OperationKinds.contains(kind) ? ofOperation() : List.of();
     };
   }
@@ -121,8 +124,12 @@ final class HealthTable {
 
   /** A missing or unknown condition counts as in progress too. */
   private static Row await(String status, String type) {
+    return unless(IN_PROGRESS, status, type);
+  }
+
+  private static Row unless(Health health, String status, String type) {
     return new Row(
-        IN_PROGRESS,
+        health,
         "get('%s').status ~= '%s'".formatted(type, status),
         "!" + exists(type, "c.status == '" + status + "'"),
         explain(type));

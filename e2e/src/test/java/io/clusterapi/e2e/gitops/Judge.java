@@ -57,7 +57,9 @@ final class Judge implements AutoCloseable {
       String line = answers.readLine();
       assertThat(line).as("the answer for %s", object).startsWith("{");
       JsonNode answer = Mapper.json().readTree(line);
+      boolean explained = !answer.path("message").asText().isEmpty();
       return Stream.of(Health.values())
+          .filter(health -> health != Health.READY || !explained)
           .filter(
               health ->
                   health.argo.equals(answer.path("argo").asText())
