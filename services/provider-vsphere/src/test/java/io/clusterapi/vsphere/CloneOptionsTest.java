@@ -175,6 +175,28 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   }
 
   @Test
+  void aPathMayBeginWithADot() {
+    ProviderRun run =
+        asked(
+            spec -> {
+              spec.datacenter = "./dc-1";
+              spec.template = "./teams/*/golden";
+              spec.folder = "./vm/te*//blue/";
+              spec.resourcePool = "./cluster-1/../cluster-2/Resources";
+              spec.network.devices.get(0).networkName = "./VM Network";
+            });
+    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    assertThat(shown("parent")).contains("group-v51");
+    assertThat(shown("runtime.host")).containsPattern("host-2[23]");
+    run.delete();
+  }
+
+  @Test
+  void aDotDoesNotSearchDeeperFolders() {
+    untilSaid(asked(spec -> spec.folder = "./red"), "vCenter has no folder ./red");
+  }
+
+  @Test
   void anAmbiguousNameIsRefusedWithAllPaths() {
     untilSaid(
         asked(spec -> spec.folder = "blue"),

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds inventory objects that users name, as govmomi's finder does for upstream's provider:
@@ -23,6 +24,8 @@ import java.util.regex.Pattern;
  *   <li>{@code prod} is the object of this name, in whatever folder it is.
  *   <li>{@code teams/prod} is a path below the datacenter's folder, {@code /dc/vm/teams/prod} one
  *       from the root.
+ *   <li>{@code ./prod} is directly in the datacenter's folder. For folders, {@code ./vm/prod} also
+ *       starts at the datacenter.
  *   <li>{@code *} and {@code ?} match any characters but a slash.
  *   <li>{@code Folder:group-v3} is a reference.
  * </ul>
@@ -64,7 +67,8 @@ public final class Finder {
    * @param datacenter its path; empty for datacenters themselves
    */
   public Uni<List<Found>> find(
-      Account account, InventoryKind kind, String datacenter, String name) {
+      Account account, InventoryKind kind, String datacenter, String written) {
+    String name = clean(kind, datacenter, written);
     String key = kind + " " + datacenter + " " + name;
     Optional<List<Found>> before = known.at(account, key);
     if (before.isPresent()) {
@@ -101,6 +105,32 @@ public final class Finder {
                 String.join(
                     ", ", found.stream().map(Found::path).sorted().limit(MOST_SHOWN).toList()),
                 found.size() > MOST_SHOWN ? " and more" : "");
+  }
+
+  /**
+   * A path without {@code .}, {@code ..} and empty steps. It remains a path, never a plain name.
+   */
+  private static String clean(InventoryKind kind, String datacenter, String name) {
+    if (!name.contains("/") && !name.equals(".")) {
+      return name;
+    }
+    List<String> steps = new ArrayList<>();
+    for (String step : name.split("/", -1)) {
+      if (step.equals("..") && !steps.isEmpty() && !steps.get(steps.size() - 1).equals("..")) {
+        steps.remove(steps.size() - 1);
+      } else if (!step.isEmpty() && !step.equals(".")) {
+        steps.add(step);
+      }
+    }
+    String path = String.join("/", steps);
+    if (name.startsWith("/")) {
+      return "/" + path;
+    }
+    if (steps.size() > 1) {
+      return path;
+    }
+    boolean root = steps.isEmpty() || (kind == InventoryKind.FOLDER && path.equals("vm"));
+    return kind.root(datacenter) + (root ? "" : "/" + path);
   }
 
   private static boolean isPattern(String name) {
@@ -160,22 +190,31 @@ public final class Finder {
       Account account, InventoryKind kind, String datacenter, String name) {
     String root = kind.root(datacenter);
     Pattern wanted = pattern(name);
-    boolean plain = !name.contains("/");
     return below(account, root)
         .map(
             all ->
                 all.stream()
                     .filter(one -> kind.includes(one.object()))
                     .filter(
-                        one -> {
-                          String below = one.path().substring(root.length() + 1);
-                          return plain
-                              ? wanted
-                                  .matcher(below.substring(below.lastIndexOf('/') + 1))
-                                  .matches()
-                              : wanted.matcher(name.startsWith("/") ? one.path() : below).matches();
-                        })
+                        one ->
+                            spellings(kind, root, one.path(), name)
+                                .anyMatch(wanted.asMatchPredicate()))
                     .toList());
+  }
+
+  /** An object's path in the form of the name that is searched for. */
+  private static Stream<String> spellings(
+      InventoryKind kind, String root, String path, String name) {
+    if (name.startsWith("/")) {
+      return Stream.of(path);
+    }
+    String below = path.substring(root.length() + 1);
+    if (!name.contains("/")) {
+      return Stream.of(below.substring(below.lastIndexOf('/') + 1));
+    }
+    return kind == InventoryKind.FOLDER && name.startsWith("vm/")
+        ? Stream.of(below, "vm/" + below)
+        : Stream.of(below);
   }
 
   private static Pattern pattern(String name) {
