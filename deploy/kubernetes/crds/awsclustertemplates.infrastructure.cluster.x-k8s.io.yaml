@@ -713,6 +713,7 @@ spec:
                               type: array
                             presignedURLDuration:
                               description: "How long a presigned URL is valid, such as 1h. If set, instances read the bucket by URL."
+                              format: duration
                               type: string
                           required:
                             - name

@@ -257,9 +257,11 @@ spec:
                   type: boolean
                 defaultCoolDown:
                   description: "Time between two scaling activities of simple scaling policies, such as 5m. Default 300s."
+                  format: duration
                   type: string
                 defaultInstanceWarmup:
                   description: "Time until a new instance counts in the group's metrics, such as 5m. Default 300s."
+                  format: duration
                   type: string
                 ignition:
                   description: "Delivery of the bootstrap data to Ignition. Default: as user data."
@@ -322,6 +324,7 @@ spec:
                         type: string
                       heartbeatTimeout:
                         description: "How long an instance waits for an answer, 30s to 2h. Default 1h."
+                        format: duration
                         minLength: 1
                         type: string
                       lifecycleTransition:

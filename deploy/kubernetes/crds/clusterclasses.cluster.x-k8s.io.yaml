@@ -603,6 +603,7 @@ spec:
                         properties:
                           openAPIV3Schema:
                             description: "Schema of the value as in a CRD: type, default, enum, limits, properties, items and x-kubernetes-validations."
+                            format: variable-schema
                             x-kubernetes-preserve-unknown-fields: true
                         required:
                           - openAPIV3Schema
@@ -1307,6 +1308,7 @@ spec:
                               properties:
                                 openAPIV3Schema:
                                   description: "Schema of the value as in a CRD: type, default, enum, limits, properties, items and x-kubernetes-validations."
+                                  format: variable-schema
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - openAPIV3Schema

@@ -52,7 +52,7 @@ spec:
                   minLength: 1
                   type: string
                 gracePeriod:
-                  description: "Time from the creation of this request to the deletion, such as 24h."
+                  description: "Time from the creation of this request to the deletion, such as 24h or 7d."
                   maxLength: 63
                   minLength: 1
                   type: string

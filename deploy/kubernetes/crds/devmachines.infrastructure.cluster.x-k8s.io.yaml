@@ -46,6 +46,7 @@ spec:
                       properties:
                         bootstrapTimeout:
                           description: "Longest time for the bootstrap, such as 5m; not supported."
+                          format: duration
                           type: string
                         customImage:
                           description: Image of the container; the node image of the Machine's version when absent.
@@ -83,6 +84,7 @@ spec:
                               properties:
                                 startupDuration:
                                   description: "Time until it has started, such as 30s."
+                                  format: duration
                                   type: string
                                 startupJitter:
                                   description: "Share of that time that is added at random, such as 0.2."
@@ -99,6 +101,7 @@ spec:
                               properties:
                                 startupDuration:
                                   description: "Time until it has started, such as 30s."
+                                  format: duration
                                   type: string
                                 startupJitter:
                                   description: "Share of that time that is added at random, such as 0.2."
@@ -115,6 +118,7 @@ spec:
                               properties:
                                 startupDuration:
                                   description: "Time until it has started, such as 30s."
+                                  format: duration
                                   type: string
                                 startupJitter:
                                   description: "Share of that time that is added at random, such as 0.2."
@@ -131,6 +135,7 @@ spec:
                               properties:
                                 startupDuration:
                                   description: "Time until it has started, such as 30s."
+                                  format: duration
                                   type: string
                                 startupJitter:
                                   description: "Share of that time that is added at random, such as 0.2."

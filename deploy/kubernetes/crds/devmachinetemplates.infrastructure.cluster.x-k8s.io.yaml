@@ -53,6 +53,7 @@ spec:
                               properties:
                                 bootstrapTimeout:
                                   description: "Longest time for the bootstrap, such as 5m; not supported."
+                                  format: duration
                                   type: string
                                 customImage:
                                   description: Image of the container; the node image of the Machine's version when absent.
@@ -90,6 +91,7 @@ spec:
                                       properties:
                                         startupDuration:
                                           description: "Time until it has started, such as 30s."
+                                          format: duration
                                           type: string
                                         startupJitter:
                                           description: "Share of that time that is added at random, such as 0.2."
@@ -106,6 +108,7 @@ spec:
                                       properties:
                                         startupDuration:
                                           description: "Time until it has started, such as 30s."
+                                          format: duration
                                           type: string
                                         startupJitter:
                                           description: "Share of that time that is added at random, such as 0.2."
@@ -122,6 +125,7 @@ spec:
                                       properties:
                                         startupDuration:
                                           description: "Time until it has started, such as 30s."
+                                          format: duration
                                           type: string
                                         startupJitter:
                                           description: "Share of that time that is added at random, such as 0.2."
@@ -138,6 +142,7 @@ spec:
                                       properties:
                                         startupDuration:
                                           description: "Time until it has started, such as 30s."
+                                          format: duration
                                           type: string
                                         startupJitter:
                                           description: "Share of that time that is added at random, such as 0.2."

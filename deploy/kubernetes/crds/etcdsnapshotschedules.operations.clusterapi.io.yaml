@@ -88,7 +88,7 @@ spec:
                     - unusedPercent
                   type: object
                 every:
-                  description: "Time between two snapshots of a Cluster, such as 1h."
+                  description: "Time between two snapshots of a Cluster, such as 1h or 1d."
                   maxLength: 63
                   minLength: 1
                   type: string

@@ -122,7 +122,7 @@ spec:
                         minItems: 1
                         type: array
                       duration:
-                        description: "Elapsed time for which it stays open, from 1m to 168h."
+                        description: "Elapsed time for which it stays open, from 1m to 7d."
                         maxLength: 63
                         minLength: 1
                         type: string

@@ -123,7 +123,7 @@ spec:
                         minLength: 1
                         type: string
                       soak:
-                        description: "How long the stage must be healthy before the next begins, such as 24h."
+                        description: "How long the stage must be healthy before the next begins, such as 4h or 2d."
                         maxLength: 63
                         minLength: 1
                         type: string

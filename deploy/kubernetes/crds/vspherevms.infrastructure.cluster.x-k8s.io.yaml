@@ -401,10 +401,7 @@ spec:
                   minimum: 0.0
                   type: integer
                 os:
-                  description: Operating system.
-                  enum:
-                    - Linux
-                    - Windows
+                  description: "Operating system. Windows is not supported, and any other value means Linux."
                   maxLength: 128
                   minLength: 1
                   type: string

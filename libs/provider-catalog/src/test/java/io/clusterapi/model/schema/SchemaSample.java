@@ -40,6 +40,9 @@ public final class SchemaSample {
       // Numbers or percentages, and quantities, are written as strings.
       return JSON.textNode("1");
     }
+    if (schema.path("format").asText().equals("variable-schema")) {
+      return JSON.objectNode().put("type", "string");
+    }
     return switch (schema.path("type").asText()) {
       case "object" -> object(schema);
       case "array" -> JSON.arrayNode().add(value(schema.path("items")));
@@ -75,6 +78,7 @@ public final class SchemaSample {
     return JSON.textNode(
         switch (schema.path("format").asText()) {
           case "date-time" -> "2026-01-31T12:00:00Z";
+          case "duration" -> "5m";
           case "byte" -> "dGVzdA==";
           default -> "text";
         });

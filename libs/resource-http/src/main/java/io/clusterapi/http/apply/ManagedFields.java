@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.schema.GoType;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,16 +102,7 @@ public final class ManagedFields {
         && !entry.path("apiVersion").asText().isEmpty()
         && !entry.path("manager").asText().isEmpty()
         && entry.path("manager").asText().length() <= LONGEST_NAME
-        && (!entry.hasNonNull("time") || isTime(entry.get("time").asText()));
-  }
-
-  private static boolean isTime(String text) {
-    try {
-      OffsetDateTime.parse(text);
-      return true;
-    } catch (DateTimeParseException e) {
-      return false;
-    }
+        && (!entry.hasNonNull("time") || GoType.TIME.problem(entry.get("time")).isEmpty());
   }
 
   FieldSet owned(Manager manager) {

@@ -23,7 +23,7 @@ public class ModelRules implements ObjectRules {
 
   @Override
   public ObjectNode toVersion(Kind kind, ObjectNode stored, String version) {
-    return Conversion.shown(stored, kind.apiVersion(version));
+    return Conversion.shown(Schemas.of(kind).decodable(stored), kind.apiVersion(version));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.clusterapi.http.serving;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
@@ -12,7 +13,10 @@ import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Schemas;
 import io.clusterapi.model.conversion.Conversion;
+import io.clusterapi.model.schema.ObjectSchema;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -110,6 +114,7 @@ final class Reading {
               for (String item : page.items()) {
                 size += item.length() + 1;
               }
+              ObjectSchema schema = Schemas.of(call.kind());
               Buffer text = Buffer.buffer(size);
               text.appendString(opening.substring(0, opening.length() - 1));
               text.appendString(",\"items\":[");
@@ -117,10 +122,21 @@ final class Reading {
                 if (i > 0) {
                   text.appendByte((byte) ',');
                 }
-                text.appendString(page.items().get(i));
+                text.appendString(decodable(schema, page.items().get(i)));
               }
               return Answer.ok(text.appendString("]}"));
             });
+  }
+
+  private static String decodable(ObjectSchema schema, String stored) {
+    if (schema.isSurelyDecodable(stored)) {
+      return stored;
+    }
+    try {
+      return schema.decodable((ObjectNode) Mapper.json().readTree(stored)).toString();
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the store holds an object that is no JSON", e);
+    }
   }
 
   private static ObjectNode listMetadata(

@@ -17,9 +17,12 @@ import java.util.Set;
  *
  * @param meaningful fields, with all below them, in which empty differs from unset
  * @param tolerated fields that upstream takes empty, while the schema here lacks or restricts them
+ * @param inert objects that do nothing upstream while all their fields are empty. The mere presence
+ *     of any other object counts, as that of {@code spotMarketOptions}
  */
-public record EmptyValues(Set<String> meaningful, Set<String> tolerated) {
-  public static final EmptyValues WITHOUT_EXCEPTIONS = new EmptyValues(Set.of(), Set.of());
+public record EmptyValues(Set<String> meaningful, Set<String> tolerated, Set<String> inert) {
+  public static final EmptyValues WITHOUT_EXCEPTIONS =
+      new EmptyValues(Set.of(), Set.of(), Set.of());
 
   /**
    * Removes the empty values that are not to be stored. Those of the stored object stay, since the
@@ -32,11 +35,12 @@ public record EmptyValues(Set<String> meaningful, Set<String> tolerated) {
     boolean template = kind.kind().endsWith("Template");
     Schemas.of(kind)
         .removeEmpty(
-            object,
-            stored,
-            field ->
-                meansUnset(kind, field)
-                    && !(template && field.verdict() == EmptyField.Verdict.VALID));
+            object, stored, field -> meansUnset(kind, field) && !(template && isValid(field)));
+  }
+
+  private static boolean isValid(EmptyField field) {
+    return field.verdict() == EmptyField.Verdict.VALID
+        || field.verdict() == EmptyField.Verdict.VALID_OBJECT;
   }
 
   /** Returns whether the object had a value that means "not set". */
@@ -49,8 +53,8 @@ public record EmptyValues(Set<String> meaningful, Set<String> tolerated) {
     String path = "." + kind.kind() + "." + field.path() + ".";
     return switch (field.verdict()) {
       case VALID -> meaningful.stream().noneMatch(steps -> path.contains("." + steps + "."));
-      case VALID_OBJECT -> false;
-      case TOO_SMALL, REFUSED ->
+      case VALID_OBJECT -> inert.stream().anyMatch(steps -> path.endsWith("." + steps + "."));
+      case TOO_SMALL, ZERO, REFUSED ->
           tolerated.stream().anyMatch(steps -> path.endsWith("." + steps + "."));
     };
   }

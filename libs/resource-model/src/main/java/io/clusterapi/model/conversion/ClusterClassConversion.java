@@ -3,7 +3,6 @@ package io.clusterapi.model.conversion;
 import static io.clusterapi.model.conversion.Durations.seconds;
 import static io.clusterapi.model.conversion.Steps.discarded;
 import static io.clusterapi.model.conversion.Steps.dropIfEmpty;
-import static io.clusterapi.model.conversion.Steps.dropIfUnset;
 import static io.clusterapi.model.conversion.Steps.each;
 import static io.clusterapi.model.conversion.Steps.move;
 import static io.clusterapi.model.conversion.Steps.special;
@@ -116,7 +115,6 @@ final class ClusterClassConversion {
         within(
             "machineHealthCheck",
             dropIfEmpty("unhealthyConditions", "unhealthyMachineConditions", "remediationTemplate"),
-            dropIfUnset("unhealthyRange"),
             each("unhealthyConditions", seconds("timeout", "timeoutSeconds")),
             each("unhealthyMachineConditions", seconds("timeout", "timeoutSeconds")),
             special(

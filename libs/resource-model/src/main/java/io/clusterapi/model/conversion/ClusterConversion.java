@@ -3,7 +3,6 @@ package io.clusterapi.model.conversion;
 import static io.clusterapi.model.conversion.References.reference;
 import static io.clusterapi.model.conversion.Steps.discarded;
 import static io.clusterapi.model.conversion.Steps.dropIfEmpty;
-import static io.clusterapi.model.conversion.Steps.dropIfUnset;
 import static io.clusterapi.model.conversion.Steps.move;
 import static io.clusterapi.model.conversion.Steps.within;
 
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.schema.GoType;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,9 +28,11 @@ public final class ClusterConversion {
                   reference("controlPlaneRef"),
                   move("topology.class", "topology.classRef.name"),
                   move("topology.classNamespace", "topology.classRef.namespace"),
-                  discarded("topology.rolloutAfter"),
+                  discarded(
+                      time -> GoType.TIME.problem(time).isEmpty(),
+                      "a time such as 2026-01-31T12:00:00Z",
+                      "topology.rolloutAfter"),
                   within("topology", ClusterClassConversion.topology()),
-                  endpoint(),
                   dropIfEmpty(
                       "availabilityGates",
                       "clusterNetwork.services.cidrBlocks",
@@ -53,13 +55,6 @@ public final class ClusterConversion {
               dropIfEmpty("spec", "status")));
 
   private ClusterConversion() {}
-
-  /** v1beta1 requires host and port: until they are known, they are "" and 0. */
-  public static Step endpoint() {
-    return Step.all(
-        dropIfUnset("controlPlaneEndpoint.host", "controlPlaneEndpoint.port"),
-        dropIfEmpty("controlPlaneEndpoint"));
-  }
 
   public static JsonNode domainList(Scope scope, JsonNode value) {
     if (!value.isObject()) {

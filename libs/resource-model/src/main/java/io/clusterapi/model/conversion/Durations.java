@@ -3,30 +3,15 @@ package io.clusterapi.model.conversion;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.clusterapi.model.schema.GoDuration;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Durations: text such as {@code 1h30m} in v1beta1, whole seconds in v1beta2. */
+/**
+ * Durations: text such as {@code 1h30m} in v1beta1, whole seconds in v1beta2. Our own kinds and
+ * clusterctl also take days of 24 hours, which upstream's kinds cannot hold.
+ */
 public final class Durations {
-  private static final Pattern TEXT =
-      Pattern.compile("[+-]?(?:(?:\\d+\\.?\\d*|\\.\\d+)(?:ns|us|µs|μs|ms|s|m|h))+|[+-]?0");
-  private static final Pattern PART =
-      Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
-  private static final Map<String, BigDecimal> SECONDS =
-      Map.of(
-          "ns", new BigDecimal("0.000000001"),
-          "us", new BigDecimal("0.000001"),
-          "µs", new BigDecimal("0.000001"),
-          "μs", new BigDecimal("0.000001"),
-          "ms", new BigDecimal("0.001"),
-          "s", BigDecimal.ONE,
-          "m", BigDecimal.valueOf(60),
-          "h", BigDecimal.valueOf(3600));
-
   private Durations() {}
 
   /** {@code nodeDrainTimeout: 10s} to {@code deletion.nodeDrainTimeoutSeconds: 10}. */
@@ -37,29 +22,25 @@ public final class Durations {
 
   /** Like upstream, drops fractions and limits the value to an int. */
   public static JsonNode toSeconds(Scope scope, String field, JsonNode value) {
-    return parse(value.isTextual() ? value.asText() : "")
-        .map(IntNode::valueOf)
-        .orElseThrow(
-            () -> scope.refuse(field, "must be a duration such as 10s, 5m or 1h30m", value, ""));
+    String text = value.isTextual() ? value.asText() : "";
+    Optional<String> problem = GoDuration.problem(text);
+    if (problem.isPresent()) {
+      throw scope.refuse(field, problem.get(), value, "");
+    }
+    return IntNode.valueOf(parse(text).orElseThrow());
   }
 
-  /** The whole seconds of a duration such as {@code 1h30m}; empty for another text. */
+  /**
+   * The whole seconds of a duration such as {@code 1h30m} or {@code 2d}; empty for another text.
+   */
   public static Optional<Integer> parse(String text) {
-    if (text.length() > 64 || !TEXT.matcher(text).matches()) {
-      return Optional.empty();
-    }
-    BigDecimal total = BigDecimal.ZERO;
-    Matcher part = PART.matcher(text);
-    while (part.find()) {
-      total = total.add(new BigDecimal(part.group(1)).multiply(SECONDS.get(part.group(2))));
-    }
-    BigDecimal signed = text.startsWith("-") ? total.negate() : total;
-    BigDecimal whole = signed.setScale(0, RoundingMode.DOWN);
-    return Optional.of(
-        whole
-            .min(BigDecimal.valueOf(Integer.MAX_VALUE))
-            .max(BigDecimal.valueOf(Integer.MIN_VALUE))
-            .intValue());
+    return GoDuration.seconds(GoDuration.withDaysAsHours(text))
+        .map(
+            seconds ->
+                seconds
+                    .min(BigDecimal.valueOf(Integer.MAX_VALUE))
+                    .max(BigDecimal.valueOf(Integer.MIN_VALUE))
+                    .intValue());
   }
 
   /** Writes a duration like Go: {@code 1h0m0s}, {@code 5m0s}, {@code 10s}. */

@@ -48,7 +48,7 @@ final class KubeadmConfigConversion {
   static Step kubeadmConfigSpec() {
     return Step.all(
         onlyInStorage("initConfiguration.timeouts", "joinConfiguration.timeouts"),
-        discarded("useExperimentalRetryJoin"),
+        discarded(JsonNode::isBoolean, "true or false", "useExperimentalRetryJoin"),
         // upstream's template for Azure contains them
         dropIfEmpty(
             "files",
@@ -64,7 +64,9 @@ final class KubeadmConfigConversion {
         within(
             "clusterConfiguration",
             // kubeadm's own type, and values that the controllers take from Cluster and Machine
-            discarded("apiVersion", "kind", "networking", "kubernetesVersion", "clusterName"),
+            discarded("apiVersion", "kind", "kubernetesVersion", "clusterName"),
+            discarded(
+                KubeadmConfigConversion::hasOnlyStrings, "an object of strings", "networking"),
             component("apiServer"),
             component("controllerManager"),
             component("scheduler"),
@@ -112,6 +114,10 @@ final class KubeadmConfigConversion {
             "ntp",
             "ignition.containerLinuxConfig",
             "ignition"));
+  }
+
+  private static boolean hasOnlyStrings(JsonNode value) {
+    return value.isObject() && value.valueStream().allMatch(one -> one.isTextual() || one.isNull());
   }
 
   private static Step component(String name) {

@@ -89,7 +89,11 @@ final class MachineConversion {
             move("rolloutAfter", "rollout.after"),
             move("machineNamingStrategy", "machineNaming"),
             // upstream's webhook added both to every object for years; v1beta2 has neither
-            discarded("progressDeadlineSeconds", "revisionHistoryLimit"),
+            discarded(
+                number -> number.isIntegralNumber() && number.canConvertToInt(),
+                "an integer of 32 bits",
+                "progressDeadlineSeconds",
+                "revisionHistoryLimit"),
             dropIfEmpty(
                 "strategy.rollingUpdate", "strategy.remediation", "strategy", "machineNaming")),
         within(

@@ -2,7 +2,6 @@ package io.clusterapi.model.conversion;
 
 import static io.clusterapi.model.conversion.Durations.seconds;
 import static io.clusterapi.model.conversion.Steps.dropIfEmpty;
-import static io.clusterapi.model.conversion.Steps.dropIfUnset;
 import static io.clusterapi.model.conversion.Steps.each;
 import static io.clusterapi.model.conversion.Steps.move;
 import static io.clusterapi.model.conversion.Steps.special;
@@ -21,7 +20,6 @@ final class MachineHealthCheckConversion {
               within(
                   "spec",
                   dropIfEmpty("unhealthyConditions", "unhealthyMachineConditions"),
-                  dropIfUnset("unhealthyRange"),
                   each("unhealthyConditions", seconds("timeout", "timeoutSeconds")),
                   each("unhealthyMachineConditions", seconds("timeout", "timeoutSeconds")),
                   move("unhealthyConditions", "checks.unhealthyNodeConditions"),

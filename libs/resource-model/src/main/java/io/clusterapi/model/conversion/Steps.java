@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -78,12 +79,23 @@ public final class Steps {
         });
   }
 
-  /** Drops fields that the stored version lacks. */
+  /** Drops strings that the stored version lacks. */
   public static Step discarded(String... paths) {
+    return discarded(JsonNode::isTextual, "a string", paths);
+  }
+
+  /**
+   * Drops fields that the stored version lacks. The older version still shows them, so they must
+   * have their type.
+   */
+  public static Step discarded(Predicate<JsonNode> fits, String type, String... paths) {
     return step(
         scope -> {
           for (String path : paths) {
-            Trees.take(scope.node(), path);
+            JsonNode value = Trees.take(scope.node(), path);
+            if (value != null && !fits.test(value)) {
+              throw scope.refuse(path, "must be " + type, value, "");
+            }
           }
         },
         scope -> {});
@@ -129,8 +141,8 @@ public final class Steps {
   }
 
   /**
-   * Drops {@code ""} and {@code 0}, which stand for an unset field in the older version, for
-   * example when a template's variable is empty. The stored version refuses them.
+   * Drops {@code ""} and {@code 0} before a step that must not see them. After the last step,
+   * {@link VersionPair} drops all those that the stored version refuses.
    */
   public static Step dropIfUnset(String... paths) {
     return step(

@@ -43,20 +43,31 @@ public record VersionPair(
   public ObjectNode toOlder(ObjectNode object) {
     ObjectNode source = object.deepCopy();
     Optional<Residue> residue = Residue.take(source, whole -> down(up(whole)));
-    ObjectNode result =
-        residue.flatMap(kept -> asWritten(source, kept)).orElseGet(() -> down(source));
-    Residue.between(up(result), source).annotate(result);
-    return result;
+    return residue
+        .flatMap(kept -> asWritten(source, kept))
+        .orElseGet(
+            () -> {
+              ObjectNode result = down(source);
+              Residue.between(up(result), source).annotate(result);
+              return result;
+            });
   }
 
-  /** Empty if the residue no longer fits, or comes from another older version. */
+  /**
+   * Empty if the residue no longer fits, comes from another older version, or has a value that an
+   * earlier release took although Go cannot decode it.
+   */
   private Optional<ObjectNode> asWritten(ObjectNode source, Residue residue) {
     ObjectNode written = down(source);
     residue.restore(written);
     try {
-      return Optional.of(written)
-          .filter(one -> !allOrNothing || Trees.same(up(one), up(down(source))));
-    } catch (ConversionRefused foreign) {
+      ObjectNode back = up(written);
+      if (allOrNothing && !Trees.same(back, up(down(source)))) {
+        return Optional.empty();
+      }
+      Residue.between(back, source).annotate(written);
+      return Optional.of(written);
+    } catch (ConversionRefused refused) {
       return Optional.empty();
     }
   }
@@ -70,7 +81,9 @@ public record VersionPair(
         .removeEmpty(
             object,
             MissingNode.getInstance(),
-            field -> field.verdict() == EmptyField.Verdict.TOO_SMALL);
+            field ->
+                field.verdict() == EmptyField.Verdict.TOO_SMALL
+                    || field.verdict() == EmptyField.Verdict.ZERO);
     return object;
   }
 

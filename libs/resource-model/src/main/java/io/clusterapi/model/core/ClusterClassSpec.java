@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.core.MachineHealthCheckSpec.TemplateRef;
+import io.clusterapi.model.schema.Format;
 import io.clusterapi.model.schema.ListMap;
 import io.clusterapi.model.schema.MinProperties;
 import io.clusterapi.model.schema.OneOf;
@@ -304,6 +305,7 @@ public class ClusterClassSpec {
         "Schema of the value as in a CRD: type, default, enum, limits, properties, items and"
             + " x-kubernetes-validations.")
     @Required
+    @Format("variable-schema")
     public JsonNode openAPIV3Schema;
   }
 

@@ -3,6 +3,7 @@ package io.clusterapi.model.feature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -11,9 +12,15 @@ import java.util.stream.Stream;
  * @param name of the kind, or of the command's record
  * @param path of the field in the storage version, such as {@code spec.files.owner}; it goes
  *     through lists without an index. Empty for a kind or a command
- * @param value the new value of an older field; empty when the field itself is new
+ * @param values the new values of an older field; empty when the field itself is new
  */
-public record Feature(int level, Type type, String name, String path, Optional<String> value) {
+public record Feature(int level, Type type, String name, String path, Optional<Values> values) {
+
+  /**
+   * @param words name them in a refusal, such as {@code the value toml}
+   * @param pattern a regular expression for a whole value
+   */
+  public record Values(String words, String pattern) {}
 
   /** The part of the API that is new. */
   public enum Type {
@@ -33,7 +40,11 @@ public record Feature(int level, Type type, String name, String path, Optional<S
   }
 
   public static Feature value(int level, String kind, String path, String value) {
-    return new Feature(level, Type.FIELD, kind, path, Optional.of(value));
+    return values(level, kind, path, new Values("the value " + value, Pattern.quote(value)));
+  }
+
+  public static Feature values(int level, String kind, String path, Values values) {
+    return new Feature(level, Type.FIELD, kind, path, Optional.of(values));
   }
 
   public static Feature command(int level, String record) {
@@ -60,7 +71,7 @@ public record Feature(int level, Type type, String name, String path, Optional<S
     return found
         .flatMap(Feature::spread)
         .filter(node -> !node.isMissingNode() && !node.isNull())
-        .filter(node -> value.map(node.asText()::equals).orElse(true))
+        .filter(node -> values.map(added -> node.asText().matches(added.pattern())).orElse(true))
         .toList();
   }
 
@@ -74,7 +85,7 @@ public record Feature(int level, Type type, String name, String path, Optional<S
       case KIND -> "the kind " + name;
       case COMMAND -> "the command " + name;
       case METADATA -> name;
-      case FIELD -> "the field " + path + value.map(text -> " with the value " + text).orElse("");
+      case FIELD -> "the field " + path + values.map(added -> " with " + added.words()).orElse("");
     };
   }
 }

@@ -49,6 +49,16 @@ public record Features(List<Feature> all) {
   public static final Feature CHANGE_CAUSES =
       Feature.metadata(3, "changes with a cause and an id of their own");
 
+  /** Release 0.4 cannot read these, and would take a soak of days for none. */
+  private static final Feature.Values DAYS = new Feature.Values("a duration in days", ".*d.*");
+
+  private static final Feature.Values SHORT_HOUR =
+      new Feature.Values("an hour of one digit", "\\d:.*");
+
+  /** Release 0.4 refuses each edit of an object with such an operating system. */
+  private static final Feature.Values OTHER_SYSTEM =
+      new Feature.Values("a value other than Linux", "(?s)(?!(Linux|Windows)\\z).*");
+
   /** The features of this build. Those of a released level never change. */
   public static final Features BUILT_IN =
       new Features(
@@ -59,6 +69,15 @@ public record Features(List<Feature> all) {
               HELD_ORDERS,
               Feature.field(3, "CredentialRotation", "spec.clusterUID"),
               CHANGE_CAUSES,
+              Feature.values(3, "DeletionRequest", "spec.gracePeriod", DAYS),
+              Feature.values(3, "EtcdSnapshotSchedule", "spec.every", DAYS),
+              Feature.values(3, "MaintenanceWindow", "spec.windows.duration", DAYS),
+              Feature.values(3, "MaintenanceWindow", "spec.windows.start", SHORT_HOUR),
+              Feature.values(3, "RolloutPolicy", "spec.progressDeadline", DAYS),
+              Feature.values(3, "RolloutPolicy", "spec.stages.soak", DAYS),
+              Feature.values(3, "VSphereMachine", "spec.os", OTHER_SYSTEM),
+              Feature.values(3, "VSphereMachineTemplate", "spec.template.spec.os", OTHER_SYSTEM),
+              Feature.values(3, "VSphereVM", "spec.os", OTHER_SYSTEM),
               Feature.kind(2, "AccessGrant"),
               Feature.kind(2, "CredentialRotation"),
               Feature.kind(2, "DeletionRequest"),

@@ -17,7 +17,8 @@ public class DeletionRequestSpec {
   @Size(min = 1, max = 63)
   public String clusterUID;
 
-  @JsonPropertyDescription("Time from the creation of this request to the deletion, such as 24h.")
+  @JsonPropertyDescription(
+      "Time from the creation of this request to the deletion, such as 24h or 7d.")
   @Required
   @Size(min = 1, max = 63)
   public String gracePeriod;

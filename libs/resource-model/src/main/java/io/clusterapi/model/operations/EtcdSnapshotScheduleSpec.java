@@ -22,7 +22,7 @@ public class EtcdSnapshotScheduleSpec {
   @Size(min = 1, max = 253)
   public String storeName;
 
-  @JsonPropertyDescription("Time between two snapshots of a Cluster, such as 1h.")
+  @JsonPropertyDescription("Time between two snapshots of a Cluster, such as 1h or 1d.")
   @Required
   @Size(min = 1, max = 63)
   public String every;

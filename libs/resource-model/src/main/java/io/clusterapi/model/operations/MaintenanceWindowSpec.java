@@ -36,7 +36,7 @@ public class MaintenanceWindowSpec {
     @Size(min = 1, max = 8)
     public String start;
 
-    @JsonPropertyDescription("Elapsed time for which it stays open, from 1m to 168h.")
+    @JsonPropertyDescription("Elapsed time for which it stays open, from 1m to 7d.")
     @Required
     @Size(min = 1, max = 63)
     public String duration;

@@ -48,7 +48,7 @@ public class RolloutPolicySpec {
     public IntOrString maxConcurrent;
 
     @JsonPropertyDescription(
-        "How long the stage must be healthy before the next begins, such as 24h.")
+        "How long the stage must be healthy before the next begins, such as 4h or 2d.")
     @Size(min = 1, max = 63)
     public String soak;
 

@@ -93,7 +93,7 @@ public final class MaintenanceCalendar {
                 name,
                 zone,
                 window.days == null || window.days.isEmpty() ? DAYS : window.days,
-                LocalTime.parse(window.start),
+                LocalTime.parse(window.start.indexOf(':') == 1 ? "0" + window.start : window.start),
                 Duration.ofSeconds(Durations.parse(window.duration).orElseThrow())));
       }
     }

@@ -44,7 +44,9 @@ final class EmptyFields {
       if (property != null) {
         remove(value, kept.path(name), property, path.field(name));
       }
-      if (!isEmpty(value) || schema.required.contains(name) || value.equals(kept.path(name))) {
+      if (!isEmpty(value, property)
+          || schema.required.contains(name)
+          || value.equals(kept.path(name))) {
         continue;
       }
       Verdict verdict = judge(value, property);
@@ -60,13 +62,39 @@ final class EmptyFields {
     }
   }
 
-  private static boolean isEmpty(JsonNode value) {
+  private static boolean isEmpty(JsonNode value, Schema schema) {
     return switch (value.getNodeType()) {
+      case NUMBER -> value.isIntegralNumber() && value.asDouble() == 0 && meansNoNumber(schema);
       case STRING -> value.textValue().isEmpty();
       case ARRAY -> value.isEmpty();
-      case OBJECT -> countValues(value) == 0;
+      case OBJECT -> countValues(value) == 0 || (hasNamedFields(schema) && isBlank(value));
       default -> false;
     };
+  }
+
+  /** An object that the schema lacks may be one of upstream's. */
+  private static boolean hasNamedFields(Schema schema) {
+    return schema == null || !schema.properties.isEmpty();
+  }
+
+  private static boolean isBlank(JsonNode value) {
+    return switch (value.getNodeType()) {
+      case NULL -> true;
+      case BOOLEAN -> !value.booleanValue();
+      case STRING -> value.textValue().isEmpty();
+      case ARRAY -> value.isEmpty();
+      case OBJECT -> value.valueStream().allMatch(EmptyFields::isBlank);
+      default -> false;
+    };
+  }
+
+  /** A default must not take the place of a 0, as 1 would for {@code maxSize: 0}. */
+  private static boolean meansNoNumber(Schema schema) {
+    return schema != null
+        && schema.type == Schema.Type.INTEGER
+        && schema.minimum != null
+        && schema.minimum > 0
+        && schema.defaultValue == null;
   }
 
   private static long countValues(JsonNode object) {
@@ -77,6 +105,9 @@ final class EmptyFields {
     if (schema == null) {
       return Verdict.REFUSED;
     }
+    if (value.isObject() && countValues(value) > 0) {
+      return Verdict.VALID_OBJECT;
+    }
     Long fewest =
         value.isArray() ? schema.minItems : value.isObject() ? schema.minProperties : null;
     if (fewest != null && fewest > 0) {
@@ -86,7 +117,10 @@ final class EmptyFields {
     JsonNode pruned = value instanceof ObjectNode object ? object.objectNode() : value;
     new Validation(errors).check(pruned, schema, Path.ROOT);
     if (!errors.isEmpty()) {
-      return Verdict.REFUSED;
+      boolean plain =
+          value.isNumber()
+              || (value.isTextual() && schema.type == Schema.Type.STRING && schema.goType == null);
+      return plain ? Verdict.ZERO : Verdict.REFUSED;
     }
     return value.isObject() && schema.additionalProperties == null
         ? Verdict.VALID_OBJECT

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Format of a string field in the schema, such as {@code date-time} or {@code byte}. */
+/** Format of a field in the schema, such as {@code date-time}. It selects a {@link GoType}. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 public @interface Format {

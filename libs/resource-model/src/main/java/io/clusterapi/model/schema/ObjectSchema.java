@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 public final class ObjectSchema {
   private final Schema schema;
   private final ObjectNode document;
+  private final UndecodableValues.Screen screen;
 
   public ObjectSchema(ObjectNode document) {
     this(document, Schema.read(document));
@@ -21,6 +22,7 @@ public final class ObjectSchema {
   private ObjectSchema(ObjectNode document, Schema schema) {
     this.document = document;
     this.schema = schema;
+    this.screen = new UndecodableValues.Screen(schema);
   }
 
   /**
@@ -67,6 +69,21 @@ public final class ObjectSchema {
       fields.remove(object.path("spec"), kept.path("spec"), spec, Path.ROOT.field("spec"));
     }
     return fields.hasRemoved();
+  }
+
+  /** The values that an earlier release stored although Go cannot decode them. */
+  public UndecodableValues findUndecodable(JsonNode stored) {
+    return new UndecodableValues(stored, schema);
+  }
+
+  /** A stored object as clients see it; the object itself if Go decodes all its values. */
+  public ObjectNode decodable(ObjectNode stored) {
+    return findUndecodable(stored).replaceIn(stored);
+  }
+
+  /** Whether Go decodes the JSON text of a stored object. False if only parsing it can tell. */
+  public boolean isSurelyDecodable(String stored) {
+    return screen.passes(stored);
   }
 
   /** Sets the schema's defaults in absent fields. Changes the object. */

@@ -1,5 +1,7 @@
 package io.clusterapi.model.schema;
 
+import com.fasterxml.jackson.core.JsonPointer;
+
 /**
  * The position of a check in an object. It is only converted to text for an error, so the
  * validation of a valid Cluster creates no strings.
@@ -21,6 +23,15 @@ record Path(Path parent, String name, int index, boolean key) {
    */
   Path entry(String mapKey) {
     return new Path(this, mapKey, -1, true);
+  }
+
+  JsonPointer toPointer() {
+    if (parent == null) {
+      return JsonPointer.empty();
+    }
+    return name == null
+        ? parent.toPointer().appendIndex(index)
+        : parent.toPointer().appendProperty(name);
   }
 
   @Override

@@ -39,6 +39,10 @@ final class Schema {
   final Pattern pattern;
   final TextRule textRule;
   final String format;
+
+  /** Null in schemas that people wrote: their values are free-form for Go. */
+  final GoType goType;
+
   final Double minimum;
   final Double maximum;
   final Long minLength;
@@ -61,6 +65,9 @@ final class Schema {
   /** Whether the subtree contains defaults; most subtrees have none and are skipped. */
   final boolean hasDefaults;
 
+  /** Whether the subtree contains a field with a {@link GoType}. */
+  final boolean hasGoTypes;
+
   private Schema(JsonNode node, Function<JsonNode, TextRule> texts) {
     type = type(node);
     properties = new LinkedHashMap<>();
@@ -79,6 +86,7 @@ final class Schema {
     pattern =
         texts == null && node.has("pattern") ? Pattern.compile(node.get("pattern").asText()) : null;
     format = node.path("format").asText(null);
+    goType = texts == null ? GoType.of(node) : null;
     minimum = node.has("minimum") ? (Double) node.get("minimum").asDouble() : null;
     maximum = node.has("maximum") ? (Double) node.get("maximum").asDouble() : null;
     minLength = number(node, "minLength");
@@ -102,6 +110,11 @@ final class Schema {
             || properties.values().stream().anyMatch(property -> property.hasDefaults)
             || (additionalProperties != null && additionalProperties.hasDefaults)
             || (items != null && items.hasDefaults);
+    hasGoTypes =
+        goType != null
+            || properties.values().stream().anyMatch(property -> property.hasGoTypes)
+            || (additionalProperties != null && additionalProperties.hasGoTypes)
+            || (items != null && items.hasGoTypes);
   }
 
   static Schema read(JsonNode node) {

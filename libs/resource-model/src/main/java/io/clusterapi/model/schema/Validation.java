@@ -1,8 +1,6 @@
 package io.clusterapi.model.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -24,6 +22,7 @@ final class Validation {
       errors.add(FieldError.notSupported(path.toString(), value, shown(schema.supported)));
       return;
     }
+    int before = errors.size();
     combined(value, schema, path);
     switch (schema.type) {
       case OBJECT -> object(value, schema, path);
@@ -36,8 +35,13 @@ final class Validation {
         }
       }
       case BOOLEAN -> expect(value.isBoolean(), value, "a boolean (true or false)", path);
-      case INT_OR_STRING -> intOrString(value, schema, path);
+      case INT_OR_STRING ->
+          expect(
+              value.isIntegralNumber() || value.isTextual(), value, "an integer or a string", path);
       case ANY -> untyped(value, schema, path);
+    }
+    if (schema.goType != null && errors.size() == before) {
+      schema.goType.problem(value).ifPresent(why -> refuseForGo(value, schema.goType, why, path));
     }
     if (schema.textRule != null && value.isTextual()) {
       schema
@@ -45,6 +49,11 @@ final class Validation {
           .problem(value.asText())
           .ifPresent(why -> errors.add(FieldError.invalid(path.toString(), value, why)));
     }
+  }
+
+  private void refuseForGo(JsonNode value, GoType type, String why, Path path) {
+    FieldError error = FieldError.invalid(path.toString(), value, why);
+    errors.add(type == GoType.BYTES ? error.withoutValue() : error);
   }
 
   /** A schema within {@code anyOf} names no type. Its keywords hold for values that they fit. */
@@ -167,17 +176,6 @@ final class Validation {
     }
   }
 
-  /** Only quantities have a pattern. */
-  private void intOrString(JsonNode value, Schema schema, Path path) {
-    if (expect(value.isIntegralNumber() || value.isTextual(), value, "an integer or a string", path)
-        && schema.pattern != null
-        && !schema.pattern.matcher(value.asText()).find()) {
-      errors.add(
-          FieldError.invalid(
-              path.toString(), value, "must be a quantity, such as 0.5, 500m or 2Gi"));
-    }
-  }
-
   private void string(JsonNode value, Schema schema, Path path) {
     if (!expect(value.isTextual(), value, "a string", path)) {
       return;
@@ -214,14 +212,9 @@ final class Validation {
 
   private void format(JsonNode value, String text, String format, Path path) {
     if (format.equals("date-time")) {
-      try {
-        OffsetDateTime.parse(text);
-      } catch (DateTimeParseException e) {
+      if (GoType.readTime(text).isEmpty()) {
         errors.add(
-            FieldError.invalid(
-                path.toString(),
-                value,
-                "must be a time as in RFC 3339, such as 2026-01-31T12:00:00Z"));
+            FieldError.invalid(path.toString(), value, GoType.TIME.problem(value).orElseThrow()));
       }
     } else if (format.equals("byte")) {
       try {

@@ -70,6 +70,19 @@ class MaintenanceCalendarTest {
   }
 
   @Test
+  void aWindowMayOpenAtAnHourOfOneDigitAndLastDays() {
+    MaintenanceWindow object = object("UTC");
+    object.getSpec().windows.add(window(List.of("Sat"), 0, 1));
+    object.getSpec().windows.get(0).start = "2:00";
+    object.getSpec().windows.get(0).duration = "1d12h";
+    MaintenanceCalendar calendar = MaintenanceCalendar.of(List.of(object));
+
+    Instant opening = calendar.nextOpening(Instant.parse("2027-01-04T00:00:00Z"));
+    assertThat(opening).isEqualTo("2027-01-09T02:00:00Z");
+    assertThat(calendar.nextClosing(opening)).contains(Instant.parse("2027-01-10T14:00:00Z"));
+  }
+
+  @Test
   void aHugeCalendarGivesEarlyTimesButNeverAWrongState() {
     MaintenanceWindow object = object("UTC");
     for (int i = 0; i < 20_000; i++) {

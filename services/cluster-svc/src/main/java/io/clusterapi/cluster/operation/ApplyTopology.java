@@ -17,6 +17,7 @@ import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.Schemas;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
@@ -149,7 +150,12 @@ class ApplyTopology implements OperationHandler {
   <T extends HasMetadata> Uni<Optional<T>> findOwn(Class<T> type, String namespace, String name) {
     return store
         .find(Kinds.of(type), namespace, name)
-        .map(found -> found.map(stored -> Mapper.fromTree(stored.object(), type)));
+        .map(
+            found ->
+                found.map(
+                    stored ->
+                        Mapper.fromTree(
+                            Schemas.of(Kinds.of(type)).decodable(stored.object()), type)));
   }
 
   private Uni<OperationResult> apply(

@@ -46,6 +46,7 @@ import io.clusterapi.model.admission.operations.SnapshotStoreRules;
 import io.clusterapi.model.admission.operations.UpgradeCheckRules;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.model.schema.UndecodableValues;
 import io.clusterapi.model.schema.UnknownFields;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -127,16 +128,27 @@ public final class Admission {
    */
   public static Admitted admit(
       Kind kind, ObjectNode object, Optional<ObjectNode> existing, FieldValidation mode) {
-    Optional<ObjectNode> pruned = existing.map(ObjectNode::deepCopy);
-    if (pruned.isEmpty() || Schemas.of(kind).prune(pruned.get()).isEmpty()) {
+    if (existing.isEmpty()) {
       return admitKnown(kind, object.deepCopy(), existing, mode);
     }
+    UndecodableValues released = Schemas.of(kind).findUndecodable(existing.get());
+    Admitted admitted =
+        admitUpdate(kind, released.replaceIn(object), released.replaceIn(existing.get()), mode);
+    released.restoreIn(admitted.object(), object);
+    return admitted;
+  }
+
+  private static Admitted admitUpdate(
+      Kind kind, ObjectNode object, ObjectNode stored, FieldValidation mode) {
+    ObjectNode pruned = stored.deepCopy();
+    if (Schemas.of(kind).prune(pruned).isEmpty()) {
+      return admitKnown(kind, object.deepCopy(), Optional.of(stored), mode);
+    }
     // A newer build stored fields that this one does not know. They stay as they are.
-    ObjectNode stored = existing.get();
     ObjectNode known = stored.deepCopy();
     ObjectNode sent = object.deepCopy();
-    UnknownFields.removeUnchanged(stored, pruned.get(), known);
-    UnknownFields.removeUnchanged(stored, pruned.get(), sent);
+    UnknownFields.removeUnchanged(stored, pruned, known);
+    UnknownFields.removeUnchanged(stored, pruned, sent);
     Admitted admitted = admitKnown(kind, sent, Optional.of(known), mode);
     UnknownFields.keep(stored, () -> known, admitted.object());
     return admitted;

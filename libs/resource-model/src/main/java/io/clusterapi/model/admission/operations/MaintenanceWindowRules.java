@@ -38,14 +38,18 @@ public final class MaintenanceWindowRules implements Rules {
 
   private static void checkWindow(JsonNode window, String path, Problems problems) {
     String start = window.path("start").asText();
-    if (!start.isEmpty() && !start.matches("([01][0-9]|2[0-3])(:[0-5][0-9]){1,2}")) {
-      problems.invalid(path + ".start", start, "must be a time from 00:00 to 23:59");
+    if (!start.isEmpty() && !start.matches("([01]?[0-9]|2[0-3])(:[0-5][0-9]){1,2}")) {
+      problems.invalid(
+          path + ".start", start, "must be a time of day from 0:00 to 23:59, such as 22:30");
     }
     String duration = window.path("duration").asText();
     int seconds = Durations.parse(duration).orElse(0);
     if (!duration.isEmpty()
         && (seconds < 60 || seconds > MaintenanceCalendar.LONGEST_WINDOW.toSeconds())) {
-      problems.invalid(path + ".duration", duration, "must be a duration from 1m to 168h");
+      problems.invalid(
+          path + ".duration",
+          duration,
+          "must be a duration from 1m to 7d, such as 90m, 4h or 1d12h");
     }
   }
 

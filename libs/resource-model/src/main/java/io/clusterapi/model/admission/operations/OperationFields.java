@@ -47,7 +47,7 @@ public final class OperationFields {
       problems.invalid(
           path,
           text,
-          "must be a duration such as 30m or 24h, of at least " + least.toSeconds() + "s");
+          "must be a duration such as 30m, 24h or 7d, of at least " + least.toSeconds() + "s");
     }
   }
 

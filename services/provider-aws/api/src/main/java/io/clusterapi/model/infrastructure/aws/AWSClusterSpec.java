@@ -1,6 +1,7 @@
 package io.clusterapi.model.infrastructure.aws;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.Format;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -90,6 +91,7 @@ public class AWSClusterSpec {
 
     @JsonPropertyDescription(
         "How long a presigned URL is valid, such as 1h. If set, instances read the bucket by URL.")
+    @Format("duration")
     public String presignedURLDuration;
 
     @JsonPropertyDescription("Name of the bucket.")

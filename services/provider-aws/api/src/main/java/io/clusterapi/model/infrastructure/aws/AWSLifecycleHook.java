@@ -1,6 +1,7 @@
 package io.clusterapi.model.infrastructure.aws;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.Format;
 import io.clusterapi.model.schema.OneOf;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -21,6 +22,7 @@ public class AWSLifecycleHook {
 
   @JsonPropertyDescription("How long an instance waits for an answer, 30s to 2h. Default 1h.")
   @Size(min = 1)
+  @Format("duration")
   public String heartbeatTimeout;
 
   @JsonPropertyDescription("The result if no answer comes. Default ABANDON.")

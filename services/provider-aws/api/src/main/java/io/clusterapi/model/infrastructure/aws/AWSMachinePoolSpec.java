@@ -2,6 +2,7 @@ package io.clusterapi.model.infrastructure.aws;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.clusterapi.model.core.MachinePoolSpec;
+import io.clusterapi.model.schema.Format;
 import io.clusterapi.model.schema.OneOf;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -57,10 +58,12 @@ public class AWSMachinePoolSpec {
 
   @JsonPropertyDescription(
       "Time between two scaling activities of simple scaling policies, such as 5m. Default 300s.")
+  @Format("duration")
   public String defaultCoolDown;
 
   @JsonPropertyDescription(
       "Time until a new instance counts in the group's metrics, such as 5m. Default 300s.")
+  @Format("duration")
   public String defaultInstanceWarmup;
 
   @JsonPropertyDescription("Limits of a rollout.")

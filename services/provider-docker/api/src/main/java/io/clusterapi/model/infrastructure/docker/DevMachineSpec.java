@@ -1,6 +1,7 @@
 package io.clusterapi.model.infrastructure.docker;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.clusterapi.model.schema.Format;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -37,6 +38,7 @@ public class DevMachineSpec {
     public List<Mount> extraMounts;
 
     @JsonPropertyDescription("Longest time for the bootstrap, such as 5m; not supported.")
+    @Format("duration")
     public String bootstrapTimeout;
   }
 
@@ -73,6 +75,7 @@ public class DevMachineSpec {
   public static class Provisioning {
     @JsonPropertyDescription("Time until it has started, such as 30s.")
     @Required
+    @Format("duration")
     public String startupDuration;
 
     @JsonPropertyDescription("Share of that time that is added at random, such as 0.2.")

@@ -99,9 +99,9 @@ public class VirtualMachineCloneSpec {
   @Size(max = 128)
   public List<PCIDevice> pciDevices;
 
-  @JsonPropertyDescription("Operating system.")
+  @JsonPropertyDescription(
+      "Operating system. Windows is not supported, and any other value means Linux.")
   @Size(min = 1, max = 128)
-  @OneOf({"Linux", "Windows"})
   public String os;
 
   @JsonPropertyDescription("Virtual hardware version, such as vmx-19; the template's when absent.")

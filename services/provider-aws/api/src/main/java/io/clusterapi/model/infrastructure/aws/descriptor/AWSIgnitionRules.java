@@ -23,7 +23,10 @@ final class AWSIgnitionRules {
     }
     if (bucket.has("presignedURLDuration")) {
       String text = bucket.get("presignedURLDuration").asText();
-      if (Durations.parse(text).filter(life -> life > 0 && life <= LONGEST_URL_SECONDS).isEmpty()) {
+      if (AWSMachinePoolRules.isDuration(text)
+          && Durations.parse(text)
+              .filter(life -> life > 0 && life <= LONGEST_URL_SECONDS)
+              .isEmpty()) {
         problems.invalid(
             path + ".presignedURLDuration", text, "must be a duration from 1s to 168h");
       }

@@ -9,6 +9,7 @@ import io.clusterapi.model.admission.Trees;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePoolSpec;
 import io.clusterapi.model.schema.FieldError;
+import io.clusterapi.model.schema.GoDuration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -92,13 +93,19 @@ final class AWSMachinePoolRules implements Rules {
     checkMixedInstances(spec, problems);
     checkHooks(spec.path("lifecycleHooks"), problems);
     for (String field : List.of("defaultCoolDown", "defaultInstanceWarmup")) {
-      if (spec.has(field) && AWSMachinePoolSpec.seconds(spec.path(field).asText()).isEmpty()) {
+      if (isDuration(spec.path(field).asText())
+          && AWSMachinePoolSpec.seconds(spec.path(field).asText()).isEmpty()) {
         problems.invalid(
             "spec." + field,
             spec.path(field),
             "must be a duration of whole hours, minutes and seconds, such as 5m or 1m30s");
       }
     }
+  }
+
+  /** The schema refuses any other text. */
+  static boolean isDuration(String text) {
+    return GoDuration.problem(text).isEmpty();
   }
 
   private static void checkSubnets(JsonNode subnets, Problems problems) {
@@ -136,7 +143,7 @@ final class AWSMachinePoolRules implements Rules {
             "notificationTargetARN and roleARN come together");
       }
       String timeout = Trees.text(hook, "heartbeatTimeout");
-      if (!timeout.isEmpty()
+      if (isDuration(timeout)
           && Durations.parse(timeout)
               .filter(seconds -> seconds >= SHORTEST_HEARTBEAT && seconds <= LONGEST_HEARTBEAT)
               .isEmpty()) {

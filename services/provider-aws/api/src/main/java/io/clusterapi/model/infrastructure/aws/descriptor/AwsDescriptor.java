@@ -54,7 +54,12 @@ public final class AwsDescriptor
         Set.of(
             "sshKeyName", "allowedNamespaces", "cniIngressRules", "usernamePrefix", "groupsPrefix"),
         Set.of(
+            "spec.defaultCoolDown",
+            "spec.defaultInstanceWarmup",
+            "s3Bucket.presignedURLDuration",
             "spec.lifecycleHooks",
+            "spec.suspendProcesses",
+            "awsLaunchTemplate.enclaveOptions",
             "spec.roleAdditionalPolicies",
             "spec.rolePath",
             "spec.rolePermissionsBoundary",
@@ -75,7 +80,8 @@ public final class AwsDescriptor
             "users.passwd",
             "users.primaryGroup",
             "users.shell",
-            "users.sudo"));
+            "users.sudo"),
+        Set.of("spec.encryptionConfig", "vpc.elasticIpPool", "ignition.proxy", "ignition.tls"));
   }
 
   @Override

@@ -54,7 +54,8 @@ public final class AzureDescriptor
             "azureEnvironment",
             "userAssignedIdentityCredentialsCloudType",
             "spec.roleAssignmentName",
-            "template.vmExtensions"));
+            "template.vmExtensions"),
+        Set.of("managedDisk.securityProfile"));
   }
 
   @Override

@@ -41,8 +41,10 @@ public final class DockerDescriptor implements ProviderDescriptor, ProviderRules
     return new EmptyValues(
         Set.of(),
         Set.of(
+            "docker.bootstrapTimeout",
             "DevMachinePool.spec.providerID",
-            "DevMachinePoolTemplate.spec.template.spec.providerID"));
+            "DevMachinePoolTemplate.spec.template.spec.providerID"),
+        Set.of());
   }
 
   @Override

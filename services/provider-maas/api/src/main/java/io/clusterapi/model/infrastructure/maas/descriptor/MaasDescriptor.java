@@ -4,6 +4,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderSimulation;
+import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.move.UpstreamLayout;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Describes the provider for Canonical's MAAS. */
 public final class MaasDescriptor
@@ -35,6 +37,11 @@ public final class MaasDescriptor
   @Override
   public List<Kind> kinds() {
     return MaasKinds.ALL;
+  }
+
+  @Override
+  public EmptyValues emptyValues() {
+    return new EmptyValues(Set.of(), Set.of(), Set.of("spec.staticIP"));
   }
 
   @Override

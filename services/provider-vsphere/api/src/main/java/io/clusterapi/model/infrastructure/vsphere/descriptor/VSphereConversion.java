@@ -2,8 +2,6 @@ package io.clusterapi.model.infrastructure.vsphere.descriptor;
 
 import static io.clusterapi.model.conversion.Durations.seconds;
 import static io.clusterapi.model.conversion.Steps.dropIfEmpty;
-import static io.clusterapi.model.conversion.Steps.dropIfUnset;
-import static io.clusterapi.model.conversion.Steps.each;
 import static io.clusterapi.model.conversion.Steps.move;
 import static io.clusterapi.model.conversion.Steps.special;
 import static io.clusterapi.model.conversion.Steps.within;
@@ -52,28 +50,17 @@ final class VSphereConversion {
           VersionPair.of(
               GROUP,
               "VSphereVM",
-              within(
-                  "spec",
-                  virtualMachine(),
-                  dropIfUnset("biosUUID"),
-                  special(VSphereConversion::nameOnly, scope -> {})),
+              within("spec", virtualMachine(), special(VSphereConversion::nameOnly, scope -> {})),
               within(
                   "status", conditions(List.of("conditions", "failureReason", "failureMessage")))),
           VersionPair.of(
               GROUP,
               "VSphereFailureDomain",
-              within(
-                  "spec",
-                  special(VSphereConversion::tagsAreThere, scope -> {}),
-                  dropIfUnset("topology.computeCluster", "topology.datastore"))),
+              within("spec", special(VSphereConversion::tagsAreThere, scope -> {}))),
           VersionPair.of(
               GROUP,
               "VSphereDeploymentZone",
-              within(
-                  "spec",
-                  dropIfUnset(
-                      "server", "placementConstraint.resourcePool", "placementConstraint.folder"),
-                  dropIfEmpty("placementConstraint")),
+              within("spec", dropIfEmpty("placementConstraint")),
               within("status", conditions(List.of("conditions")))),
           VersionPair.of(
               GROUP,
@@ -83,7 +70,7 @@ final class VSphereConversion {
   private VSphereConversion() {}
 
   private static Step clusterSpec() {
-    return Step.all(ClusterConversion.endpoint(), dropIfEmpty("identityRef"));
+    return dropIfEmpty("identityRef");
   }
 
   private static Step machineSpec() {
@@ -92,7 +79,6 @@ final class VSphereConversion {
         Steps.discarded("failureDomain"),
         virtualMachine(),
         move("namingStrategy", "naming"),
-        dropIfUnset("providerID", "naming.template"),
         dropIfEmpty("naming"));
   }
 
@@ -100,25 +86,6 @@ final class VSphereConversion {
     return Step.all(
         Steps.discarded("network.preferredAPIServerCidr"), // upstream dropped it in v1beta2
         seconds("guestSoftPowerOffTimeout", "guestSoftPowerOffTimeoutSeconds"),
-        // Fields that may be empty in the stored version stay unchanged, since a template is
-        // immutable.
-        dropIfUnset(
-            "cloneMode",
-            "snapshot",
-            "server",
-            "datacenter",
-            "numCPUs",
-            "memoryMiB",
-            "diskGiB",
-            "os",
-            "hardwareVersion",
-            "ftEncryptionMode",
-            "migrateEncryption",
-            "powerOffMode",
-            "guestSoftPowerOffTimeoutSeconds"),
-        each("network.devices", dropIfUnset("deviceName", "gateway4", "gateway6", "macAddr")),
-        each("pciDevices", dropIfUnset("vGPUProfile", "customLabel")),
-        each("dataDisks", dropIfUnset("provisioningMode")),
         dropIfEmpty("resources.requests", "resources.limits", "resources.shares", "resources"));
   }
 

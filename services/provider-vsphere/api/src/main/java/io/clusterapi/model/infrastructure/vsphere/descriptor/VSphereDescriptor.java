@@ -45,7 +45,8 @@ public final class VSphereDescriptor
 
   @Override
   public EmptyValues emptyValues() {
-    return new EmptyValues(Set.of("allowedNamespaces", "failureDomainSelector"), Set.of());
+    return new EmptyValues(
+        Set.of("allowedNamespaces", "failureDomainSelector"), Set.of(), Set.of());
   }
 
   @Override

@@ -32,7 +32,7 @@ public final class VSphereRefusals {
         problems.forbidden(path + "." + field, UNSUPPORTED);
       }
     }
-    if (Trees.text(spec, "os").equals("Windows")) {
+    if (Trees.text(spec, "os").equalsIgnoreCase("Windows")) {
       problems.forbidden(path + ".os", "Windows is " + UNSUPPORTED);
     }
     return problems.errors();
