@@ -14,6 +14,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class ClusterctlTest extends CommandTest {
@@ -354,6 +356,24 @@ class ClusterctlTest extends CommandTest {
           .as(command.getCommandSpec().qualifiedName())
           .allSatisfy(line -> assertThat(line.length()).as(line).isLessThanOrEqualTo(80));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"90, 90", "30m, 1800", "1d12h, 129600"})
+  void aTimeoutIsADurationOrANumberOfSeconds(String text, long seconds) {
+    CommandLine.ParseResult delete =
+        Clusterctl.commandLine(terminal(folder))
+            .parseArgs("delete", "cluster", "demo", "--timeout=" + text)
+            .subcommand()
+            .subcommand();
+
+    assertThat(delete.matchedOption("--timeout").<Long>getValue()).isEqualTo(seconds);
+  }
+
+  @Test
+  void aTimeWithoutAKnownUnitIsRefusedWithExamples() {
+    assertThat(run("get", "certificates", "--within=1w")).isEqualTo(2);
+    assertThat(err.toString()).contains("--within", "'1w' is no duration", "90s, 30m or 1d");
   }
 
   private static List<CommandLine> all(CommandLine command) {

@@ -54,7 +54,7 @@ class KeysPageTest {
           .asString()
           .contains("3649d");
       assertThat(clusterctl(0, "get certificates --within 30")).contains("No certificate ends");
-      assertThat(clusterctl(1, "get certificates --within 400"))
+      assertThat(clusterctl(1, "get certificates --within 400d"))
           .contains("vault-kubeconfig")
           .doesNotContain("vault-ca");
       assertThat(metrics().lines().filter(line -> line.contains("\"vault\"")))

@@ -4,6 +4,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.access.FleetCertificates;
 import io.clusterapi.clusterctl.command.options.Management;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -12,6 +13,7 @@ import io.clusterapi.model.safety.CertificateEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,9 +34,24 @@ final class GetCertificates implements Runnable {
 
   @Option(
       names = "--within",
-      paramLabel = "DAYS",
-      description = "Lists only those that end within so many days, and fails if there is one.")
-  private Integer days;
+      paramLabel = "DURATION",
+      converter = Within.class,
+      description =
+          "Lists only those that end within this time, such as 30d, and fails if there is one. A bare number counts days.")
+  private Horizon within;
+
+  private record Horizon(Duration length, String words) {}
+
+  static final class Within implements CommandLine.ITypeConverter<Horizon> {
+    @Override
+    public Horizon convert(String text) {
+      if (text.matches("-?\\d{1,9}d?")) {
+        int days = Integer.parseInt(text.replace("d", ""));
+        return new Horizon(Duration.ofDays(days), days + " days");
+      }
+      return new Horizon(Duration.ofSeconds(new Seconds().convert(text)), text);
+    }
+  }
 
   GetCertificates(Terminal terminal) {
     this.terminal = terminal;
@@ -59,21 +76,21 @@ final class GetCertificates implements Runnable {
                         "cluster.x-k8s.io/control-plane")
                     .items())
             .stream()
-            .filter(entry -> days == null || entry.end().isBefore(now.plus(Duration.ofDays(days))))
+            .filter(entry -> within == null || entry.end().isBefore(now.plus(within.length())))
             .toList();
     if (entries.isEmpty()) {
       terminal
           .err()
           .println(
-              days == null
+              within == null
                   ? "No cluster has certificates yet."
-                  : "No certificate ends within " + days + " days.");
+                  : "No certificate ends within " + within.words() + ".");
       return;
     }
     FleetCertificates.table(entries, now).forEach(terminal.out()::println);
-    if (days != null) {
+    if (within != null) {
       throw new Failure(
-          "These certificates end within " + days + " days.",
+          "These certificates end within " + within.words() + ".",
           "Renew a Machine's with clusterctl rollout restart, and an authority with clusterctl rotate cluster.");
     }
   }

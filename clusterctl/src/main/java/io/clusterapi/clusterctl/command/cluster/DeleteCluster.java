@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.options.Management;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.progress.LastingErrors;
 import io.clusterapi.clusterctl.tree.Ages;
@@ -52,6 +53,7 @@ public final class DeleteCluster implements Runnable {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       defaultValue = "1800",
       description = "How long to wait. Default: 1800.")
   private long timeoutSeconds;

@@ -10,6 +10,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.check.CheckRequest;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.operations.Protection;
+import io.clusterapi.model.schema.GoDuration;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +126,7 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
     if (Durations.parse(gracePeriod).filter(seconds -> seconds >= 0).isEmpty()) {
       throw new Failure(
           "--after is \"%s\", which is no grace period.".formatted(gracePeriod),
-          "Give a duration such as 30m or 24h.");
+          "Give a duration such as 30m, 24h or 7d.");
     }
     String uid = cluster.at("/metadata/uid").asText();
     ObjectNode request =
@@ -138,7 +139,8 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
         .putObject("spec")
         .put("clusterName", name)
         .put("clusterUID", uid)
-        .put("gracePeriod", gracePeriod);
+        // A plane of release 0.4 knows no days.
+        .put("gracePeriod", GoDuration.withDaysAsHours(gracePeriod));
     return request;
   }
 

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.command.move;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import java.time.Duration;
 import picocli.CommandLine;
@@ -28,6 +29,7 @@ final class ArchiveOptions {
   @Option(
       names = "--step-timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       description = "How long a step waits for a service. Default: 300.")
   void setStepTimeout(int seconds) {
     if (seconds < 1) {

@@ -28,6 +28,7 @@ public final class OperationOptions {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       defaultValue = "1800",
       description = "How long to wait for one step. Default: 1800.")
   private long timeoutSeconds;

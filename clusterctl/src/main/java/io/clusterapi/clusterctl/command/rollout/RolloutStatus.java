@@ -5,6 +5,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.Watch;
 import io.clusterapi.clusterctl.command.options.ExitCodes;
 import io.clusterapi.clusterctl.command.options.FleetOptions;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.rollout.Fleet;
 import io.clusterapi.clusterctl.rollout.FleetStatus;
@@ -64,6 +65,7 @@ final class RolloutStatus implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       description = "Ends the watch after this time. Default: never.")
   private Integer timeout;
 

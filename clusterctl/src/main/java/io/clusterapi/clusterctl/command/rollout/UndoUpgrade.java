@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.clusterupgrade.UndoPlan;
 import io.clusterapi.clusterctl.clusterupgrade.UndoRun;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeFacts;
 import io.clusterapi.clusterctl.command.options.Management;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.progress.OperationClient;
@@ -72,6 +73,7 @@ public final class UndoUpgrade implements Runnable {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       defaultValue = "1800",
       description = "How long to wait without progress. Default: 1800.")
   private int timeoutSeconds;

@@ -8,6 +8,7 @@ import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeRequest;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradeRun;
 import io.clusterapi.clusterctl.command.options.Management;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
@@ -75,6 +76,7 @@ public final class UpgradeCluster implements Runnable {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       defaultValue = "1800",
       description = "How long to wait without progress. Default: 1800.")
   private int timeoutSeconds;

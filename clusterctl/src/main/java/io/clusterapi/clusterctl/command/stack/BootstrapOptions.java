@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.command.stack;
 
+import io.clusterapi.clusterctl.command.options.Seconds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,7 @@ public final class BootstrapOptions {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       description = "How long a step may make no progress. Default: 1800.")
   public int timeout = 1800;
 

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.command.stack;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Kubeconfig;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.install.Host;
 import io.clusterapi.clusterctl.install.Text;
@@ -27,6 +28,7 @@ public final class HostOptions {
   @Option(
       names = "--wait-provider-timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       defaultValue = "300",
       description = "How long each wait may take. Default: 300.")
   private int timeoutSeconds;

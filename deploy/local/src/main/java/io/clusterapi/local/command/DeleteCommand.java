@@ -1,5 +1,6 @@
 package io.clusterapi.local.command;
 
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.local.cluster.Bundle;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -20,6 +21,7 @@ final class DeleteCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       defaultValue = "600",
       description = "How long to wait for the Clusters; 0 to ask for the deletion and not wait.")
   private int timeout;

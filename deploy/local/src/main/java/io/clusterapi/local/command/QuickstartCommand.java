@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
@@ -95,6 +96,7 @@ final class QuickstartCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Seconds.class,
       defaultValue = "600",
       description = "Gives up when nothing has changed for this long (default: ${DEFAULT-VALUE}).")
   private int timeout;
