@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.PlainWords;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpClient;
@@ -132,7 +133,8 @@ final class Connection {
     if (refusal.isPresent()) {
       return new Failure(
           "The management API at %s could not prove who it is, or does not accept our certificate: %s."
-              .formatted(kubeconfig.server(), refusal.get().getMessage()),
+              .formatted(
+                  kubeconfig.server(), PlainWords.of(refusal.get()).replace("TLS failed: ", "")),
           "The kubeconfig %s may be of an earlier installation: use a current one with --kubeconfig."
               .formatted(kubeconfig.file()));
     }

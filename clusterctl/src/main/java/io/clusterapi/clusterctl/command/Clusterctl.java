@@ -22,6 +22,7 @@ import io.clusterapi.clusterctl.command.stack.Config;
 import io.clusterapi.clusterctl.command.stack.Init;
 import io.clusterapi.clusterctl.command.stack.Setup;
 import io.clusterapi.clusterctl.command.stack.Version;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.topology.proposal.ProposalRefused;
 import java.util.List;
 import picocli.CommandLine;
@@ -147,7 +148,13 @@ public final class Clusterctl implements Runnable {
 
   /** Reports a defect of the program, with details for a bug report. */
   private static int broken(Terminal terminal, Exception failure) {
-    terminal.err().println("error: clusterctl itself failed: " + failure);
+    terminal
+        .err()
+        .println(
+            "error: "
+                + PlainWords.known(failure)
+                    .map(cause -> "clusterctl failed: " + cause + ".")
+                    .orElse("clusterctl itself failed. This is a fault of the product."));
     if (terminal.environment().getOrDefault(DEBUG, "").isEmpty()) {
       terminal.err().println("Run it again with " + DEBUG + "=1 and report what it prints.");
     } else {

@@ -2,6 +2,7 @@ package io.clusterapi.clusterctl.foreign;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
+import io.clusterapi.failure.PlainWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -124,7 +125,7 @@ record ComponentsFile(String version, String text) {
             new String(body.readNBytes(MAX_BYTES + 1), StandardCharsets.UTF_8));
       }
     } catch (IOException | IllegalArgumentException e) {
-      throw new Failure("Cannot read %s: %s.".formatted(address, e), remedy);
+      throw new Failure("Cannot read %s: %s.".formatted(address, PlainWords.of(e)), remedy);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted while reading " + address + ".", "");

@@ -20,6 +20,7 @@ import java.util.List;
  *   <li>I10 no secret where it does not belong
  *   <li>I11 rest: no record and no cloud write when there is nothing to do
  *   <li>I12 back at what is wanted within the row's limit
+ *   <li>I13 no message shows a Java class
  * </ul>
  */
 public final class FaultChecker {

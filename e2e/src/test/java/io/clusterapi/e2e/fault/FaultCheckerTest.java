@@ -176,6 +176,10 @@ class FaultCheckerTest {
             "I7",
             "a second machine that initializes",
             r -> r.record("KubeadmConfig", "other", 9, "q", "the machine initializes the cluster")),
+        broken(
+            "I13",
+            "a Java class in a note",
+            r -> r.record("Machine", "other", 9, "q", "failed: java.net.ConnectException")),
         broken("I8", "another authority", r -> r.saw("c-ca", "bbbb")),
         broken(
             "I9",

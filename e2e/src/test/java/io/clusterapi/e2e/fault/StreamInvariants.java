@@ -7,9 +7,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
-/** I1, I6, I7 and I10: what the topics show. */
+/** I1, I6, I7, I10 and I13: what the topics show. */
 final class StreamInvariants {
+  /** Simple names alone would also match the error codes of AWS. */
+  private static final Pattern JAVA_CLASS =
+      Pattern.compile(
+          "\\b(javax?|io)(\\.[a-z]+)+\\.\\w+Exception|\\b(IllegalState|NullPointer|ClosedChannel)Exception");
+
   private StreamInvariants() {}
 
   static List<Violation> check(RunFolder folder) {
@@ -19,6 +26,7 @@ final class StreamInvariants {
     order(topics, violations);
     watch(folder.each(RunFolder.WATCH), violations);
     inits(topics, violations);
+    plainWords(topics, violations);
     folder.run().path("leaks").forEach(leak -> violations.add(new Violation("I10", leak.asText())));
     return violations;
   }
@@ -132,6 +140,17 @@ final class StreamInvariants {
       }
       revisions.merge(uid, revision, Math::max);
     }
+  }
+
+  /** No condition and no note shows a Java class. */
+  private static void plainWords(Iterable<JsonNode> topics, List<Violation> violations) {
+    Set<String> shown = new TreeSet<>();
+    for (JsonNode record : topics) {
+      record.path("value").findValuesAsText("message").stream()
+          .filter(JAVA_CLASS.asPredicate())
+          .forEach(shown::add);
+    }
+    shown.forEach(message -> violations.add(new Violation("I13", "a message says: " + message)));
   }
 
   private static void inits(Iterable<JsonNode> topics, List<Violation> violations) {

@@ -1,11 +1,19 @@
 package io.clusterapi.certificates;
 
+import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.Explained;
+import io.clusterapi.failure.PlainWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -16,6 +24,34 @@ import java.util.function.Supplier;
 public final class ReloadedFiles<T> implements Supplier<T> {
   private static final System.Logger LOG = System.getLogger(ReloadedFiles.class.getName());
   private static final long CHECK_INTERVAL = Duration.ofSeconds(5).toNanos();
+
+  /** The newest reader of each setting's file, so that the health check finds all of them. */
+  private static final Map<Source, ReloadedFiles<?>> READERS = new ConcurrentHashMap<>();
+
+  private record Source(String key, Path file) {}
+
+  /** The files cannot be read or parsed. The message is for the operator. */
+  private static final class Unusable extends IllegalStateException implements Explained {
+    private static final long serialVersionUID = 1L;
+    private final String key;
+
+    Unusable(String key, List<Path> files, Exception cause) {
+      super("%s: cannot use %s: %s".formatted(key, files, detail(cause)), cause);
+      this.key = key;
+    }
+
+    private static String detail(Exception cause) {
+      return PlainWords.known(cause)
+          .orElseGet(() -> PlainWords.withoutClasses(String.valueOf(cause.getMessage())));
+    }
+
+    @Override
+    public String plainWords() {
+      return "the file of %s cannot be used (%s)"
+          .formatted(
+              key, PlainWords.known(getCause()).orElse("its content is wrong; the log says where"));
+    }
+  }
 
   /** Parses the texts of the files. */
   public interface Parser<T> {
@@ -32,6 +68,9 @@ public final class ReloadedFiles<T> implements Supplier<T> {
   private List<String> state;
   private long checkedAt;
   private volatile T value;
+
+  /** Null while the files are valid. */
+  private volatile Unusable unusable;
 
   /**
    * @param key the setting that names the files, for messages
@@ -51,8 +90,38 @@ public final class ReloadedFiles<T> implements Supplier<T> {
       this.value = read();
       this.checkedAt = nanos.getAsLong();
     } catch (Exception e) {
-      throw new IllegalStateException(describeFailure(e), e);
+      throw new Unusable(key, files, e);
     }
+    READERS.put(new Source(key, files.get(0)), this);
+  }
+
+  /**
+   * The files of a service that have become unusable since it read them.
+   *
+   * @param settings the service's value of a setting
+   */
+  public static List<Duty.Trouble> troubles(Function<String, Optional<String>> settings) {
+    return READERS.entrySet().stream()
+        .filter(
+            reader ->
+                settings
+                    .apply(reader.getKey().key())
+                    .filter(file -> Path.of(file).equals(reader.getKey().file()))
+                    .isPresent())
+        .flatMap(reader -> reader.getValue().trouble().stream())
+        .sorted(Comparator.comparing(Duty.Trouble::job))
+        .toList();
+  }
+
+  private Optional<Duty.Trouble> trouble() {
+    reloadIfChanged();
+    return Optional.ofNullable(unusable)
+        .map(
+            why ->
+                new Duty.Trouble(
+                    key,
+                    "The service still uses what it read earlier, because %s. Mend the file before a restart."
+                        .formatted(why.plainWords())));
   }
 
   @Override
@@ -78,9 +147,11 @@ public final class ReloadedFiles<T> implements Supplier<T> {
             System.Logger.Level.INFO,
             "%s: %s has changed and was read again".formatted(key, files.get(0)));
       }
+      unusable = null;
     } catch (Exception e) {
       // The last value stays until the files are valid again.
-      LOG.log(System.Logger.Level.WARNING, describeFailure(e));
+      unusable = new Unusable(key, files, e);
+      LOG.log(System.Logger.Level.WARNING, unusable.getMessage());
     }
   }
 
@@ -98,10 +169,5 @@ public final class ReloadedFiles<T> implements Supplier<T> {
       texts.add(Files.readString(file));
     }
     return parser.parse(texts);
-  }
-
-  private String describeFailure(Exception e) {
-    return "%s: cannot use %s (%s: %s)"
-        .formatted(key, files, e.getClass().getSimpleName(), e.getMessage());
   }
 }

@@ -3,11 +3,13 @@ package io.clusterapi.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.failure.Duty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,29 @@ class ReloadedFilesTest {
   void aMissingFileIsNamedWithItsSetting() {
     assertThatThrownBy(() -> number(folder.resolve("none")))
         .hasMessageContaining("capi.some.file: cannot use [" + folder.resolve("none"));
+  }
+
+  @Test
+  void aFileThatBreaksIsATroubleOfItsServiceUntilItIsMended() throws IOException {
+    Path file = Files.writeString(folder.resolve("number"), "1");
+    number(file);
+
+    Files.writeString(file, "hunter2");
+    assertThat(troubles(file))
+        .singleElement()
+        .asString()
+        .contains("the file of capi.some.file cannot be used (its content is wrong")
+        .doesNotContain("hunter2", folder.toString());
+    assertThat(troubles(folder.resolve("of-another-service"))).isEmpty();
+    Files.delete(file);
+    assertThat(troubles(file)).singleElement().asString().contains("(there is no such file)");
+    Files.writeString(file, "12");
+    assertThat(troubles(file)).isEmpty();
+  }
+
+  private List<Duty.Trouble> troubles(Path setting) {
+    nanos.addAndGet(Duration.ofSeconds(6).toNanos());
+    return ReloadedFiles.troubles(key -> Optional.of(setting.toString()));
   }
 
   private ReloadedFiles<Integer> number(Path file) {

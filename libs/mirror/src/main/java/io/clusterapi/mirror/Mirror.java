@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -91,7 +92,8 @@ public final class Mirror implements AutoCloseable {
           connectAndCopy();
         } catch (RuntimeException | ExecutionException | TimeoutException e) {
           if (closed.getCount() > 0) {
-            report("Kafka failed: " + e + (e.getCause() == null ? "" : ", " + e.getCause()));
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            report("Kafka failed: " + Objects.toString(cause.getMessage(), "no answer in time"));
           }
         }
       } while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS));

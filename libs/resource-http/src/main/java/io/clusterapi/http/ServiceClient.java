@@ -2,6 +2,7 @@ package io.clusterapi.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -303,7 +304,7 @@ public class ServiceClient {
                 Future.failedFuture(
                     new Failure(
                         Problem.OwnerAway,
-                        "its owner does not answer: " + failure.getMessage(),
+                        "its owner does not answer: " + PlainWords.of(failure),
                         failure)))
         .map(answer -> new Reply(answer.code(), parse(answer.body())));
   }

@@ -131,7 +131,8 @@ class SeveralApiServersTest {
   void theNameOfAllApiServersDoesNotReplaceTheAuthority() {
     EtcdIdentity other = new TestAuthority("other").issue(NAME);
     try (WorkloadConnection connection = connect(SECOND, other, "kubernetes")) {
-      assertThatThrownBy(() -> connection.nodes().list()).hasMessageContaining("PKIX");
+      assertThatThrownBy(() -> connection.nodes().list())
+          .hasMessageContaining("not signed by a trusted authority");
     }
   }
 

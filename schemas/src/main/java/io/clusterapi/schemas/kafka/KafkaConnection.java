@@ -193,9 +193,7 @@ public final class KafkaConnection {
       }
       return text;
     } catch (IOException e) {
-      throw new WrongSetting(
-          "%s%s: cannot read %s (%s).".formatted(PREFIX, key, file, e.getClass().getSimpleName()),
-          e);
+      throw PemFiles.unreadable(PREFIX + key, Path.of(file), e);
     }
   }
 

@@ -112,8 +112,15 @@ public final class PemFiles {
       // Comments between the blocks may have any encoding.
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      throw new WrongSetting(
-          "%s: cannot read %s (%s).".formatted(setting, file, e.getClass().getSimpleName()), e);
+      throw unreadable(setting, file, e);
     }
+  }
+
+  static WrongSetting unreadable(String setting, Path file, IOException failure) {
+    String why =
+        Files.notExists(file)
+            ? "there is no such file"
+            : Files.isReadable(file) ? "it is no text file" : "the permission is denied";
+    return new WrongSetting("%s: cannot read %s (%s).".formatted(setting, file, why), failure);
   }
 }

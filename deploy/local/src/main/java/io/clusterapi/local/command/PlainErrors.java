@@ -3,6 +3,7 @@ package io.clusterapi.local.command;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.template.TemplateError;
 import io.clusterapi.embedded.StartException;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.local.LocalSettings.InvalidSetting;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.model.manifest.ManifestInvalid;
@@ -41,7 +42,10 @@ final class PlainErrors implements IExecutionExceptionHandler {
   }
 
   private String unexpected(Exception failure) {
-    String what = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    String what =
+        failure.getMessage() == null
+            ? PlainWords.known(failure).orElse("This is a fault of the product.")
+            : PlainWords.withoutClasses(failure.getMessage()) + PlainWords.inBrackets(failure);
     Path file = StateFolder.standard(capi.project()).resolve("logs/capi.log");
     try {
       Files.createDirectories(file.getParent());

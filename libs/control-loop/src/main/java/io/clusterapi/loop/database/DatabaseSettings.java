@@ -1,5 +1,6 @@
 package io.clusterapi.loop.database;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.schemas.WrongSetting;
 import io.quarkus.runtime.configuration.DurationConverter;
 import java.io.IOException;
@@ -151,8 +152,7 @@ record DatabaseSettings(
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw new WrongSetting(
-          "%s: cannot read %s (%s).".formatted(key, file, e.getClass().getSimpleName()), e);
+      throw new WrongSetting("%s: cannot read %s (%s).".formatted(key, file, PlainWords.of(e)), e);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.failure.PlainWords;
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.OperationFailure;
@@ -290,7 +292,7 @@ class OperationRunner {
     if (!freed(tried)) {
       return;
     }
-    Problem problem = problem(failure);
+    Problem problem = problem(tried.intent.type(), failure);
     if (failure instanceof OperationFailure known
         && known.kind() == OperationFailure.Kind.TERMINAL) {
       tried.outcomes.ended(
@@ -335,12 +337,14 @@ class OperationRunner {
     return !tried.forgotten;
   }
 
-  private static Problem problem(Throwable failure) {
+  private static Problem problem(String type, Throwable failure) {
     if (failure instanceof OperationFailure known) {
-      return new Problem(known.reason(), TextRedaction.redact(String.valueOf(known.getMessage())));
+      // A handler may pass on the message of a library, which names the class of its cause.
+      String message = PlainWords.withoutClasses(String.valueOf(known.getMessage()));
+      return new Problem(known.reason(), TextRedaction.redact(message));
     }
-    LOG.warnf(failure, "an operation failed in a way its handler did not classify");
-    return new Problem("InternalError", failure.getClass().getSimpleName());
+    return new Problem(
+        "InternalError", ProductFault.report("run the operation " + type, failure, LOG::warn));
   }
 
   private static OperationState state(

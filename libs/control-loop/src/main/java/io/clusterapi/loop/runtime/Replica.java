@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.database.Outage;
 import io.clusterapi.loop.leadership.Locks;
 import io.clusterapi.loop.leadership.Ownership;
@@ -138,7 +139,8 @@ class Replica implements Locks.Work {
         .whenComplete(
             (ended, failure) -> {
               if (failure != null) {
-                ownership.superseded("the hand-over of partitions failed: " + failure);
+                ownership.superseded(
+                    "the hand-over of partitions failed: " + PlainWords.of(failure));
               }
             });
   }

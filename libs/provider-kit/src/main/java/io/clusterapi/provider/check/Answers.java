@@ -1,5 +1,6 @@
 package io.clusterapi.provider.check;
 
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.provider.check.planning.Complaints;
 import io.clusterapi.provider.check.planning.Probe;
@@ -93,10 +94,10 @@ final class Answers implements AutoCloseable {
   /** Leaves out the failure's message, which may quote a Secret of the request. */
   static Finding broken(Question question, Throwable failure) {
     LOG.errorf(
-        "a check failed with %s at %s",
-        failure.getClass().getName(), List.of(failure.getStackTrace()));
+        "a check failed (fault ID %s) with %s at %s",
+        ProductFault.id(failure), failure.getClass().getName(), List.of(failure.getStackTrace()));
     return question.unknown(
-        "The check itself failed with " + failure.getClass().getSimpleName(),
+        "The check itself failed: " + ProductFault.cause(failure),
         "Report this with the provider's log");
   }
 

@@ -1,6 +1,7 @@
 package io.clusterapi.provider.driver;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
 
 /**
  * Runs the operations of all parts. It looks a part up before it creates it, and never treats a
@@ -302,11 +304,10 @@ public final class PartOperations implements OperationHandler {
     // A defect of this program, for example an unexpected answer. Its text may hold anything.
     return OperationFailure.transientProblem(
         PartGraph.OUTCOME_UNKNOWN,
-        "%s of %s failed unexpectedly: %s; the log has the details"
-            .formatted(
-                request.verb().name().toLowerCase(java.util.Locale.ROOT),
-                request.key(),
-                failure.getClass().getSimpleName()),
+        ProductFault.report(
+            request.verb().name().toLowerCase(java.util.Locale.ROOT) + " " + request.key(),
+            failure,
+            Logger.getLogger(PartOperations.class)::warn),
         failure);
   }
 

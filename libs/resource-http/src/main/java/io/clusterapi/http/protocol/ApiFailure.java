@@ -3,11 +3,13 @@ package io.clusterapi.http.protocol;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.UnservedKinds;
 import io.clusterapi.model.admission.AdmissionRefused;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
 
 /**
  * A request that is answered with a {@code metav1.Status} instead of what was asked for. Messages
@@ -15,6 +17,7 @@ import java.util.stream.Collectors;
  */
 public final class ApiFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
+  private static final Logger LOG = Logger.getLogger(ApiFailure.class);
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final int code;
@@ -54,6 +57,15 @@ public final class ApiFailure extends RuntimeException {
 
   public static ApiFailure unauthorized() {
     return of(401, "Unauthorized", "Unauthorized");
+  }
+
+  /** A service refuses another one. The gateway passes this answer on to its user. */
+  public static ApiFailure unknownService(String setting) {
+    return of(
+        401,
+        "Unauthorized",
+        "the service that owns this kind does not accept its caller; the operator must make %s agree in all services"
+            .formatted(setting));
   }
 
   public static ApiFailure forbidden(String group, String resource, String name, String message) {
@@ -226,12 +238,13 @@ public final class ApiFailure extends RuntimeException {
     return of(503, "ServiceUnavailable", message).retryAfter(retryAfterSeconds);
   }
 
-  /** Our own fault; {@code reference} is what the log line carries too. */
-  public static ApiFailure internal(String reference) {
-    return of(
-        500,
-        "InternalError",
-        "an internal error occurred; the service's log has the cause under " + reference);
+  /**
+   * A failure that no code expected. It is logged here.
+   *
+   * @param action what failed, as in "answer GET /api/v1/secrets"
+   */
+  public static ApiFailure unexpected(String action, Throwable failure) {
+    return of(500, "InternalError", ProductFault.report(action, failure, LOG::error));
   }
 
   /** The same failure, with the object that it is about in its details. */

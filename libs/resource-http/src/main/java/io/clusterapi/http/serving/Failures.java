@@ -1,5 +1,8 @@
 package io.clusterapi.http.serving;
 
+import com.fasterxml.jackson.core.JacksonException;
+import io.clusterapi.failure.Explained;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.loop.database.Outage;
 import io.clusterapi.loop.leadership.Leadership;
@@ -11,8 +14,9 @@ import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.conversion.ConversionRefused;
 import io.clusterapi.model.manifest.ManifestInvalid;
 import java.time.Duration;
-import java.util.UUID;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /** Turns an internal failure into the Status that a client gets. */
@@ -29,7 +33,7 @@ final class Failures {
   private Failures() {}
 
   static ApiFailure of(Throwable failure) {
-    return of(failure, Duration.ZERO);
+    return of("answer the request", failure, Duration.ZERO);
   }
 
   /** Whether an outage has lasted so long that clients should not wait for its end. */
@@ -39,16 +43,21 @@ final class Failures {
 
   /** The answer while the database is away. */
   static ApiFailure databaseAway(Duration outage) {
-    String message = "the database of this service does not answer; try again ";
+    return databaseAway(outage, "");
+  }
+
+  private static ApiFailure databaseAway(Duration outage, String cause) {
+    String message = "the database of this service does not answer" + cause + "; try again ";
     return isLong(outage)
         ? ApiFailure.of(503, "ServiceUnavailable", message + "when it is back")
         : ApiFailure.unavailable(RETRY_AFTER_SECONDS, message + "shortly");
   }
 
   /**
+   * @param action what failed, as in "answer the request"
    * @param outage how long the database has been away
    */
-  static ApiFailure of(Throwable failure, Duration outage) {
+  static ApiFailure of(String action, Throwable failure, Duration outage) {
     Throwable cause = failure;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();
@@ -90,12 +99,16 @@ final class Failures {
       return ApiFailure.unavailable(
           RETRY_AFTER_SECONDS, "another process of this service took over; try again");
     }
-    if (Outage.caused(cause)) {
+    if (Outage.caused(cause) && !isOfFileOrText(cause)) {
       LOG.warnf("the database did not answer: %s", cause.getMessage());
-      return databaseAway(outage);
+      return databaseAway(outage, PlainWords.inBrackets(cause));
     }
-    String reference = UUID.randomUUID().toString();
-    LOG.errorf(cause, "request failed, reference %s", reference);
-    return ApiFailure.internal(reference);
+    return ApiFailure.unexpected(action, cause);
+  }
+
+  /** These are failures of input and output too, but say nothing about the database. */
+  private static boolean isOfFileOrText(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(one -> one instanceof Explained || one instanceof JacksonException);
   }
 }

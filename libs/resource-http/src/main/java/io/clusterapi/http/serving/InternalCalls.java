@@ -28,7 +28,10 @@ final class InternalCalls {
 
   void handle(HttpServerRequest request) {
     if (!token.matches(request.getHeader("Authorization"))) {
-      ResponseWriter.failure(request.response(), Representation.JSON, ApiFailure.unauthorized());
+      ResponseWriter.failure(
+          request.response(),
+          Representation.JSON,
+          ApiFailure.unknownService("capi.internal.token-file"));
       return;
     }
     RequestBody.read(request, maxBody)

@@ -46,7 +46,10 @@ public final class MoveApi {
 
   void handle(HttpServerRequest request) {
     if (!token.matches(request.getHeader("Authorization"))) {
-      ResponseWriter.failure(request.response(), Representation.JSON, ApiFailure.unauthorized());
+      ResponseWriter.failure(
+          request.response(),
+          Representation.JSON,
+          ApiFailure.unknownService("capi.internal.token-file"));
       return;
     }
     String step = request.path().substring(request.path().lastIndexOf('/') + 1);

@@ -139,7 +139,7 @@ public final class ResourceApi {
         return;
       }
       if (!token.matches(request.getHeader("Authorization"))) {
-        throw ApiFailure.unauthorized();
+        throw ApiFailure.unknownService("capi.internal.token-file");
       }
       if (request.path().equals(NAMESPACES_PATH)) {
         namespaces(request);
@@ -153,7 +153,8 @@ public final class ResourceApi {
       for (ExtraResource extra : extras) {
         if (extra.serves(path)) {
           extra.handle(
-              new ExtraResource.Request(request, path, query(request), watches, this::explain));
+              new ExtraResource.Request(
+                  request, path, query(request), watches, failure -> explain(request, failure)));
           return;
         }
       }
@@ -178,7 +179,7 @@ public final class ResourceApi {
       }
       respond(request, call);
     } catch (RuntimeException e) {
-      ResponseWriter.failure(request.response(), representation, explain(e));
+      ResponseWriter.failure(request.response(), representation, explain(request, e));
     }
   }
 
@@ -201,8 +202,8 @@ public final class ResourceApi {
     return watches;
   }
 
-  private ApiFailure explain(Throwable failure) {
-    return Failures.of(failure, outage.get());
+  private ApiFailure explain(HttpServerRequest request, Throwable failure) {
+    return Failures.of("answer " + request.method() + " " + request.path(), failure, outage.get());
   }
 
   private void respond(HttpServerRequest request, Call call) {
@@ -217,7 +218,7 @@ public final class ResourceApi {
         .onFailure(
             failure ->
                 ResponseWriter.failure(
-                    request.response(), call.representation(), explain(failure)));
+                    request.response(), call.representation(), explain(request, failure)));
   }
 
   private void run(HttpServerRequest request, Call call, Context context, byte[] body) {
@@ -234,7 +235,7 @@ public final class ResourceApi {
                 context.runOnContext(
                     v ->
                         ResponseWriter.failure(
-                            request.response(), call.representation(), explain(failure))));
+                            request.response(), call.representation(), explain(request, failure))));
   }
 
   private void write(HttpServerRequest request, Call call, Answer answer) {
@@ -439,7 +440,7 @@ public final class ResourceApi {
                 context.runOnContext(
                     v ->
                         ResponseWriter.failure(
-                            request.response(), Representation.JSON, explain(failure))));
+                            request.response(), Representation.JSON, explain(request, failure))));
   }
 
   private void openApi(HttpServerRequest request) {

@@ -1,5 +1,6 @@
 package io.clusterapi.workload.api;
 
+import io.clusterapi.failure.PlainWords;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.vertx.core.http.HttpClosedException;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
 
 /** A call to a workload cluster that failed, classified once. Carries no credentials. */
 public final class WorkloadException extends RuntimeException {
@@ -65,10 +65,10 @@ public final class WorkloadException extends RuntimeException {
     if (network != null) {
       return new WorkloadException(
           Problem.UNREACHABLE,
-          action + ": cannot reach the API server: " + describe(network),
+          action + ": cannot reach the API server: " + PlainWords.of(network),
           cause);
     }
-    return new WorkloadException(Problem.OTHER, action + ": " + describe(cause), cause);
+    return new WorkloadException(Problem.OTHER, action + ": " + PlainWords.of(cause), cause);
   }
 
   static boolean isTimeout(Throwable failure) {
@@ -115,16 +115,5 @@ public final class WorkloadException extends RuntimeException {
       t = t.getCause();
     }
     return t;
-  }
-
-  private static String describe(Throwable failure) {
-    if (failure instanceof SSLException) {
-      return "TLS failed: " + failure.getMessage();
-    }
-    if (failure instanceof TimeoutException) {
-      return "no answer in time";
-    }
-    String message = failure.getMessage();
-    return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
   }
 }

@@ -1,5 +1,6 @@
 package io.clusterapi.workload.etcd;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.api.WorkloadException.Problem;
 import io.clusterapi.workload.api.WorkloadSettings;
@@ -212,8 +213,8 @@ final class EtcdSession implements AutoCloseable {
               : description.lines().findFirst().orElse(""));
     }
     Throwable cause = failure.getCause();
-    if (cause != null && cause.getMessage() != null) {
-      text.append(" (").append(cause.getMessage()).append(')');
+    if (cause != null) {
+      text.append(" (").append(PlainWords.of(cause)).append(')');
     }
     tunnel
         .failure()

@@ -2,6 +2,7 @@ package io.clusterapi.cluster.operation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.http.WebhookCalls;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.loop.persistence.ResourceQuery;
@@ -153,9 +154,7 @@ class ExtensionClient {
         failure instanceof SSLException
             ? "the TLS handshake failed; check spec.clientConfig.caBundle, the names in the certificate, and "
                 + ClientCertificate.CERTIFICATE
-            : Answers.shorten(
-                Objects.requireNonNullElse(
-                    failure.getMessage(), failure.getClass().getSimpleName())));
+            : Answers.shorten(PlainWords.of(failure)));
   }
 
   private static JsonNode parse(WholeAnswer answer) {

@@ -3,6 +3,7 @@ package io.clusterapi.cluster.workload;
 import io.clusterapi.cluster.planning.state.WorkloadWatchRequest;
 import io.clusterapi.cluster.planning.workload.LinkObservation;
 import io.clusterapi.cluster.planning.workload.NodesObservation;
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
@@ -167,11 +168,10 @@ final class Link {
     try {
       step.run();
     } catch (RuntimeException unexpected) {
-      LOG.errorf(unexpected, "reopening the link to workload cluster %s", clusterKey);
+      String why = ProductFault.report("keep the link to " + clusterKey, unexpected, LOG::error);
       synchronized (this) {
         backoff.slowDown();
-        disconnectAndRetry(
-            "the link failed unexpectedly: " + unexpected.getClass().getSimpleName());
+        disconnectAndRetry(why);
       }
     }
   }

@@ -269,7 +269,8 @@ class LinkTest {
     link = link(Known.NOTHING);
     link.open();
     await().atMost(PATIENCE).until(() -> !told.isEmpty());
-    assertThat(((LinkObservation) told.get(0)).message()).contains("unexpectedly");
+    assertThat(((LinkObservation) told.get(0)).message())
+        .contains("cannot keep the link", "fault ID");
     kubeconfig = kubeconfig();
     await()
         .atMost(PATIENCE)

@@ -1,5 +1,6 @@
 package io.clusterapi.controlplane.storage;
 
+import io.clusterapi.failure.PlainWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -95,7 +96,9 @@ public final class FolderStore implements ObjectStore {
   }
 
   private static IOException failure(String act, String name, FileSystemException cause) {
-    String reason = Objects.requireNonNullElse(cause.getReason(), cause.getClass().getSimpleName());
+    String reason =
+        Objects.requireNonNullElse(
+            cause.getReason(), PlainWords.known(cause).orElse("the file system refuses it"));
     return new IOException("cannot %s %s: %s".formatted(act, name, reason), cause);
   }
 }

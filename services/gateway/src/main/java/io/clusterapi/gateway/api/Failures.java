@@ -5,25 +5,18 @@ import io.clusterapi.http.protocol.Representation;
 import io.clusterapi.http.protocol.ResponseWriter;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import java.util.UUID;
-import org.jboss.logging.Logger;
 
 /** Turns failures into answers. */
 public final class Failures {
-  private static final Logger LOG = Logger.getLogger(Failures.class);
-
   private Failures() {}
 
   /** Answers with the Status of a failure. A failure that is no {@link ApiFailure} is logged. */
   public static void answer(HttpServerRequest request, Throwable failure) {
-    ApiFailure status;
-    if (failure instanceof ApiFailure known) {
-      status = known;
-    } else {
-      String reference = UUID.randomUUID().toString();
-      LOG.errorf(failure, "request failed, reference %s", reference);
-      status = ApiFailure.internal(reference);
-    }
+    ApiFailure status =
+        failure instanceof ApiFailure known
+            ? known
+            : ApiFailure.unexpected(
+                "answer %s %s in the gateway".formatted(request.method(), request.path()), failure);
     if (status.code() == 413 && request.version() != HttpVersion.HTTP_2) {
       request.response().putHeader("Connection", "close");
     }

@@ -2,6 +2,7 @@ package io.clusterapi.gateway.intake;
 
 import io.clusterapi.events.ManifestAction;
 import io.clusterapi.events.ManifestResult;
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.gateway.api.Namespaces;
 import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.routing.OwnerConnections;
@@ -88,14 +89,16 @@ public class ManifestIntake {
         .onFailure()
         .recoverWithItem(
             failure -> {
-              LOG.errorf(failure, "submission %s could not be applied", submission.id());
               return List.of(
                   ManifestApplier.unreadable(
                       submission.id(),
                       submission.action(),
                       500,
                       "InternalError",
-                      "an internal error occurred; the gateway's log has the cause"));
+                      ProductFault.report(
+                          "apply submission " + submission.id() + " in the gateway",
+                          failure,
+                          LOG::error)));
             })
         .chain(found -> publish(record, found));
   }

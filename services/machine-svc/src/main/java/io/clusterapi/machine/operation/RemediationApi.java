@@ -1,6 +1,7 @@
 package io.clusterapi.machine.operation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
@@ -85,7 +86,9 @@ public class RemediationApi {
           e);
     } catch (IOException e) {
       throw OperationFailure.transientProblem(
-          "KubeconfigUnreadable", "capi.remediation.kubeconfig cannot be read: " + e, e);
+          "KubeconfigUnreadable",
+          "capi.remediation.kubeconfig cannot be read: " + PlainWords.of(e),
+          e);
     }
   }
 }

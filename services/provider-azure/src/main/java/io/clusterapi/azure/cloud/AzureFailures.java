@@ -1,5 +1,6 @@
 package io.clusterapi.azure.cloud;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
@@ -86,7 +87,8 @@ final class AzureFailures {
     return exception(
         Category.UNKNOWN_OUTCOME,
         "",
-        action + " got no answer from Azure; the provider checks the result before it tries again");
+        "%s got no answer from Azure%s; the provider checks the result before it tries again"
+            .formatted(action, PlainWords.inBrackets(failure)));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.clusterapi.azure.cloud;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
@@ -100,7 +101,8 @@ public final class AzureHttp implements AutoCloseable {
         .transform(
             failure ->
                 new IllegalStateException(
-                    "The storage account cannot be read: " + failure.getClass().getSimpleName()));
+                    "The storage account cannot be read: "
+                        + PlainWords.known(failure).orElse("its answer is not usable")));
   }
 
   private Uni<WholeAnswer> readRange(String blob, long first, long last) {

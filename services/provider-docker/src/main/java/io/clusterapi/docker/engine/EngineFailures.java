@@ -1,5 +1,6 @@
 package io.clusterapi.docker.engine;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudException;
@@ -79,15 +80,11 @@ public final class EngineFailures {
           Category.UNAUTHORIZED,
           ("No container engine answers at %s (%s): start Docker or Podman's API service, allow"
                   + " this user to use it, or set capi.docker.host")
-              .formatted(host, failure.getMessage()));
+              .formatted(host, PlainWords.of(failure)));
     }
     return of(
         Category.UNKNOWN_OUTCOME,
         "The container engine did not answer the call to %s: %s"
-            .formatted(
-                action,
-                failure.getMessage() == null
-                    ? failure.getClass().getSimpleName()
-                    : failure.getMessage()));
+            .formatted(action, PlainWords.of(failure)));
   }
 }

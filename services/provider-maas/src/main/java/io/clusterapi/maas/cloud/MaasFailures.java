@@ -1,5 +1,6 @@
 package io.clusterapi.maas.cloud;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
@@ -29,8 +30,8 @@ final class MaasFailures {
         new CloudFailure(
             Category.UNKNOWN_OUTCOME,
             "",
-            "%s got no answer from MAAS (%s); the provider checks the result before it tries again"
-                .formatted(action, failure.getClass().getSimpleName()),
+            "%s got no answer from MAAS%s; the provider checks the result before it tries again"
+                .formatted(action, PlainWords.inBrackets(failure)),
             Optional.empty()),
         failure);
   }

@@ -2,6 +2,7 @@ package io.clusterapi.loop.persistence.seal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.certificates.ReloadedFiles;
+import io.clusterapi.failure.Explained;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -39,10 +41,12 @@ public class SecretSeal {
   private static final int NONCE = 12;
   private static final int TAG_BITS = 128;
   private static final String FIELD = "sealed";
+  private static final Duration MISS_REMEMBERED = Duration.ofMinutes(5);
 
   private final SecureRandom random = new SecureRandom();
   private final Optional<String> keyFile;
   private volatile Supplier<Keys> keys;
+  private volatile Miss lastMiss;
 
   /** Each key that this process has read. Only the parser of the file uses it. */
   private final Set<SecretKeySpec> seen = new LinkedHashSet<>();
@@ -61,14 +65,22 @@ public class SecretSeal {
     }
   }
 
+  /** When these keys did not open a Secret, by {@link System#nanoTime}. */
+  private record Miss(Keys keys, long at) {}
+
   /** No key opens a stored Secret. The message is fit for the Secret's readers. */
-  public static final class SecretKeyMissing extends IllegalStateException {
+  public static final class SecretKeyMissing extends IllegalStateException implements Explained {
     private static final long serialVersionUID = 1L;
 
     SecretKeyMissing(String secret) {
       super(
           "no key of capi.secrets.key-file opens Secret %s; the operator must add the key that sealed it as a further line"
               .formatted(secret));
+    }
+
+    @Override
+    public String plainWords() {
+      return "no key of capi.secrets.key-file opens a stored Secret; the operator must add the key that sealed it as a further line";
     }
   }
 
@@ -110,12 +122,17 @@ public class SecretSeal {
     if (!sealed.has(FIELD)) {
       return sealed;
     }
+    Keys known = keys();
     byte[] contents =
-        keys()
+        known
             .all()
             .flatMap(key -> decrypt(sealed, key).stream())
             .findFirst()
-            .orElseThrow(() -> new SecretKeyMissing(name(sealed)));
+            .orElseThrow(
+                () -> {
+                  lastMiss = new Miss(known, System.nanoTime());
+                  return new SecretKeyMissing(name(sealed));
+                });
     ObjectNode secret = sealed.deepCopy().without(FIELD);
     try {
       secret.setAll((ObjectNode) Mapper.json().readTree(contents));
@@ -132,6 +149,14 @@ public class SecretSeal {
   /** The key that opens a sealed Secret; empty if none of these does. */
   static Optional<SecretKeySpec> findKey(ObjectNode sealed, Keys keys) {
     return keys.all().filter(key -> decrypt(sealed, key).isPresent()).findFirst();
+  }
+
+  /** Whether the present keys have lately failed to open a Secret. */
+  boolean hasMissed() {
+    Miss miss = lastMiss;
+    return miss != null
+        && miss.keys().equals(keys())
+        && System.nanoTime() - miss.at() < MISS_REMEMBERED.toNanos();
   }
 
   boolean hasKeyFile() {

@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime.round;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.model.Column;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Schemas;
@@ -31,21 +32,11 @@ final class FailureCondition {
 
   private FailureCondition() {}
 
-  /**
-   * Describes what went wrong by names in the code. Leaves out the text of the exception, which may
-   * hold a user's value.
-   */
+  /** Says what went wrong. Leaves out the text of the exception, which may hold a user's value. */
   static String cause(RuntimeException failure) {
-    if (failure instanceof LevelTooLow) {
-      return failure.getMessage();
-    }
-    String where =
-        Stream.of(failure.getStackTrace())
-            .filter(frame -> frame.getClassName().startsWith("io.clusterapi."))
-            .findFirst()
-            .map(frame -> " in " + simple(frame.getClassName()) + "." + frame.getMethodName())
-            .orElse("");
-    return failure.getClass().getSimpleName() + where + field(failure);
+    return failure instanceof LevelTooLow
+        ? failure.getMessage()
+        : field(failure) + ProductFault.cause(failure);
   }
 
   private static String field(RuntimeException failure) {
@@ -53,11 +44,7 @@ final class FailureCondition {
       return "";
     }
     Matcher field = NULL_FIELD.matcher(failure.getMessage());
-    return field.find() ? ", where " + field.group(1) + " has no value" : "";
-  }
-
-  private static String simple(String className) {
-    return className.substring(className.lastIndexOf('.') + 1);
+    return field.find() ? field.group(1) + " has no value, and " : "";
   }
 
   /**

@@ -236,9 +236,9 @@ public final class PlanningRound {
     String uid = held.stored().uid();
     Kind kind = held.stored().kind();
     String message =
-        ("%s cannot plan this object: %s. Check the fields that were changed or left out last; the"
-                + " log of %s has the details. The service will try again.")
-            .formatted(definition.name(), cause, definition.name());
+        ("%s cannot plan this object: %s. Check the fields that were changed or left out last."
+                + " The service will try again.")
+            .formatted(definition.name(), cause);
     Optional<ObjectNode> committed =
         Optional.ofNullable(snapshot.touched().get(uid))
             .map(WorkingSnapshot.ObjectChange::before)

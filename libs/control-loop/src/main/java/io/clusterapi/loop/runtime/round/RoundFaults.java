@@ -1,5 +1,6 @@
 package io.clusterapi.loop.runtime.round;
 
+import io.clusterapi.failure.ProductFault;
 import java.util.ArrayList;
 import java.util.List;
 import org.jboss.logging.Logger;
@@ -25,8 +26,9 @@ public final class RoundFaults {
 
   /** Records and logs the exception of a planner or of an effect. */
   void addFailure(String kind, String planner, String object, RuntimeException e) {
-    faults.add(new Fault(kind, planner + " failed on " + object + ": " + e));
-    LOG.errorf(e, "%s failed on %s; the rest of the plan stands", planner, object);
+    String text = "%s failed on %s (fault ID %s)".formatted(planner, object, ProductFault.id(e));
+    faults.add(new Fault(kind, text));
+    LOG.errorf(e, "%s; the rest of the plan stands", text);
   }
 
   List<Fault> all() {

@@ -59,9 +59,10 @@ class PlanningFailureTest {
     assertThat(ready.getStatus()).isEqualTo("Unknown");
     assertThat(ready.getReason()).isEqualTo("InternalError");
     assertThat(ready.getMessage())
-        .startsWith("test-svc cannot plan this object: IllegalStateException in ")
+        .startsWith("test-svc cannot plan this object: this is a fault of the product")
+        .containsPattern("fault ID [0-9a-f]{8}")
         .contains("Check the fields that were changed or left out last")
-        .doesNotContain("hunter2");
+        .doesNotContain("hunter2", "Exception");
     assertThat(result.reasons()).as("Events").contains("InternalError");
     assertThat(result.transition().toString()).doesNotContain("hunter2");
     assertThat(ready("good").getStatus()).isEqualTo("True");
@@ -91,7 +92,9 @@ class PlanningFailureTest {
     machines =
         machine -> machine.getMetadata().setSelfLink(machine.getSpec().bootstrap.dataSecretName);
     cluster.reconcile();
-    assertThat(ready("m").getMessage()).contains("NullPointerException", "bootstrap has no value");
+    assertThat(ready("m").getMessage())
+        .contains("bootstrap has no value")
+        .doesNotContain("Exception");
   }
 
   @Test

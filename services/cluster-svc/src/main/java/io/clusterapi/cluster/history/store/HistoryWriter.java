@@ -6,6 +6,7 @@ import io.clusterapi.cluster.history.Entries;
 import io.clusterapi.cluster.history.Entry;
 import io.clusterapi.cluster.history.ObjectKey;
 import io.clusterapi.cluster.history.Retention;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.vertx.mutiny.sqlclient.Pool;
 import io.vertx.mutiny.sqlclient.Row;
@@ -91,7 +92,7 @@ public class HistoryWriter {
     private static final long serialVersionUID = 1L;
 
     UnusableRecord(RuntimeException cause) {
-      super("the history cannot use the record: " + cause, cause);
+      super("the history cannot use the record: " + PlainWords.of(cause), cause);
     }
   }
 

@@ -8,6 +8,7 @@ import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.planning.snapshot.StoreAction;
 import io.clusterapi.controlplane.storage.SnapshotArchive;
 import io.clusterapi.controlplane.storage.SnapshotManifest;
+import io.clusterapi.failure.ProductFault;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
 import io.clusterapi.loop.operation.OperationResult;
@@ -221,10 +222,9 @@ class UseSnapshotStore implements OperationHandler {
     if (failure instanceof OperationFailure known) {
       return OperationFailure.terminal(known.reason(), known.getMessage());
     }
-    Logger.getLogger(UseSnapshotStore.class)
-        .warn("an operation on a snapshot store failed", failure);
     return OperationFailure.terminal(
         "InternalError",
-        failure.getClass().getSimpleName() + "; the log of controlplane-svc has the details");
+        ProductFault.report(
+            "use the snapshot store", failure, Logger.getLogger(UseSnapshotStore.class)::warn));
   }
 }

@@ -2,6 +2,7 @@ package io.clusterapi.gateway.host.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Bodies;
 import io.clusterapi.http.protocol.Patches;
@@ -135,7 +136,7 @@ final class Webhooks {
               }
               String problem =
                   "failed calling webhook \"%s\": %s"
-                      .formatted(name(webhook), result.cause().getMessage());
+                      .formatted(name(webhook), PlainWords.of(result.cause()));
               LOG.warn(problem);
               return ignoresFailures(webhook)
                   ? Future.succeededFuture(request)

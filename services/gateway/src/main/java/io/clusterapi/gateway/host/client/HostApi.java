@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.gateway.api.Answer;
 import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.CollectionListener;
@@ -22,8 +23,6 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.net.SocketException;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -193,26 +192,14 @@ public final class HostApi {
                     resource.plural(),
                     code == 403 ? "; apply the roles of the component host-api" : "")
             : "cannot watch the host's %s, trying again: %s"
-                .formatted(resource.plural(), describe(cause));
+                .formatted(
+                    resource.plural(), PlainWords.known(cause).orElse("its answer is not usable"));
     if (!problem.equals(lastProblem.getAndSet(problem))) {
       LOG.log(code == 404 ? Logger.Level.INFO : Logger.Level.WARN, problem);
     }
     if (refused) {
       context.runOnContext(now -> listener.onRefused(code, problem));
     }
-  }
-
-  /**
-   * The root cause of a failure. Only a message about the connection is sure to quote no object.
-   */
-  private static String describe(Throwable failure) {
-    Throwable root = failure;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    boolean connection =
-        root instanceof SocketException || root instanceof GeneralSecurityException;
-    return connection ? root.toString() : root.getClass().getName();
   }
 
   public void stop() {

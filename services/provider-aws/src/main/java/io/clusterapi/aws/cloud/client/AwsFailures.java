@@ -1,5 +1,6 @@
 package io.clusterapi.aws.cloud.client;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
@@ -192,7 +193,8 @@ public final class AwsFailures {
     return exception(
         Category.UNKNOWN_OUTCOME,
         "",
-        action + " got no answer from AWS; the provider checks the result before it tries again",
+        "%s got no answer from AWS%s; the provider checks the result before it tries again"
+            .formatted(action, PlainWords.inBrackets(failure)),
         Optional.empty(),
         failure);
   }

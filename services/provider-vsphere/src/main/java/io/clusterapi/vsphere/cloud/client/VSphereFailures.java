@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere.cloud.client;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
@@ -82,8 +83,8 @@ public final class VSphereFailures {
         new CloudFailure(
             Category.UNKNOWN_OUTCOME,
             "",
-            action
-                + " got no answer from vCenter; the provider checks the result before it tries again",
+            "%s got no answer from vCenter%s; the provider checks the result before it tries again"
+                .formatted(action, PlainWords.inBrackets(failure)),
             Optional.empty()),
         failure);
   }
