@@ -119,3 +119,11 @@ spec:
         summary: "{{ $value }} stored Secrets need a key that capi.secrets.key-file lacks."
         description: "Add the former key as a further line, and do not stop {{ $labels.pod }} before that."
         runbook: "docs/guide/runbooks.md#capisecretslacktheirkey"
+    - alert: CapiServiceNotHealthy
+      expr: capi_health_troubles > 0
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} cannot do one of its jobs."
+        description: "Its path /q/health names the cause and the remedy."
+        runbook: "docs/guide/runbooks.md#capiservicenothealthy"

@@ -1,13 +1,17 @@
 package io.clusterapi.local;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterapi.failure.PlainWords;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Asks a component over HTTP whether it is ready. */
+/** Asks a component over HTTP whether it is ready, and what keeps it from its work. */
 final class Health implements BooleanSupplier {
   // Each question takes CPU time from the starting processes.
   private static final long AGAIN_AFTER_NANOS = 200_000_000;
@@ -43,14 +47,32 @@ final class Health implements BooleanSupplier {
     return ready;
   }
 
+  /** Why a service is not healthy; empty if it is, or is of a release that does not say. */
+  List<String> troubles() {
+    try {
+      HttpURLConnection connection = connect(address.resolve("/q/health/well"));
+      try {
+        if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAVAILABLE) {
+          return List.of();
+        }
+        return new ObjectMapper()
+            .readTree(connection.getErrorStream())
+            .path("checks")
+            .valueStream()
+            .flatMap(check -> check.path("data").valueStream())
+            .map(JsonNode::asText)
+            .toList();
+      } finally {
+        connection.disconnect();
+      }
+    } catch (IOException e) {
+      return List.of("The service does not tell its health: %s.".formatted(PlainWords.of(e)));
+    }
+  }
+
   private boolean isReady() {
     try {
-      HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
-      if (connection instanceof HttpsURLConnection secured && tls != null) {
-        secured.setSSLSocketFactory(tls);
-      }
-      connection.setConnectTimeout(PATIENCE_MILLIS);
-      connection.setReadTimeout(PATIENCE_MILLIS);
+      HttpURLConnection connection = connect(address);
       try {
         return connection.getResponseCode() == 200;
       } finally {
@@ -59,5 +81,15 @@ final class Health implements BooleanSupplier {
     } catch (IOException notYet) {
       return false;
     }
+  }
+
+  private HttpURLConnection connect(URI target) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) target.toURL().openConnection();
+    if (connection instanceof HttpsURLConnection secured && tls != null) {
+      secured.setSSLSocketFactory(tls);
+    }
+    connection.setConnectTimeout(PATIENCE_MILLIS);
+    connection.setReadTimeout(PATIENCE_MILLIS);
+    return connection;
   }
 }

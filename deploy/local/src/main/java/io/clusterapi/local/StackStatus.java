@@ -22,25 +22,44 @@ public final class StackStatus {
         .toList();
   }
 
+  /** Whether a running component takes requests. */
+  public static boolean isReady(Component component, int port, ManagementPki pki) {
+    return Health.of(component, port, pki).getAsBoolean();
+  }
+
+  /** Why a running service is not healthy; empty if it is. */
+  public static List<String> troubles(Component service, int port, ManagementPki pki) {
+    return Health.of(service, port, pki).troubles();
+  }
+
   private static ComponentStatus one(
       Component component, Optional<ProcessRecord> record, ManagementPki pki) {
     if (record.isEmpty()) {
       return new ComponentStatus(
-          component, ComponentStatus.Condition.STOPPED, record, OptionalLong.empty());
+          component, ComponentStatus.Condition.STOPPED, record, OptionalLong.empty(), List.of());
     }
     if (record.get().running().isEmpty()) {
       return new ComponentStatus(
-          component, ComponentStatus.Condition.ENDED, record, OptionalLong.empty());
+          component, ComponentStatus.Condition.ENDED, record, OptionalLong.empty(), List.of());
     }
     boolean ready =
         component.role() == Component.Role.BASE
             ? !Ports.isFree(record.get().port())
-            : Health.of(component, record.get().port(), pki).getAsBoolean();
+            : isReady(component, record.get().port(), pki);
+    List<String> troubles =
+        ready && Component.services().contains(component)
+            ? troubles(component, record.get().port(), pki)
+            : List.of();
+    ComponentStatus.Condition ifReady =
+        troubles.isEmpty()
+            ? ComponentStatus.Condition.READY
+            : ComponentStatus.Condition.NOT_HEALTHY;
     return new ComponentStatus(
         component,
-        ready ? ComponentStatus.Condition.READY : ComponentStatus.Condition.NOT_READY,
+        ready ? ifReady : ComponentStatus.Condition.NOT_READY,
         record,
-        memoryBytes(record.get().identity().pid()));
+        memoryBytes(record.get().identity().pid()),
+        troubles);
   }
 
   // PostgreSQL has a process for each connection.

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "status",
     description =
-        "Shows what runs. Exits with 0 when every started component is ready, else with 1.",
+        "Shows what runs. Exits with 0 when every started component is healthy, else with 1.",
     mixinStandardHelpOptions = true)
 final class StatusCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
@@ -34,8 +34,8 @@ final class StatusCommand implements Callable<Integer> {
         all.stream()
             .anyMatch(
                 each ->
-                    each.condition() == ComponentStatus.Condition.READY
-                        || each.condition() == ComponentStatus.Condition.NOT_READY);
+                    each.condition() != ComponentStatus.Condition.STOPPED
+                        && each.condition() != ComponentStatus.Condition.ENDED);
     if (!anyRuns) {
       capi.terminal()
           .line(
@@ -43,10 +43,11 @@ final class StatusCommand implements Callable<Integer> {
       return 1;
     }
     capi.terminal().line(table(all));
-    List<Component> trouble =
-        all.stream().filter(ComponentStatus::isTrouble).map(ComponentStatus::component).toList();
-    for (Component component : trouble) {
-      capi.terminal().line("See its log: ./capi logs " + component.id());
+    List<ComponentStatus> trouble = all.stream().filter(ComponentStatus::isTrouble).toList();
+    for (ComponentStatus each : trouble) {
+      String name = each.component().id();
+      each.troubles().forEach(why -> capi.terminal().line(name + ": " + why));
+      capi.terminal().line("See its log: ./capi logs " + name);
     }
     return showReplicas() && trouble.isEmpty() ? 0 : 1;
   }

@@ -11,23 +11,29 @@ import io.quarkus.reactive.pg.client.PgPoolCreator;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
+import io.smallrye.health.api.Wellness;
 import io.smallrye.reactive.messaging.ChannelRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
 import jakarta.interceptor.Interceptor;
+import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.Readiness;
 
 /** One running service: its beans, and what Quarkus would give them. */
 public final class Service {
@@ -117,6 +123,7 @@ public final class Service {
     router
         .get("/q/health/ready")
         .handler(request -> request.response().setStatusCode(isReady() ? 200 : 503).end());
+    router.get("/q/health/well").handler(this::answerWellness);
     vertx
         .createHttpServer(serverOptions())
         .requestHandler(router)
@@ -127,8 +134,34 @@ public final class Service {
   }
 
   private boolean isReady() {
+    return check(Readiness.class).stream().allMatch(Service::isUp);
+  }
+
+  /** Answers in the format of MicroProfile Health. */
+  private void answerWellness(RoutingContext request) {
+    List<HealthCheckResponse> answers = check(Wellness.class);
+    JsonArray checks = new JsonArray();
+    answers.forEach(
+        answer ->
+            checks.add(
+                JsonObject.of("name", answer.getName(), "status", answer.getStatus().name())
+                    .put("data", new JsonObject(answer.getData().orElse(Map.of())))));
+    boolean up = answers.stream().allMatch(Service::isUp);
+    request
+        .response()
+        .setStatusCode(up ? 200 : 503)
+        .end(JsonObject.of("status", up ? "UP" : "DOWN", "checks", checks).encode());
+  }
+
+  private List<HealthCheckResponse> check(Class<? extends Annotation> group) {
     return beans.all(HealthCheck.class).stream()
-        .allMatch(check -> check.call().getStatus() == HealthCheckResponse.Status.UP);
+        .filter(check -> check.getClass().isAnnotationPresent(group))
+        .map(HealthCheck::call)
+        .toList();
+  }
+
+  private static boolean isUp(HealthCheckResponse answer) {
+    return answer.getStatus() == HealthCheckResponse.Status.UP;
   }
 
   private HttpServerOptions serverOptions() {

@@ -1,9 +1,11 @@
 package io.clusterapi.loop.leadership;
 
+import io.clusterapi.failure.Duty;
 import io.quarkus.runtime.Quarkus;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
@@ -11,8 +13,10 @@ import org.jboss.logging.Logger;
  * leader has a higher term than the one before, and its writes show that term to the database.
  */
 @ApplicationScoped
-public class Leadership {
+public class Leadership implements Duty {
   private static final Logger LOG = Logger.getLogger(Leadership.class);
+
+  private static final Duration SHORT_OUTAGE = Duration.ofSeconds(10);
 
   private final Runnable exit;
   private final Permit permit = new Permit();
@@ -68,6 +72,16 @@ public class Leadership {
   public Duration outage() {
     Long since = awaySince;
     return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
+  }
+
+  @Override
+  public Optional<Trouble> trouble() {
+    return outage().compareTo(SHORT_OUTAGE) > 0
+        ? Optional.of(
+            new Trouble(
+                "database",
+                "The database does not answer, so the service changes nothing. Check that the primary of capi.postgres.url runs and takes writes."))
+        : Optional.empty();
   }
 
   /** Called when the tables show a newer term. Ends this process, and answers what to fail with. */

@@ -3,6 +3,7 @@ package io.clusterapi.loop.messaging;
 import io.smallrye.mutiny.Uni;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
@@ -12,13 +13,16 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  */
 final class AcknowledgedInOrder {
   private final int mostAtOnce;
+  private final Consumer<Throwable> refused;
   private CompletionStage<Void> last = CompletableFuture.completedStage(null);
   private int inFlight;
 
   /**
    * @param mostAtOnce the next batch waits while this many records are in flight
+   * @param refused hears of each failure that refuses a batch
    */
-  AcknowledgedInOrder(int mostAtOnce) {
+  AcknowledgedInOrder(int mostAtOnce, Consumer<Throwable> refused) {
+    this.refused = refused;
     this.mostAtOnce = mostAtOnce;
   }
 
@@ -37,7 +41,7 @@ final class AcknowledgedInOrder {
       more = inFlight < mostAtOnce;
       answered =
           last.thenCompose(earlier -> done)
-              .handle((nothing, failure) -> failure == null ? batch.ack() : batch.nack(failure))
+              .handle((nothing, failure) -> failure == null ? batch.ack() : refuse(batch, failure))
               .thenCompose(Function.identity());
       last = answered;
     }
@@ -48,6 +52,11 @@ final class AcknowledgedInOrder {
   /** Whether the next batch could come at once after a batch of this size. */
   synchronized boolean hasRoomFor(int records) {
     return inFlight + records < mostAtOnce;
+  }
+
+  private CompletionStage<Void> refuse(Message<?> batch, Throwable failure) {
+    refused.accept(failure);
+    return batch.nack(failure);
   }
 
   private synchronized void ended(int records) {

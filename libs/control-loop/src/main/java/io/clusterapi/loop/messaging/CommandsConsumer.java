@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.failure.Duty;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.avro.specific.SpecificRecord;
@@ -27,7 +29,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * queue decides which cluster goes first, not the order of the topic.
  */
 @ApplicationScoped
-public class CommandsConsumer {
+public class CommandsConsumer implements Duty {
   /** Commands that may wait in the work queue before the consumer stops reading. */
   static final int MOST_AT_ONCE = 2_000;
 
@@ -37,7 +39,9 @@ public class CommandsConsumer {
   private final SchemaLearning schemas;
   private final Ownership ownership;
   private final EventCodec codec = new EventCodec();
-  private final AcknowledgedInOrder acknowledged = new AcknowledgedInOrder(MOST_AT_ONCE);
+  private final Progress progress = new Progress("commands", "read its commands");
+  private final AcknowledgedInOrder acknowledged =
+      new AcknowledgedInOrder(MOST_AT_ONCE, progress::fail);
   private CompletableFuture<?> lastQueued = CompletableFuture.completedFuture(null);
 
   public CommandsConsumer(
@@ -55,6 +59,20 @@ public class CommandsConsumer {
 
   @Incoming("commands")
   public CompletionStage<Void> consume(Message<ConsumerRecords<String, byte[]>> batch) {
+    return progress.follow(() -> learnAndTake(batch));
+  }
+
+  @Override
+  public Optional<Trouble> trouble() {
+    return progress.trouble();
+  }
+
+  @Override
+  public boolean delaysChanges() {
+    return true;
+  }
+
+  private CompletionStage<Void> learnAndTake(Message<ConsumerRecords<String, byte[]>> batch) {
     ConsumerRecords<String, byte[]> records = batch.getPayload();
     // The next batch waits for the schemas too, so that the commands keep their order.
     return schemas

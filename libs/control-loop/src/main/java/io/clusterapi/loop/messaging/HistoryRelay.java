@@ -1,6 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.events.ObjectChanged;
+import io.clusterapi.failure.Duty;
 import io.clusterapi.loop.history.ChangeRecords;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.Journal;
@@ -21,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +38,7 @@ import org.jboss.logging.Logger;
  * again.
  */
 @ApplicationScoped
-public class HistoryRelay {
+public class HistoryRelay implements Duty {
   private static final Logger LOG = Logger.getLogger(HistoryRelay.class);
   private static final int CHUNK = 100;
   private static final Duration BATCH_DELAY = Duration.ofMillis(200);
@@ -67,6 +69,7 @@ public class HistoryRelay {
   private volatile long saved = -1;
   private long savedAtNanos;
   private boolean failing;
+  private final Progress progress = new Progress("history", "publish the history to Kafka");
 
   HistoryRelay(
       Journal journal,
@@ -117,10 +120,16 @@ public class HistoryRelay {
     }
   }
 
+  @Override
+  public Optional<Trouble> trouble() {
+    return progress.trouble();
+  }
+
   /** A request ends the batch, so that the history gets it before its effects in other services. */
   private void notice() {
     List<JournalEntry> fresh = journal.inMemoryAfter(noticed, CHUNK).orElse(List.of());
     noticed = journal.newest();
+    progress.expect();
     if (fresh.stream().anyMatch(ChangeRecords::isRequest)) {
       requests.release();
     }
@@ -204,6 +213,7 @@ public class HistoryRelay {
       if (!entries.isEmpty()) {
         sent = entries.get(entries.size() - 1).revision();
       }
+      progress.advance(() -> journal.newest() > sent);
       saveIfDue();
     } while (entries.size() == CHUNK && stopped.getCount() > 0);
   }

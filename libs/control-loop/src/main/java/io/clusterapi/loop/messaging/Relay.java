@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.failure.Duty;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalEntry;
@@ -18,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -36,7 +38,7 @@ import org.jboss.logging.Logger;
  * id (commands). While Kafka is away, writes go on, and the relay catches up from the table later.
  */
 @ApplicationScoped
-public class Relay {
+public class Relay implements Duty {
   private static final Logger LOG = Logger.getLogger(Relay.class);
   private static final int CHUNK = 500;
   private static final long SAVE_BEHIND_MS = 2000;
@@ -58,6 +60,7 @@ public class Relay {
   private final MutinyEmitter<byte[]> emitter;
   private final Vertx vertx;
   private final Counter skipped;
+  private final Progress progress = new Progress("relay", "publish its changes to Kafka");
 
   // Set before the first wake.
   private Context context;
@@ -101,6 +104,8 @@ public class Relay {
     saved = position;
     started = true;
     context = vertx.getOrCreateContext();
+    // Without Kafka, the topics never come.
+    progress.expect();
     topics
         .done()
         .thenRun(
@@ -124,6 +129,16 @@ public class Relay {
         .chain(() -> sent > saved ? journal.relayed(sent) : Uni.createFrom().voidItem());
   }
 
+  @Override
+  public Optional<Trouble> trouble() {
+    return progress.trouble();
+  }
+
+  @Override
+  public boolean delaysChanges() {
+    return true;
+  }
+
   /** Revision up to which everything is published. */
   public long position() {
     return sent;
@@ -135,6 +150,7 @@ public class Relay {
    */
   private void wake() {
     again = true;
+    progress.expect();
     if (!stopped && running.compareAndSet(false, true)) {
       context.runOnContext(nothing -> step());
     }
@@ -230,6 +246,7 @@ public class Relay {
       entries.forEach(JournalEntry::pack);
       saveBehind();
     }
+    progress.advance(() -> again || entries.size() == CHUNK);
     if (stopped) {
       ended.complete(null);
       return;

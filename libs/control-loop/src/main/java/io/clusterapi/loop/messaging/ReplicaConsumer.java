@@ -1,5 +1,6 @@
 package io.clusterapi.loop.messaging;
 
+import io.clusterapi.failure.Duty;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.schemas.Topic;
@@ -11,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -28,7 +30,7 @@ import org.jboss.logging.Logger;
  * covers both. It takes the place of the two channels, with their settings and their offsets.
  */
 @ApplicationScoped
-public class ReplicaConsumer {
+public class ReplicaConsumer implements Duty {
   private static final Logger LOG = Logger.getLogger(ReplicaConsumer.class);
   private static final Duration TRY_AGAIN = Duration.ofMillis(300);
   private static final Duration LEAVE = Duration.ofSeconds(1);
@@ -50,6 +52,7 @@ public class ReplicaConsumer {
   private final CommandsConsumer commands;
   private final MeterRegistry metrics;
   private final Thread thread = new Thread(this::run, "capi-consumer");
+  private final Progress progress = new Progress("consumer", "read its topics");
   private volatile boolean stopped;
 
   ReplicaConsumer(
@@ -76,6 +79,7 @@ public class ReplicaConsumer {
   /** Joins the group once the topics exist. */
   public void start() {
     thread.setDaemon(true);
+    thread.setUncaughtExceptionHandler((ended, failure) -> progress.fail(failure));
     thread.setContextClassLoader(ReplicaConsumer.class.getClassLoader());
     topics.done().thenRun(thread::start);
   }
@@ -88,6 +92,16 @@ public class ReplicaConsumer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  @Override
+  public Optional<Trouble> trouble() {
+    return progress.trouble();
+  }
+
+  @Override
+  public boolean delaysChanges() {
+    return true;
   }
 
   private void run() {
@@ -124,6 +138,7 @@ public class ReplicaConsumer {
     while (!stopped) {
       try {
         member.step();
+        progress.advance(() -> !stopped);
       } catch (KafkaException e) {
         if (System.nanoTime() - warnFrom >= 0) {
           warnFrom = System.nanoTime() + WARN_EVERY.toNanos();

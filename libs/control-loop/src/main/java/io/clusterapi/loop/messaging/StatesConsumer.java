@@ -1,6 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.events.Meta;
+import io.clusterapi.failure.Duty;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.ReceivedStates;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
@@ -38,7 +39,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * anyway, and the tables name the owners that are gone.
  */
 @ApplicationScoped
-public class StatesConsumer {
+public class StatesConsumer implements Duty {
   /** Records that may wait for their statement before the consumer stops reading. */
   private static final int MOST_AT_ONCE = 500;
 
@@ -52,7 +53,9 @@ public class StatesConsumer {
   private final ServiceDefinition definition;
   private final SchemaLearning schemas;
   private final EventCodec codec = new EventCodec();
-  private final AcknowledgedInOrder acknowledged = new AcknowledgedInOrder(MOST_AT_ONCE);
+  private final Progress progress = new Progress("states", "read the states of other services");
+  private final AcknowledgedInOrder acknowledged =
+      new AcknowledgedInOrder(MOST_AT_ONCE, progress::fail);
   private final JoinedWrites<Read> writes =
       new JoinedWrites<>(
           this::storeInParts,
@@ -77,6 +80,20 @@ public class StatesConsumer {
   /** Takes further batches while a statement runs. They share the next statement. */
   @Incoming(Channels.STATES)
   public CompletionStage<Void> receive(Message<ConsumerRecords<String, byte[]>> batch) {
+    return progress.follow(() -> learnAndTake(batch));
+  }
+
+  @Override
+  public Optional<Trouble> trouble() {
+    return progress.trouble();
+  }
+
+  @Override
+  public boolean delaysChanges() {
+    return true;
+  }
+
+  private CompletionStage<Void> learnAndTake(Message<ConsumerRecords<String, byte[]>> batch) {
     ConsumerRecords<String, byte[]> records = batch.getPayload();
     return schemas
         .learn(records)

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class AcknowledgedInOrderTest {
   private static final int MOST = 10;
 
-  private final AcknowledgedInOrder acknowledged = new AcknowledgedInOrder(MOST);
+  private final Progress progress = new Progress("states", "read");
+  private final AcknowledgedInOrder acknowledged = new AcknowledgedInOrder(MOST, progress::fail);
   private final List<String> answers = new ArrayList<>();
 
   @Test

@@ -59,6 +59,7 @@ public abstract class HttpApiContract {
   public void theServiceReportsItsHealthNameAndMetricsWithoutAToken() {
     given().get("/q/health/live").then().statusCode(200);
     given().get("/q/health/ready").then().statusCode(200).body("status", equalTo("UP"));
+    given().get("/q/health").then().body("checks.name", hasItem("duties"));
     given().get("/q/info").then().body("build.artifact", equalTo(service().name()));
     given()
         .accept("text/plain")

@@ -12,6 +12,11 @@ import java.util.List;
 /** Writes answers and failures. */
 public final class ResponseWriter {
   /** Writing more entries than this takes over 10 ms: too long for an event loop. */
+  /** Adds a warning, which kubectl prints. */
+  public static void warn(HttpServerResponse response, String warning) {
+    response.headers().add("Warning", "299 - " + quoted(warning));
+  }
+
   private static final int LARGE = 200;
 
   private ResponseWriter() {}
@@ -28,7 +33,7 @@ public final class ResponseWriter {
       return;
     }
     for (String warning : warnings) {
-      response.headers().add("Warning", "299 - " + quoted(warning));
+      warn(response, warning);
     }
     response.setStatusCode(code);
     response.putHeader("Cache-Control", "no-cache, private");

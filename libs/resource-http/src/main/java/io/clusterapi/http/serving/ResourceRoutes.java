@@ -1,5 +1,6 @@
 package io.clusterapi.http.serving;
 
+import io.clusterapi.http.Duties;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.OpenWatches;
@@ -21,6 +22,7 @@ import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
@@ -103,6 +105,7 @@ public class ResourceRoutes {
       LeaderAddress leader,
       Ownership ownership,
       DeletionGuard guard,
+      Duties duties,
       Instance<InternalCall> offered,
       Instance<ExtraResource> extras) {
     ServiceInfo.mount(router, service.name(), version);
@@ -131,6 +134,16 @@ public class ResourceRoutes {
           } else if (request.path().startsWith(InternalCall.PATH)) {
             calls.handle(request);
           } else {
+            if (!request.method().equals(HttpMethod.GET)) {
+              duties
+                  .delays()
+                  .forEach(
+                      why ->
+                          ResponseWriter.warn(
+                              request.response(),
+                              "%s is not healthy, so this change may wait. %s"
+                                  .formatted(service.name(), why)));
+            }
             api.handle(request);
           }
         };
@@ -170,7 +183,9 @@ public class ResourceRoutes {
                   (needsLeader.test(context.request()) ? viaLeader : own).handle(context.request());
                 } else {
                   ResponseWriter.failure(
-                      context.response(), Representation.JSON, ApiFailure.unauthorized());
+                      context.response(),
+                      Representation.JSON,
+                      ApiFailure.unknownService("capi.internal.tls.*"));
                 }
               });
     }

@@ -1,5 +1,6 @@
 package io.clusterapi.http.tls;
 
+import io.clusterapi.failure.Duty;
 import io.clusterapi.schemas.WrongSetting;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.vertx.core.Vertx;
@@ -26,7 +27,7 @@ import org.eclipse.microprofile.config.Config;
  * when {@code capi.internal.tls.*} is set, otherwise without.
  */
 @Singleton
-public class InternalTls {
+public class InternalTls implements Duty {
   private static final String PREFIX = "capi.internal.tls.";
   static final String CERTIFICATE = PREFIX + "certificate";
   static final String KEY = PREFIX + "key";
@@ -53,6 +54,11 @@ public class InternalTls {
     } catch (WrongSetting e) {
       throw new ConfigurationException(e.getMessage());
     }
+  }
+
+  @Override
+  public Optional<Trouble> trouble() {
+    return files.flatMap(TlsFiles::trouble);
   }
 
   private static Optional<TlsFiles> read(

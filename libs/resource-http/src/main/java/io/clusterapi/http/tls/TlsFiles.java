@@ -1,5 +1,6 @@
 package io.clusterapi.http.tls;
 
+import io.clusterapi.failure.Duty;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.PemFiles;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -35,6 +37,7 @@ final class TlsFiles {
   private final LongSupplier nanoTime;
   private volatile Loaded loaded;
   private volatile long looked;
+  private volatile boolean unusable;
 
   private record Loaded(
       X509Certificate[] chain, PrivateKey key, X509ExtendedTrustManager trust, String version) {}
@@ -111,8 +114,19 @@ final class TlsFiles {
           LOG.warnf("the renewed certificates are not used yet: %s", e.getMessage());
         }
       }
+      unusable = !version.equals(loaded.version());
       return loaded;
     }
+  }
+
+  Optional<Duty.Trouble> trouble() {
+    now();
+    return unusable
+        ? Optional.of(
+            new Duty.Trouble(
+                InternalTls.CERTIFICATE,
+                "The service still uses its earlier certificate, because the files of capi.internal.tls.* cannot be used; the log says why. Mend them before a restart."))
+        : Optional.empty();
   }
 
   X509ExtendedKeyManager keys() {

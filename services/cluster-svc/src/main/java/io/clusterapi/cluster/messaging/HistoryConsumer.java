@@ -4,8 +4,10 @@ import io.clusterapi.cluster.history.Change;
 import io.clusterapi.cluster.history.Retention;
 import io.clusterapi.cluster.history.store.HistoryWriter;
 import io.clusterapi.events.ObjectChanged;
+import io.clusterapi.failure.Duty;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.messaging.DeadLetters;
+import io.clusterapi.loop.messaging.Progress;
 import io.clusterapi.loop.messaging.SchemaLearning;
 import io.clusterapi.loop.persistence.Refusals;
 import io.clusterapi.schemas.EventCodec;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +35,7 @@ import org.jboss.logging.Logger;
  * history takes at most one connection from reconciliations.
  */
 @ApplicationScoped
-public class HistoryConsumer {
+public class HistoryConsumer implements Duty {
   private static final Logger LOG = Logger.getLogger(HistoryConsumer.class);
   private static final Duration FIRST_EXPIRY = Duration.ofMinutes(1);
   private static final Duration EXPIRY_INTERVAL = Duration.ofHours(1);
@@ -59,6 +62,7 @@ public class HistoryConsumer {
             made.setDaemon(true);
             return made;
           });
+  private final Progress progress = new Progress("history-store", "store the history");
 
   HistoryConsumer(
       HistoryWriter writer,
@@ -91,7 +95,15 @@ public class HistoryConsumer {
 
   @Incoming("history")
   public Uni<Void> consume(ConsumerRecords<String, byte[]> records) {
-    return schemas.learn(records).replaceWith(records).emitOn(thread).chain(this::readAndStore);
+    Uni<Void> stored =
+        schemas.learn(records).replaceWith(records).emitOn(thread).chain(this::readAndStore);
+    return Uni.createFrom()
+        .completionStage(() -> progress.follow(stored::subscribeAsCompletionStage));
+  }
+
+  @Override
+  public Optional<Trouble> trouble() {
+    return progress.trouble();
   }
 
   private Uni<Void> readAndStore(ConsumerRecords<String, byte[]> records) {

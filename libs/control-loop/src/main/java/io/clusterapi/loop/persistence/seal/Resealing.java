@@ -3,6 +3,7 @@ package io.clusterapi.loop.persistence.seal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.certificates.sealed.SealKeys;
+import io.clusterapi.failure.Duty;
 import io.clusterapi.loop.persistence.seal.SecretSeal.Keys;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -34,7 +35,7 @@ import org.jboss.logging.Logger;
  * journal entry.
  */
 @Singleton
-public class Resealing {
+public class Resealing implements Duty {
   private static final Logger LOG = Logger.getLogger(Resealing.class);
   private static final int PAGE = 50;
 
@@ -91,6 +92,10 @@ public class Resealing {
       return byKey.getOrDefault(key, 0);
     }
 
+    int underRemovedKeys() {
+      return keys.removed().stream().mapToInt(this::of).sum();
+    }
+
     int underFormerKeys() {
       return keys.all().skip(1).mapToInt(this::of).sum();
     }
@@ -104,6 +109,9 @@ public class Resealing {
   private Instant nextRun = Instant.MAX;
   private int quietRuns;
   private boolean running;
+
+  /** Null before the first run. */
+  private volatile Count lastCount;
 
   public Resealing(Pool pool, SecretSeal seal, Clock clock, MeterRegistry metrics) {
     this.pool = pool;
@@ -120,6 +128,24 @@ public class Resealing {
   public Uni<Void> runIfDue() {
     return Uni.createFrom()
         .deferred(() -> begin().map(this::run).orElseGet(Uni.createFrom()::voidItem));
+  }
+
+  @Override
+  public Optional<Trouble> trouble() {
+    Count count = lastCount;
+    if (seal.hasMissed() || (count != null && count.locked > 0)) {
+      return Optional.of(
+          new Trouble(
+              "secrets",
+              "No key of capi.secrets.key-file opens some stored Secrets, so their clusters wait. Add the key that sealed them as a further line."));
+    }
+    if (count != null && count.underRemovedKeys() > 0) {
+      return Optional.of(
+          new Trouble(
+              "secrets",
+              "Stored Secrets need a key that capi.secrets.key-file no longer has. Only this process still holds that key, and it seals them again. Do not restart it."));
+    }
+    return Optional.empty();
   }
 
   private synchronized Optional<Count> begin() {
@@ -203,6 +229,7 @@ public class Resealing {
 
   private synchronized void report(Count count) {
     show(count);
+    lastCount = count;
     if (count.locked > 0) {
       LOG.errorf(
           "no key of capi.secrets.key-file opens %d stored Secrets, such as %s; their clusters wait. Add the key that sealed them as a further line",
@@ -229,7 +256,8 @@ public class Resealing {
           "all stored Secrets are sealed with %s, the first key of capi.secrets.key-file",
           id(count.keys.first()));
     }
-    if (quietRuns >= QUIET_RUNS || !hasFormerKeys) {
+    // A locked Secret may go without a change of the file, and the health must show that.
+    if (count.locked == 0 && (quietRuns >= QUIET_RUNS || !hasFormerKeys)) {
       nextRun = Instant.MAX;
     }
   }

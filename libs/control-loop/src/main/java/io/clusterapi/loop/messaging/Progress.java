@@ -1,0 +1,103 @@
+package io.clusterapi.loop.messaging;
+
+import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.ProductFault;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/** Whether a relay or a consumer gets on with its work, for the service's health. */
+public final class Progress {
+  private static final Logger LOG = Logger.getLogger(Progress.class);
+
+  /** A restart of a broker or a failover of the database takes less. */
+  static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final String job;
+  private final String work;
+  private final LongSupplier nanos;
+
+  /** Null while no work waits. */
+  private Long waitingSince;
+
+  /** Null unless a failure has ended the work. */
+  private String end;
+
+  /**
+   * @param job see {@link Duty.Trouble}
+   * @param work what waits, as in "publish its changes to Kafka"
+   */
+  public Progress(String job, String work) {
+    this(job, work, System::nanoTime);
+  }
+
+  Progress(String job, String work, LongSupplier nanos) {
+    this.job = job;
+    this.work = work;
+    this.nanos = nanos;
+  }
+
+  /** Work has come. */
+  synchronized void expect() {
+    if (waitingSince == null) {
+      waitingSince = nanos.getAsLong();
+    }
+  }
+
+  /**
+   * A step is done.
+   *
+   * @param more whether further work waits; asked here, so that no {@link #expect} is lost
+   */
+  synchronized void advance(Supplier<Boolean> more) {
+    waitingSince = more.get() ? nanos.getAsLong() : null;
+  }
+
+  /** A failure has ended the work until the process restarts. */
+  void fail(Throwable failure) {
+    synchronized (this) {
+      if (end != null) {
+        return;
+      }
+      end = ProductFault.cause(failure);
+    }
+    LOG.errorf(failure, "this process cannot %s (fault ID %s)", work, ProductFault.id(failure));
+  }
+
+  /** Follows one call of a channel's consumer. The channel ends with the first call that fails. */
+  public CompletionStage<Void> follow(Supplier<CompletionStage<Void>> call) {
+    expect();
+    try {
+      return call.get()
+          .whenComplete(
+              (done, failure) -> {
+                advance(() -> false);
+                if (failure != null) {
+                  fail(failure);
+                }
+              });
+    } catch (RuntimeException e) {
+      fail(e);
+      throw e;
+    }
+  }
+
+  public synchronized Optional<Duty.Trouble> trouble() {
+    if (end != null) {
+      return Optional.of(
+          new Duty.Trouble(
+              job, "The service can no longer %s: %s. Restart it.".formatted(work, end)));
+    }
+    if (waitingSince == null || nanos.getAsLong() - waitingSince <= PATIENCE.toNanos()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Duty.Trouble(
+            job,
+            "The service could not %s for more than %d s. Check that Kafka and the database answer."
+                .formatted(work, PATIENCE.toSeconds())));
+  }
+}
