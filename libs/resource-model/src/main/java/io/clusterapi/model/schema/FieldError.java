@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.clusterapi.model.redaction.FieldRedaction;
 import io.clusterapi.model.redaction.TextRedaction;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -45,6 +46,7 @@ public record FieldError(Type type, String path, String value, String detail, St
   }
 
   private static final int SHOWN_CHARACTERS = 120;
+  private static final String SUPPORTED_VALUES = "supported values: ";
 
   public FieldError {
     Objects.requireNonNull(type);
@@ -72,12 +74,28 @@ public record FieldError(Type type, String path, String value, String detail, St
   }
 
   public static FieldError notSupported(String path, JsonNode value, Collection<String> supported) {
-    return new FieldError(
-        Type.NOT_SUPPORTED,
-        path,
-        shown(path, value),
-        "supported values: "
-            + supported.stream().map(v -> '"' + v + '"').collect(Collectors.joining(", ")));
+    return new FieldError(Type.NOT_SUPPORTED, path, shown(path, value), listOf(supported));
+  }
+
+  private static String listOf(Collection<String> supported) {
+    return supported.stream()
+        .map(v -> '"' + v + '"')
+        .collect(Collectors.joining(", ", SUPPORTED_VALUES, ""));
+  }
+
+  /** The values that an error of {@link #notSupported} lists; empty for another error. */
+  public List<String> supportedValues() {
+    return detail.startsWith(SUPPORTED_VALUES + '"')
+        ? List.of(
+            detail
+                .substring(SUPPORTED_VALUES.length() + 1, detail.length() - 1)
+                .split("\", \"", -1))
+        : List.of();
+  }
+
+  /** The same error with another list of supported values. */
+  public FieldError withSupportedValues(Collection<String> supported) {
+    return new FieldError(type, path, value, listOf(supported));
   }
 
   public static FieldError forbidden(String path, String detail) {

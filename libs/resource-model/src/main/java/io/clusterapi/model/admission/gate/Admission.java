@@ -187,8 +187,29 @@ public final class Admission {
     if (kind.group().equals(Groups.CORE) && kind.kind().equals("Secret")) {
       problems.hideValues();
     }
-    problems.throwIfAny(kind, result, AdmissionRefused.Reason.INVALID);
+    try {
+      problems.throwIfAny(kind, result, AdmissionRefused.Reason.INVALID);
+    } catch (AdmissionRefused refused) {
+      throw problems.hasWrongTypes()
+          ? refused
+          : SupportedValues.narrow(refused, result, trial -> errorsOfRules(kind, trial, existing));
+    }
     return new Admitted(Mapper.ordered(result), problems.warnings());
+  }
+
+  private static List<FieldError> errorsOfRules(
+      Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+    Rules rules = RULES.getOrDefault(kind.kind(), NONE);
+    Problems problems = new Problems();
+    ObjectNode meant = asMeant(kind, object, existing);
+    rules.refuseUnsupported(meant, problems);
+    rules.validate(meant, existing.map(old -> asMeant(kind, old, existing)), problems);
+    try {
+      problems.throwIfAny(kind, object, AdmissionRefused.Reason.INVALID);
+      return List.of();
+    } catch (AdmissionRefused refused) {
+      return refused.errors();
+    }
   }
 
   /**
