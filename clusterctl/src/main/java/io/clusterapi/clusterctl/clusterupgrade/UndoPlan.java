@@ -67,7 +67,8 @@ public final class UndoPlan {
                 new Failure(
                     "Cluster %s has no such verified snapshot of a version before %s."
                         .formatted(name, newest),
-                    "See: clusterctl snapshot list " + name));
+                    "See: clusterctl snapshot list %s -n %s"
+                        .formatted(name, cluster.at("/metadata/namespace").asText())));
   }
 
   private static String versionOf(JsonNode snapshot) {

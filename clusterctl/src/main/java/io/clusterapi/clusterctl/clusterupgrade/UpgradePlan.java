@@ -230,7 +230,9 @@ public final class UpgradePlan {
                       controlPlane.id(), controlPlane.ready().size(), controlPlane.replicas()),
           (controlPlane.isManagedControlPlane() ? "" : "An upgrade needs all. ")
               + "See why: clusterctl describe cluster "
-              + MachineGroup.nameOf(facts.objects().cluster()));
+              + MachineGroup.nameOf(facts.objects().cluster())
+              + " -n "
+              + facts.objects().cluster().at("/metadata/namespace").asText());
     }
   }
 }

@@ -192,7 +192,7 @@ class ClusterctlTest extends CommandTest {
     assertThat(err.toString())
         .contains(
             "MachineDeployment team/demo-md-0 is paused.\n"
-                + "Run clusterctl rollout resume md/demo-md-0 first.");
+                + "First run: clusterctl rollout resume md/demo-md-0 -n team");
     assertThat(run("rollout", "resume", "md/demo-md-0")).isZero();
     assertThat(server.object(DEPLOYMENT).at("/spec/paused").asBoolean()).isFalse();
 

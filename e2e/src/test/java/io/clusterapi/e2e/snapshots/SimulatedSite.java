@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** A cluster in the simulated AWS. */
-record SimulatedSite(Stack stack, SimulatedClouds clouds, TestCluster cluster, ApiClient workload)
+public record SimulatedSite(
+    Stack stack, SimulatedClouds clouds, TestCluster cluster, ApiClient workload)
     implements DrillSite {
 
   private interface CloudCall {

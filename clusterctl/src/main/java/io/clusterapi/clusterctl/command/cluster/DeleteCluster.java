@@ -109,7 +109,8 @@ public final class DeleteCluster implements Runnable {
       Thread.currentThread().interrupt();
       throw new Failure(
           "Interrupted; the deletion continues.",
-          "See how far it is with clusterctl describe cluster " + name + ".");
+          "See how far it is with clusterctl describe cluster %s -n %s."
+              .formatted(name, namespace));
     }
   }
 

@@ -299,7 +299,8 @@ public final class Rollout implements Runnable {
       if (paused()) {
         throw new Failure(
             label() + " is paused.",
-            "Run clusterctl rollout resume " + shortName() + "/" + name + " first.");
+            "First run: clusterctl rollout resume %s/%s -n %s"
+                .formatted(shortName(), name, namespace));
       }
     }
 
