@@ -57,7 +57,7 @@ class MessagesTest {
   private static final Set<String> KUBECTL_OPTIONS =
       Set.of(
           ("-A --all-namespaces -n --namespace -o -f -k -l -p -w -c --type --kubeconfig --overwrite"
-                  + " --show-managed-fields --replicas --field-selector --from-file --from-literal"
+                  + " --show-labels --selector --show-managed-fields --replicas --field-selector --from-file --from-literal"
                   + " --wait --for --all --server-side --dry-run --previous --tail --subresource")
               .split(" "));
   private static final Set<String> KUBERNETES_KINDS =
