@@ -72,4 +72,4 @@ metadata:
   labels: {ring: prod}
   annotations:
     operations.clusterapi.io/rollout-stage: '{"stages":{"team/fleet":"prod"},"phase":"Blocked","version":"v1.35.3","change":"c1"}'
-    operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":3,"version":"v1.35.3"},"waiting":{"message":"its pre-flight has a finding"}}'
+    operations.clusterapi.io/rollout-state: '{"change":{"id":"c1","machines":3,"version":"v1.35.3"},"waiting":{"reason":"PreflightFailed","message":"waits for a remedy"}}'

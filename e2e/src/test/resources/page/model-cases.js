@@ -1,5 +1,5 @@
 // Cases for the page's pure modules. PageTest runs this text as the body of an async function in the browser.
-const names = ["certificates", "changes", "faults", "filters", "objects", "parts", "rollouts", "route", "safeguards", "schema-form", "summary", "timeline", "tree", "waiting", "words"];
+const names = ["certificates", "changes", "faults", "filters", "objects", "parts", "rollouts", "route", "safeguards", "schema-form", "state", "summary", "timeline", "tree", "waiting", "words"];
 const model = Object.assign({}, ...(await Promise.all(names.map((name) => import(`/page/model/${name}.js`)))));
 
 const results = [];
@@ -33,7 +33,6 @@ const cluster = (conditions = RUNNING, spec = {}, metadata = {}, status = {}) =>
   object("Cluster", "shop", { infrastructureRef: { kind: "AWSCluster", name: "shop" }, ...spec }, conditions, metadata, status);
 const joined = (name, conditions = [is("Ready", "True")], spec = {}, metadata = {}) => object("Machine", name, spec, conditions, metadata, { nodeRef: { name } });
 const health = (...args) => model.summarize(cluster(...args), NOW).health;
-const wait = (root, ...others) => model.findWait(root, model.indexObjects([root, ...others]), NOW);
 const outline = (node) => (node.children.length > 0 ? { [node.key]: node.children.map(outline) } : node.key);
 
 test("an address survives the way there and back", () => {
@@ -91,21 +90,8 @@ test("a rollout of Machines with the cluster's version is no upgrade", () => {
 
 test("a kind that no provider serves is trouble at once, and a missing report of machine-svc is none", () => {
   const unserved = [is("InfrastructureReady", "False", 0, "ObjectDoesNotExist"), is("FaultFree", "False", 0, "KindNotServed")];
-  same([health(unserved), wait(cluster(unserved)).tone], ["failing", "bad"]);
-  same(wait(cluster(), object("Machine", "a", {}, unserved)).tone, "bad");
+  same(health(unserved), "failing");
   same(["WorkersAvailable", "Available"].map((type) => model.isFault(is(type, "Unknown", 0, "InternalError"))), [false, true]);
-});
-
-test("a silent kubelet and a lost connection are trouble, and their first moments are none", () => {
-  const tone = (status, reason) => wait(cluster(), joined("a", [is("NodeReady", status, 1, reason)])).tone;
-  same([tone("Unknown", "NodeReadyUnknown"), tone("False", "NodeNotReady")], ["bad", "busy"]);
-  const probed = (minutes) => wait(cluster([is("ControlPlaneInitialized", "True", 4), is("RemoteConnectionProbe", "False", minutes, "ProbeFailed")])).tone;
-  same([probed(1), probed(5)], ["bad", "busy"]);
-});
-
-test("the advice for a deletion follows its reason, whatever the Pods are named", () => {
-  const advice = (reason, message) => wait(cluster(), joined("a", [is("Deleting", "True", 1, reason, message)], {}, { deletionTimestamp: ago(1) })).advice;
-  same([advice("DrainingNode", "Pod webhook-0 is terminating"), advice("WaitingForPreDrainHook", "")].map((text) => /hook/.test(text)), [false, true]);
 });
 
 test("only the act of a request is left out of the history", () => {
@@ -128,25 +114,16 @@ test("few of 3,000 rows are drawn, also after the list has shrunk", () => {
   same(model.visibleRange(5, 40, 40_000, 800), { from: 0, to: 5 });
 });
 
-test("a settled cluster waits for nothing", () => same(wait(cluster(), joined("a")).tone, "good"));
-
-test("the sentence names the cloud's refusal, its time and what to do", () => {
-  const network = object("AWSCluster", "shop", {}, [is("Ready", "False", 1, "NotReady", "2 of 5"), is("VpcReady", "False", 3, "QuotaExceeded", "too many VPCs")]);
-  const found = wait(cluster([is("InfrastructureReady", "False")]), network);
-  same([found.tone, found.subject, found.since, found.detail, /quota/.test(found.advice)], ["bad", "AWSCluster/shop", ago(3), "too many VPCs", true]);
+test("a step that takes long is a warning, and only then shows its advice", () => {
+  const next = [{ text: "Relax their disruption budget", command: "kubectl describe machine a -n team" }];
+  const notice = (minutes) => model.toNotice({ need: "Time", text: "Machine a drains", since: ago(minutes), next }, new Map(), NOW);
+  same([1, 40].map(notice).map((found) => [found.tone, found.next]), [["busy", []], ["warn", next]]);
 });
 
-test("a broken machine comes before a new one, and the control plane before workers", () => {
-  const worker = object("Machine", "a", {}, [is("BootstrapConfigReady", "False")]);
-  const first = object("Machine", "b", {}, [is("InfrastructureReady", "False")], { labels: { "cluster.x-k8s.io/control-plane": "" } });
-  same(wait(cluster(), worker, first).text, "Machine b (and 1 other) waits for its host");
-  same(wait(cluster(), worker, first, joined("c", [is("HealthCheckSucceeded", "False")])).subject, "Machine/c");
-});
-
-test("a long drain is a warning with advice", () => {
-  const draining = joined("a", [is("Deleting", "True", 40, "DrainingNode", "Pod x: would violate its disruption budget")], {}, { deletionTimestamp: ago(40) });
-  const found = wait(cluster(), draining);
-  same([found.tone, /disruption budget/.test(found.advice)], ["warn", true]);
+test("the sentence links only to an object that the page has, and names kinds that were not read", () => {
+  const notice = (key) => model.toNotice({ need: "Repair", text: "x", object: key, unread: ["AWSMachine"] }, model.indexObjects([joined("a")]), NOW);
+  same(["Machine/a", "Machine/b"].map((key) => notice(key).subject), ["Machine/a", undefined]);
+  same([notice("").tone, notice("").detail.endsWith("AWSMachine")], ["bad", true]);
 });
 
 test("the tree follows owners and references, also of unknown kinds, and drops emptied sets", () => {
@@ -273,21 +250,8 @@ test("entries that come late or twice find their place", () => {
 
 const operation = (...parts) => ({ ...object(...parts), apiVersion: "operations.clusterapi.io/v1alpha1" });
 
-test("a running restore is the sentence, and an ended one or that of an earlier Cluster is not", () => {
-  const root = cluster(RUNNING);
-  const says = (clusterUID, status) => {
-    const restore = operation("EtcdRestore", "r", { clusterUID, snapshotName: "noon" }, [is("Ready", "False")], {}, status);
-    return model.findWait(root, model.indexObjects([root, restore]), NOW).text === "Restoring the snapshot noon";
-  };
-  const { uid } = root.metadata;
-  same([says(uid, {}), says(uid, { phase: "Refused", finishedAt: ago(1) }), says("other", {})], [true, false, false]);
-});
-
-test("a held or refused order is not shown as running", () => {
-  const root = cluster(RUNNING);
+test("a held or refused rotation is not shown as running", () => {
   const held = [is("Ready", "False", 1, "Held")];
-  const restore = operation("EtcdRestore", "r", { clusterUID: root.metadata.uid }, held, {}, { phase: "Checking" });
-  same(model.runningRestore(root, model.indexObjects([root, restore])), undefined);
   const says = (conditions, status) => model.rotationNotice(model.indexObjects([operation("CredentialRotation", "k", {}, conditions, {}, status)]))?.text;
   same(says(held, { phase: "Checking" }), "A rotation of the keys is held");
   same(says([is("Ready", "False")], { phase: "Refused", finishedAt: ago(1) }), "A rotation of the keys was refused");
@@ -299,7 +263,7 @@ test("a late or failed snapshot is a problem of its own, and leaves the control 
   for (const [reason, tone] of [["SnapshotLate", "warn"], ["SnapshotFailed", "bad"]]) {
     const plane = object("KubeadmControlPlane", "z", {}, [is("Available", "True"), is("EtcdSnapshotsCurrent", "False", 1, reason)]);
     const objects = model.indexObjects([root, plane]);
-    same([model.snapshotProblem(root, objects).tone, model.findWait(root, objects, NOW).tone], [tone, "good"]);
+    same([model.snapshotProblem(root, objects).tone, model.stateOf(plane, objects).tone], [tone, "good"]);
   }
 });
 
@@ -325,10 +289,7 @@ const held = (name, phase = "Held") => cluster(RUNNING, {}, { name, annotations:
 } });
 const policy = (skip, status) => object("RolloutPolicy", "fleet", { stages: [{ name: "prod", clusterSelector: {} }] }, [], { annotations: { [`${OPS}/skip`]: skip } }, status);
 
-test("a held cluster is healthy, and says what it waits for", () => {
-  const { tone, text, detail } = wait(held("shop"));
-  same([tone, text, detail], ["idle", "A change of 3 machines is held", "waits for stage canary"]);
-  same(wait(held("shop", "Blocked")).tone, "warn");
+test("a held cluster is healthy", () => {
   same(model.summarize(held("shop"), NOW).health, "ready");
   same(model.placeInRollout(cluster(RUNNING, {}, { annotations: { [`${OPS}/rollout-state`]: "{" } })).state, "UpToDate");
 });

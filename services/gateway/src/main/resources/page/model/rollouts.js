@@ -55,7 +55,8 @@ export const isPolicyPaused = (policy) => policy.metadata.annotations?.[PAUSED] 
 
 /** @returns {{tone: import("./summary.js").Tone, title: string, message: string}} */
 export function policyState(policy) {
-  const state = (tone, title) => ({ tone, title, message: condition(policy, "Ready")?.message ?? "" });
+  const message = ["Ready", "GatesKnown"].map((type) => condition(policy, type)?.message).filter(Boolean).join(". Warning: ");
+  const state = (tone, title) => ({ tone, title, message });
   if (isTrue(policy, "Stalled")) return state("bad", "Stopped");
   if (isPolicyPaused(policy)) return state("idle", "Paused");
   if (isTrue(policy, "Ready")) return state("good", "Complete");

@@ -14,8 +14,6 @@ const ordersOf = (cluster, objects, kind) => newestFirst(objects, kind).filter((
 /** An order from a file waits until a person releases it. */
 const isHeld = (order) => condition(order, "Ready")?.reason === "Held";
 
-export const runningRestore = (cluster, objects) => ordersOf(cluster, objects, "EtcdRestore").findLast((restore) => !restore.status?.finishedAt && !isHeld(restore));
-
 /** A rotation that has not ended, or the newest one if it was refused, as a notice. */
 export function rotationNotice(objects) {
   const all = newestFirst(objects, "CredentialRotation");

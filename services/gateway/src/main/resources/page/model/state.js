@@ -1,5 +1,5 @@
 // Judges one object by its conditions. Only Machines have rules of their own, so new kinds need no code.
-import { adviceFor, isFault } from "./faults.js";
+import { isFault } from "./faults.js";
 import { condition, conditionsOf, follow, isActivity, isDeleting, isOperation, isPaused, isTrue, SNAPSHOTS_CURRENT, unmet } from "./objects.js";
 import { spaced } from "./words.js";
 
@@ -10,8 +10,6 @@ import { spaced } from "./words.js";
  * @property {string} message the object's own explanation
  * @property {string} [reason]
  * @property {string} [since]
- * @property {string} [awaited] for a Machine: the thing that it waits for
- * @property {string} [advice]
  */
 
 export const TONES = ["bad", "warn", "busy", "idle", "good"];
@@ -19,7 +17,7 @@ export const TONES = ["bad", "warn", "busy", "idle", "good"];
 const state = (tone, title, found, more) => ({ tone, title, message: found?.message ?? "", reason: found?.reason, since: found?.lastTransitionTime, ...more });
 
 /** The unmet condition that says most: a fault before a wait, and a single step before the sum `Ready`. */
-export function tellingCondition(object) {
+function tellingCondition(object) {
   const open = conditionsOf(object).filter((found) => found.status !== "True" && !isActivity(found) && found.type !== SNAPSHOTS_CURRENT);
   const steps = [...open.filter((found) => found.type !== "Ready"), ...open];
   return steps.find(isFault) ?? steps.find((found) => found.message) ?? steps[0];
@@ -30,40 +28,28 @@ function deleting(object) {
   return state("busy", "Deleting", found, { since: object.metadata.deletionTimestamp });
 }
 
-function unhealthy(machine, check) {
-  const remedy = condition(machine, "OwnerRemediated");
-  const advice = remedy
-    ? remedy.message || "Its owner replaces it."
-    : "Nothing replaces it at the moment: see its MachineHealthCheck, or delete the Machine.";
-  return state("bad", "Unhealthy", check, { advice });
-}
-
 /** @returns {State} */
 function machineState(machine, objects) {
   if (isDeleting(machine)) return deleting(machine);
   const check = condition(machine, "HealthCheckSucceeded");
-  if (check?.status === "False") return unhealthy(machine, check);
+  if (check?.status === "False") return state("bad", "Unhealthy", check);
   const host = unmet(machine, "InfrastructureReady");
   const hostStep = host && tellingCondition(follow(objects, machine.spec?.infrastructureRef));
   const bootstrap = unmet(machine, "BootstrapConfigReady");
   const fault = [host, hostStep, bootstrap, unmet(machine, "NodeReady")].find(isFault) ?? (machine.status?.nodeRef ? undefined : unmet(machine, "FaultFree"));
-  if (fault) return state("bad", "Failed", fault, { advice: adviceFor(fault) });
+  if (fault) return state("bad", "Failed", fault);
   if (isTrue(machine, "Ready")) {
     const outdated = condition(machine, "UpToDate");
     return outdated?.status === "False" ? state("idle", "Outdated", outdated) : state("good", "Ready", condition(machine, "Ready"));
   }
   const since = machine.metadata.creationTimestamp;
   if (!machine.status?.nodeRef) {
-    if (bootstrap || !machine.status?.conditions) return state("busy", "Pending", bootstrap, { awaited: "its bootstrap data", since });
-    if (host) return state("busy", "Provisioning", hostStep ?? host, { awaited: "its host", since });
-    return state("busy", "Booting", unmet(machine, "NodeHealthy"), { awaited: "its Node to join", since });
+    if (bootstrap || !machine.status?.conditions) return state("busy", "Pending", bootstrap, { since });
+    if (host) return state("busy", "Provisioning", hostStep ?? host, { since });
+    return state("busy", "Booting", unmet(machine, "NodeHealthy"), { since });
   }
   const problem = host ?? unmet(machine, "NodeReady") ?? unmet(machine, "NodeHealthy") ?? unmet(machine, "Ready");
-  if (host || problem?.reason === "NodeReadyUnknown") {
-    return state("bad", "Not ready", problem, { advice: "Check its host and its kubelet, or delete the Machine. A MachineHealthCheck replaces it after its timeout." });
-  }
-  const advice = problem?.reason === "NodeNotReady" ? "If the cluster has no network plug-in, install one." : undefined;
-  return state("busy", "Not ready", problem, { awaited: "its Node to be ready", advice });
+  return state(host || problem?.reason === "NodeReadyUnknown" ? "bad" : "busy", "Not ready", problem);
 }
 
 function operationState(object) {
@@ -79,7 +65,7 @@ export function stateOf(object, objects) {
   if (isOperation(object)) return operationState(object);
   if (isPaused(object)) return state("idle", "Paused", condition(object, "Paused"));
   const step = tellingCondition(object);
-  if (isFault(step)) return state("bad", "Failed", step, { advice: adviceFor(step) });
+  if (isFault(step)) return state("bad", "Failed", step);
   const blocked = unmet(object, "RemediationAllowed");
   if (blocked) return state("warn", "Blocked", blocked);
   const activity = ["Remediating", "RollingOut", "ScalingUp", "ScalingDown"].find((type) => isTrue(object, type));

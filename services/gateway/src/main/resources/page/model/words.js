@@ -38,8 +38,6 @@ export const readable = (message, now) => capitalized(message).replace(/\d{4}-\d
 /** The message without the name of its field in front. */
 export const withoutField = (message, field) => (field && message.startsWith(`${field}: `) ? message.slice(field.length + 2) : message);
 
-export const isList = (message = "") => message.startsWith("*");
-
 /** Conditions sum up others as nested lists. This returns the first innermost item, which is the cause. */
 export function cause(message = "") {
   const lines = message.split("\n").map((line) => line.replace(/^\s*\*\s*/, "").trim());

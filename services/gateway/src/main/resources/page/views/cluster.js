@@ -1,13 +1,14 @@
 // One cluster, live or at a past moment. Both are drawn by the same code from a map of objects.
 import { Moment } from "../api/history.js";
 import { LiveCluster } from "../api/live-cluster.js";
+import { LiveWait } from "../api/live-wait.js";
 import { html, nothing } from "../lit/lit-html.js";
 import { condition, follow, isTrue } from "../model/objects.js";
 import { rolloutObjects } from "../model/rollouts.js";
 import { isProtected, newestSnapshot, pendingDeletions, rotationNotice, snapshotProblem, timeOf } from "../model/safeguards.js";
 import { HEALTH, summarize } from "../model/summary.js";
 import { buildTree, rolloutProgress } from "../model/tree.js";
-import { findWait } from "../model/waiting.js";
+import { toNotice } from "../model/waiting.js";
 import { age, capitalized, moment } from "../model/words.js";
 import { Actions } from "./actions.js";
 import { details } from "./details.js";
@@ -21,18 +22,19 @@ import { timeBar } from "./time-bar.js";
 import { TreeView } from "./tree.js";
 import { Why } from "./why.js";
 
-/** @param {import("../model/waiting.js").Wait} wait */
-function sentence({ tone, text, since, detail, advice, subject }, then, now, name = "State", action = nothing) {
+/** @param {import("../model/waiting.js").Notice} notice */
+function sentence({ tone, text, since, detail, next = [], subject }, then, now, name = "State", action = nothing) {
   return html`<section class="sentence ${tone}" aria-label=${name}>${icon(tone)}
     <div>
       <p class="says"><span aria-live="polite">${text}</span>${since ? html`<span class="when">, since ${moment(since, now)} (${age(since, then)}).</span>` : "."}</p>
       ${detail ? html`<p class="detail">${capitalized(detail)}</p>` : nothing}
-      ${advice || subject ? html`<p class="advice">${advice} ${subject ? html`<a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a>` : nothing}</p>` : nothing}
+      ${next.map((step) => html`<p class="advice">${step.text}: <code>${step.command}</code></p>`)}
+      ${subject ? html`<p class="advice"><a href=${linkWith({ object: subject })}>Show the ${subject.split("/")[0]}</a></p>` : nothing}
     </div>${action}
   </section>`;
 }
 
-/** @returns {import("../model/waiting.js").Wait} */
+/** @returns {import("../model/waiting.js").Notice} */
 function deletionNotice(request, now) {
   const deleteAt = request.status?.deleteAt;
   if (isTrue(request, "Stalled")) return { tone: "warn", text: "A deletion of this cluster is held", detail: condition(request, "Stalled").message };
@@ -72,6 +74,7 @@ export class ClusterScreen {
     Object.assign(this, { namespace, name, title: name });
     this.live = new LiveCluster(namespace, name, signal);
     this.moment = new Moment(namespace, name, signal);
+    this.wait = new LiveWait(namespace, name, signal);
     this.why = new Why(namespace, name, signal);
     this.actions = new Actions(signal);
   }
@@ -82,7 +85,7 @@ export class ClusterScreen {
     const time = minute * 60_000;
     const summary = summarize(cluster, time, follow(objects, cluster.spec?.controlPlaneRef)?.spec?.version);
     const safeguards = { snapshot: newestSnapshot(cluster, objects), problem: snapshotProblem(cluster, objects), deletions: pendingDeletions(cluster, objects) };
-    return { ...safeguards, rotation: rotationNotice(objects), tree, summary, holds: rolloutObjects(cluster, objects), wait: findWait(cluster, objects, time), rollouts: rolloutProgress(tree, objects) };
+    return { ...safeguards, rotation: rotationNotice(objects), tree, summary, holds: rolloutObjects(cluster, objects), rollouts: rolloutProgress(tree, objects) };
   });
 
   #domains = remember(domains);
@@ -94,6 +97,8 @@ export class ClusterScreen {
     const then = (past && Date.parse(this.moment.at)) || now;
     const cluster = objects.get(`Cluster/${this.name}`);
     const analysis = cluster && this.#analyze(cluster, objects, Math.floor(then / 60_000));
+    if (cluster && (past || this.live.complete)) this.wait.follow(objects, past ? this.moment.at : "");
+    const wait = cluster && this.wait.answerAt(past ? this.moment.at : "");
     const chosen = query.at ? Date.parse(query.at) || then : undefined;
     this.why.follow(query, chosen);
     this.object = query.object;
@@ -107,7 +112,8 @@ export class ClusterScreen {
         ${past && this.moment.at ? html`<span class="as-it-was">As it was at ${moment(then, now)}</span>` : nothing}
       </div>
       ${analysis ? facts(cluster, analysis.summary, analysis.snapshot, then) : nothing}
-      ${analysis && (past || this.live.complete) ? sentence(analysis.wait, then, now) : nothing}
+      ${wait ? sentence(toNotice(wait, objects, then), then, now) : nothing}
+      ${wait?.hold ? sentence(toNotice(wait.hold, objects, then), then, now, "Hold") : nothing}
       ${analysis?.deletions.map((request) => sentence(deletionNotice(request, now), then, now, "Pending deletion", query.at ? nothing : this.actions.callOff(request)))}
       ${analysis?.problem ? sentence(analysis.problem, then, now, "Snapshot problem") : nothing}
       ${analysis?.rotation ? sentence(analysis.rotation, then, now, "Rotation") : nothing}

@@ -7,15 +7,20 @@ import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.tree.Ages;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.clusterctl.waiting.WaitNews;
+import io.clusterapi.clusterctl.waiting.WaitText;
+import io.clusterapi.model.waiting.Need;
+import io.clusterapi.model.waiting.Wait;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Follows one cluster until it reaches a state. It outlasts outages of the management API, which
@@ -32,20 +37,31 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
    *
    * @param pending describes the remaining work, or is empty; it may write, and runs again after a
    *     conflict
-   * @param progress receives each new answer of {@code pending}, and each new lasting error
+   * @param progress receives each new answer of {@code pending}, and the lines of what the cluster
+   *     waits for
    * @throws Failure when the cluster is gone, the API refuses, or the patience ends
    */
   public ClusterObjects until(
       Function<ClusterObjects, Optional<String>> pending, Consumer<String> progress) {
+    return until(pending, progress, wait -> true);
+  }
+
+  /**
+   * @param worthTelling selects the waits for {@code progress}. A timeout tells any.
+   */
+  ClusterObjects until(
+      Function<ClusterObjects, Optional<String>> pending,
+      Consumer<String> progress,
+      Predicate<Wait> worthTelling) {
     // A state that comes back is no progress: a failing machine may be replaced for ever.
     Set<String> seen = new HashSet<>();
-    LastingErrors errors = new LastingErrors(InstantSource.system());
+    WaitNews news = new WaitNews(InstantSource.system());
     String last = "";
     long progressed = System.nanoTime();
     try (ClusterWatch watch = ClusterWatch.start(api, namespace)) {
       while (true) {
         String state;
-        List<String> newErrors = List.of();
+        Optional<Wait> wait = Optional.empty();
         try {
           Optional<ClusterObjects> objects = ClusterObjects.fetch(api, namespace, name);
           if (objects.isEmpty()) {
@@ -56,7 +72,7 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
             return objects.get();
           }
           state = missing.get();
-          newErrors = errors.findNew(objects.get());
+          wait = Optional.of(objects.get().findWait(api, Instant.now()));
         } catch (Failure failure) {
           if (!mayPass(failure)) {
             throw failure;
@@ -67,16 +83,11 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
           progress.accept(state);
           last = state;
         }
-        newErrors.forEach(progress);
+        wait.filter(worthTelling).map(news::take).orElse(List.of()).forEach(progress);
         if (seen.add(state)) {
           progressed = System.nanoTime();
         } else if (System.nanoTime() - progressed > patience.toNanos()) {
-          List<String> lines = new ArrayList<>(List.of(state));
-          lines.addAll(errors.present());
-          throw new Failure(
-              "Cluster %s/%s has made no progress for %s:\n  %s"
-                  .formatted(namespace, name, Ages.of(patience), String.join("\n  ", lines)),
-              "See why: clusterctl describe cluster %s -n %s".formatted(name, namespace));
+          throw giveUp(state, wait);
         }
         watch.await(LOOK_AGAIN);
       }
@@ -85,6 +96,17 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
       throw new Failure("Interrupted.", "");
     }
     throw new Failure("Cluster %s/%s is gone.".formatted(namespace, name), "");
+  }
+
+  private Failure giveUp(String state, Optional<Wait> wait) {
+    String what =
+        "Cluster %s/%s has made no progress for %s:\n  %s"
+            .formatted(namespace, name, Ages.of(patience), state);
+    return new Failure(
+        what,
+        wait.filter(found -> found.need() != Need.Nothing)
+            .map(found -> String.join("\n", WaitText.of(found)))
+            .orElse("See why: clusterctl describe cluster %s -n %s".formatted(name, namespace)));
   }
 
   /** Makes a change to the cluster as it is now, and repeats it after a conflict or an outage. */

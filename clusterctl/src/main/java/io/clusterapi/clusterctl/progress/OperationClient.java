@@ -9,6 +9,9 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.Need;
+import io.clusterapi.model.waiting.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -91,7 +94,8 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
               seen.set(api.get(OperationObjects.API_VERSION, kind, namespace, name));
               return seen.get().filter(pending).map(OperationClient::describeStep);
             },
-            steps);
+            steps,
+            wait -> addsTo(kind, name, wait));
     String title = kind + " " + namespace + "/" + name;
     ObjectNode object = seen.get().orElseThrow(() -> new Failure(title + " was deleted.", ""));
     if (OperationObjects.progress(object).isStalled()) {
@@ -100,6 +104,16 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
           "See: kubectl describe %s %s -n %s".formatted(kind, name, namespace));
     }
     return object;
+  }
+
+  /** The steps tell how an object goes on. No hold of a change stops a snapshot. */
+  private static boolean addsTo(String kind, String name, Wait wait) {
+    if (wait.need() == Need.Time) {
+      return !kind.equals("EtcdSnapshot") && !wait.object().equals(kind + "/" + name);
+    }
+    return wait.need() != Need.Release
+        || wait.cause() == Cause.Paused
+        || (!kind.equals("EtcdSnapshot") && wait.cause() != Cause.RotationAtRest);
   }
 
   /** An object that is under way and ready still has the message of its earlier spec. */

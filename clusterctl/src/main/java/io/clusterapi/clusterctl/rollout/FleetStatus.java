@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.rollout;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.conditions.Conditions;
@@ -43,7 +44,8 @@ public record FleetStatus(State state, List<Policy> policies, List<Standing> clu
       State state,
       String reason,
       String message,
-      List<RolloutPolicyStatus.Stage> stages) {}
+      List<RolloutPolicyStatus.Stage> stages,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String warning) {}
 
   /**
    * The policies and Clusters of a namespace, with the policies and Clusters that they are bound
@@ -94,7 +96,10 @@ public record FleetStatus(State state, List<Policy> policies, List<Standing> clu
         stateOf(policy, progress),
         progress.reason(),
         progress.message(),
-        Fleet.stages(policy));
+        Fleet.stages(policy),
+        policy.getStatus() == null
+            ? ""
+            : Conditions.message(policy.getStatus().conditions, Rollouts.GATES_KNOWN));
   }
 
   private static State stateOf(RolloutPolicy policy, Progress progress) {

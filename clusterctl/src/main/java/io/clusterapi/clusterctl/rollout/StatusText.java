@@ -2,7 +2,9 @@ package io.clusterapi.clusterctl.rollout;
 
 import io.clusterapi.clusterctl.TextTable;
 import io.clusterapi.clusterctl.topology.Lines;
+import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
+import io.clusterapi.model.waiting.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,15 +20,21 @@ public final class StatusText {
   private final Lines lines = new Lines();
   private final int most;
 
-  private StatusText(int most) {
+  private final int columns;
+
+  private StatusText(int most, int columns) {
     this.most = most;
+    this.columns = columns;
   }
 
   /**
+   * @param waits what the most urgent Clusters wait for
    * @param most how many Clusters one table shows
+   * @param columns of the terminal; 0 for no limit
    */
-  public static List<String> of(FleetStatus status, int most) {
-    StatusText text = new StatusText(most);
+  public static List<String> of(
+      FleetStatus status, Map<String, Wait> waits, int most, int columns) {
+    StatusText text = new StatusText(most, columns);
     Map<String, List<Standing>> pending =
         status.clusters().stream()
             .filter(one -> one.state() != Standing.State.UpToDate)
@@ -38,6 +46,11 @@ public final class StatusText {
         (policy, clusters) -> {
           text.lines.add(0, policy.isEmpty() ? "In no stage" : "RolloutPolicy " + policy);
           text.addClusters(clusters);
+        });
+    waits.forEach(
+        (cluster, wait) -> {
+          text.lines.add(0, "Cluster " + cluster);
+          text.addBlock(WaitText.of(wait, Math.max(0, columns - 2)));
         });
     long done =
         status.clusters().stream().filter(one -> one.state() == Standing.State.UpToDate).count();
@@ -51,6 +64,9 @@ public final class StatusText {
     String state = policy.state().name().replaceAll("\\B([A-Z])", " $1").toLowerCase(Locale.ROOT);
     lines.add(0, "RolloutPolicy %s is %s".formatted(policy.name(), state));
     policy.message().lines().forEach(line -> lines.add(2, line));
+    if (!policy.warning().isEmpty()) {
+      lines.add(2, "Warning: " + policy.warning());
+    }
     lines.add(0, "");
     TextTable table =
         new TextTable("STAGE", "PHASE", "DONE", "ROLLING", "HELD", "FAILED", "SKIPPED", "MESSAGE");
@@ -66,7 +82,7 @@ public final class StatusText {
           number(stage.skipped),
           policy.message().contains(message) ? "" : message);
     }
-    addBlock(table.lines());
+    addBlock(fit(table.lines(), "MESSAGE"));
     List<String> order = policy.stages().stream().map(stage -> stage.name).toList();
     addClusters(
         clusters.stream()
@@ -93,11 +109,28 @@ public final class StatusText {
                     one.change(),
                     one.machines(),
                     why(one)));
-    List<String> block = new ArrayList<>(table.lines());
+    List<String> block = fit(table.lines(), "WHY");
     if (clusters.size() > most) {
       block.add(Words.more(clusters.size() - most));
     }
     addBlock(block);
+  }
+
+  /** Moves a last cell that is too long for the terminal below its row. */
+  private List<String> fit(List<String> rows, String lastTitle) {
+    int start = rows.get(0).indexOf(lastTitle);
+    List<String> fitted = new ArrayList<>();
+    for (String row : rows) {
+      if (columns == 0 || row.length() + 2 <= columns || row.length() <= start) {
+        fitted.add(row);
+      } else {
+        Lines cell = new Lines();
+        cell.add(2, row.substring(start));
+        fitted.add(row.substring(0, start).stripTrailing());
+        fitted.addAll(cell.all());
+      }
+    }
+    return fitted;
   }
 
   /** The table names stage and policy already. */

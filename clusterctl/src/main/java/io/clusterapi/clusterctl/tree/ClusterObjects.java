@@ -5,14 +5,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.ResourceType;
+import io.clusterapi.clusterctl.waiting.ApiWaitSource;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.waiting.Wait;
+import io.clusterapi.model.waiting.Waits;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /**
  * The objects of one cluster, as read from the API.
@@ -39,6 +45,9 @@ public record ClusterObjects(
 
   static final String FARGATE_PROFILE = "AWSFargateProfile";
   static final String ADDRESS_CLAIM = "IPAddressClaim";
+
+  private static final Set<String> LISTED =
+      Set.of("Machine", "MachineDeployment", "MachinePool", FARGATE_PROFILE, ADDRESS_CLAIM);
 
   /** The label selector for all objects of the cluster. */
   public static String selector(String cluster) {
@@ -116,6 +125,21 @@ public record ClusterObjects(
 
   static List<ObjectNode> ofKind(List<ObjectNode> objects, String kind) {
     return objects.stream().filter(object -> object.path("kind").asText().equals(kind)).toList();
+  }
+
+  /** What the cluster waits for. It reads only the objects that are not here. */
+  public Wait findWait(ApiClient api, Instant now) {
+    List<ObjectNode> known =
+        Stream.of(
+                infrastructure.stream(),
+                controlPlane.stream(),
+                machineDeployments.stream(),
+                machinePools.stream(),
+                machines.stream(),
+                referenced.stream())
+            .flatMap(objects -> objects)
+            .toList();
+    return Waits.find(cluster, new ApiWaitSource(api, known, LISTED), now);
   }
 
   /** Whether the Cluster's Available condition is True. */

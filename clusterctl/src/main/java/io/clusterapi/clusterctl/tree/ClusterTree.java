@@ -38,7 +38,7 @@ public final class ClusterTree {
 
   /** The lines to print, the heading first. */
   public static List<String> render(ClusterObjects objects, TreeOptions options, Instant now) {
-    TreeNode root = of(objects, options);
+    TreeNode root = Echoes.remove(of(objects, options));
     List<String> lines = TreeLayout.lines(root, options.color(), now);
     int columns = options.columns();
     return columns == 0 || lines.stream().allMatch(line -> Ansi.width(line) <= columns)

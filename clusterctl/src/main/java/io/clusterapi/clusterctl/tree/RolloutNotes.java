@@ -12,10 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A cluster's stage, its hold and the findings of its pre-flight, for {@link Safeguards}. */
+/** A cluster's stage and the findings of its pre-flight, for {@link Safeguards}. */
 final class RolloutNotes {
   private final Standing standing;
-  private final Optional<ObjectNode> policy;
+
   private final List<UpgradeFinding> findings;
 
   /**
@@ -23,7 +23,7 @@ final class RolloutNotes {
    */
   RolloutNotes(ObjectNode cluster, List<ObjectNode> related) {
     Standing own = Standing.of(cluster);
-    policy =
+    Optional<ObjectNode> policy =
         ClusterObjects.ofKind(related, "RolloutPolicy").stream()
             .filter(one -> own.policy().endsWith("/" + Rows.name(one)))
             .findFirst();
@@ -63,18 +63,10 @@ final class RolloutNotes {
 
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    if (!standing.message().isEmpty()) {
-      String change = standing.machines() > 0 ? standing.describeChange() + ": " : "";
-      lines.add(
-          "%-12s%s%s"
-              .formatted(standing.state() + ":", change, standing.message().replace('\n', ' ')));
-    }
+
     if (!standing.policy().isEmpty()) {
       lines.add(
           "Stage:      %s of RolloutPolicy %s".formatted(standing.stage(), standing.policy()));
-      policy
-          .filter(found -> standing.state() == Standing.State.Held)
-          .ifPresent(found -> lines.add("Policy:     " + OperationObjects.describe(found)));
     }
     findings.forEach(finding -> lines.add("Pre-flight: " + finding.describe()));
     return lines;

@@ -14,13 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster's protection, pending deletions, snapshots, running restore, rotation and hold, as
+ * A cluster's protection, pending deletions, snapshots, running restore, rotation and stage, as
  * {@code describe} shows them below the tree. A cluster that has none of them gets no line.
  */
 public final class Safeguards {
   private static final List<String> KINDS =
       List.of(
           "DeletionRequest", "EtcdSnapshot", "EtcdRestore", "CredentialRotation", "UpgradeCheck");
+
+  private static final int LABEL_WIDTH = 12;
 
   private final ClusterObjects objects;
   private final List<ObjectNode> related;
@@ -118,6 +120,26 @@ public final class Safeguards {
     facts.path("rotations").forEach(rotation -> lines.add("Rotation:   " + text(rotation)));
     if (!lines.isEmpty()) {
       lines.add(0, "");
+    }
+    return lines;
+  }
+
+  /**
+   * @param columns of the terminal; 0 for no limit
+   */
+  public List<String> lines(Instant now, int columns) {
+    List<String> lines = new ArrayList<>();
+    for (String line : lines(now)) {
+      if (columns < 2 * LABEL_WIDTH || line.length() <= columns) {
+        lines.add(line);
+        continue;
+      }
+      String label = line.substring(0, LABEL_WIDTH);
+      for (String part :
+          ConditionText.paragraph(line.substring(LABEL_WIDTH), columns - LABEL_WIDTH)) {
+        lines.add(label + part);
+        label = " ".repeat(LABEL_WIDTH);
+      }
     }
     return lines;
   }

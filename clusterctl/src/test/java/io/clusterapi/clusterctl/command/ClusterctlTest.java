@@ -51,6 +51,10 @@ class ClusterctlTest extends CommandTest {
               status: 'True'
               reason: Available
               lastTransitionTime: "2026-01-01T00:00:00Z"
+            waiting:
+              cause: None
+              text: 'Waiting for nothing: the cluster is as declared'
+              need: Nothing
             """);
   }
 
@@ -164,7 +168,11 @@ class ClusterctlTest extends CommandTest {
     server.put(network);
 
     assertThat(run("delete", "cluster", "demo", "--timeout", "0")).isEqualTo(1);
-    assertThat(out.toString()).contains("AWSCluster demo: Unauthorized: the key has expired\n");
+    assertThat(List.of(out.toString(), err.toString()))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("AWSCluster demo", "Unauthorized: the key has expired\n"));
   }
 
   @Test

@@ -172,7 +172,7 @@ class RolloutsPageTest {
 
   private void aHeldClusterTellsWhy() throws Exception {
     assertThat(clusterctl(0, "describe cluster shop-us"))
-        .contains("Held:", "prod of RolloutPolicy retail/fleet");
+        .contains("is held", "prod of RolloutPolicy retail/fleet");
     ObjectNode check =
         yaml(
             "{kind: UpgradeCheck, metadata: {name: next, namespace: retail}, spec: {clusterName: shop-eu, version: v1.35.3}}");
@@ -190,7 +190,7 @@ class RolloutsPageTest {
     assertThat(kubectl("get upgradechecks")).containsPattern("next +shop-eu +v1.35.3");
     user.click("Variables");
     user.fill("machineType", "m5.xlarge");
-    user.sees(".plan", "their turn in stage prod", "holds the replacements until " + thaw);
+    user.sees(".plan", "in stage prod", "holds the replacements until " + thaw);
     user.press(Keys.ESCAPE);
     user.open("/#/rollouts");
   }

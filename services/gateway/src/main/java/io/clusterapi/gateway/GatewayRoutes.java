@@ -14,6 +14,7 @@ import io.clusterapi.gateway.messaging.AuditTrail;
 import io.clusterapi.gateway.namespace.KnownNamespaces;
 import io.clusterapi.gateway.page.PageRoutes;
 import io.clusterapi.gateway.plan.Checks;
+import io.clusterapi.gateway.plan.ClusterWaits;
 import io.clusterapi.gateway.plan.Plans;
 import io.clusterapi.gateway.plan.SafetyReports;
 import io.clusterapi.gateway.reference.AccessRights;
@@ -136,6 +137,7 @@ public class GatewayRoutes {
             gateway::tryAsUser, connections.forwarding(), connections.client()::call);
     gateway.serve(new Plans(vertx, asUser));
     gateway.serve(new SafetyReports(vertx, asUser, Clock.systemUTC()));
+    gateway.serve(new ClusterWaits(vertx, asUser));
     gateway.serve(new Checks(vertx, asUser, connections.client()::check));
     gateway.serve(
         new FeatureLevels(

@@ -2,16 +2,19 @@ package io.clusterapi.clusterctl.command.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.options.Management;
 import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
-import io.clusterapi.clusterctl.progress.LastingErrors;
 import io.clusterapi.clusterctl.tree.Ages;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.clusterctl.waiting.ApiWaitSource;
+import io.clusterapi.clusterctl.waiting.WaitNews;
+import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.waiting.Wait;
+import io.clusterapi.model.waiting.Waits;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,7 +121,7 @@ public final class DeleteCluster implements Runnable {
     Instant start = terminal.clock().instant();
     String told = "";
     List<String> drawn = List.of();
-    LastingErrors errors = new LastingErrors(terminal.clock());
+    WaitNews news = new WaitNews(terminal.clock());
     try (ClusterWatch changes = ClusterWatch.start(api, namespace)) {
       while (true) {
         Optional<ObjectNode> cluster = api.get(CORE, "Cluster", namespace, name);
@@ -134,11 +137,12 @@ public final class DeleteCluster implements Runnable {
             state(
                 cluster.get(),
                 api.list(CORE, "Machine", namespace, ClusterObjects.selector(name)).items().size());
-        List<String> newErrors = findErrors(api, namespace, errors);
-        if (!newErrors.isEmpty()) {
+        Wait cause = Waits.find(cluster.get(), new ApiWaitSource(api), terminal.clock().instant());
+        List<String> changed = news.take(cause);
+        if (!changed.isEmpty()) {
           terminal.redraw(drawn, List.of());
           drawn = List.of();
-          newErrors.forEach(terminal.out()::println);
+          changed.forEach(terminal.out()::println);
         }
         if (terminal.interactive()) {
           List<String> line =
@@ -169,23 +173,10 @@ public final class DeleteCluster implements Runnable {
                   + ": "
                   + state
                   + ".",
-              "The deletion continues. See what it waits for with clusterctl describe cluster "
-                  + name
-                  + " -n "
-                  + namespace
-                  + ".");
+              "The deletion continues.\n" + String.join("\n", WaitText.of(cause)));
         }
         changes.await(REFRESH);
       }
-    }
-  }
-
-  private List<String> findErrors(ApiClient api, String namespace, LastingErrors errors) {
-    try {
-      return ClusterObjects.fetch(api, namespace, name).map(errors::findNew).orElse(List.of());
-    } catch (ApiFailure refused) {
-      // The user may lack the right to read a provider's kinds, and can still wait.
-      return List.of();
     }
   }
 

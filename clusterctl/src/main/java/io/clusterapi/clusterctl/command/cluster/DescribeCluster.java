@@ -17,8 +17,13 @@ import io.clusterapi.clusterctl.tree.ClusterTree;
 import io.clusterapi.clusterctl.tree.Safeguards;
 import io.clusterapi.clusterctl.tree.TreeDocument;
 import io.clusterapi.clusterctl.tree.TreeOptions;
+import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.waiting.Wait;
+import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.model.waiting.Waits;
 import io.clusterapi.topology.proposal.StoredObjects;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,7 +165,8 @@ final class DescribeCluster implements Callable<Integer> {
     if (watch && output.isEmpty()) {
       return follow(api, namespace, objects);
     }
-    print(objects, Safeguards.fetch(api, objects), terminal.clock().instant());
+    Instant now = terminal.clock().instant();
+    print(objects, objects.findWait(api, now), Safeguards.fetch(api, objects), now);
     return code(objects);
   }
 
@@ -178,8 +184,10 @@ final class DescribeCluster implements Callable<Integer> {
     if (output.isEmpty()) {
       terminal.out().println("At " + moment.at() + ":");
     }
-    print(moment.objects(), Safeguards.ofPast(moment.objects()), moment.at());
-    return code(moment.objects());
+    ClusterObjects past = moment.objects();
+    Wait wait = Waits.find(past.cluster(), WaitSource.of(past.referenced()), moment.at());
+    print(past, wait, Safeguards.ofPast(past), moment.at());
+    return code(past);
   }
 
   private int follow(ApiClient api, String namespace, ClusterObjects first)
@@ -188,8 +196,9 @@ final class DescribeCluster implements Callable<Integer> {
       List<String> drawn = List.of();
       ClusterObjects shown = first;
       while (true) {
+        Instant now = terminal.clock().instant();
         List<String> lines =
-            render(shown, Safeguards.fetch(api, shown), terminal.clock().instant());
+            render(shown, shown.findWait(api, now), Safeguards.fetch(api, shown), now);
         if (terminal.interactive()) {
           List<String> fitting = terminal.fitting(lines);
           terminal.redraw(drawn, fitting);
@@ -221,17 +230,24 @@ final class DescribeCluster implements Callable<Integer> {
         .toList();
   }
 
-  private List<String> render(ClusterObjects objects, Safeguards safeguards, Instant now) {
-    return Stream.concat(
-            ClusterTree.render(objects, options(), now).stream(), safeguards.lines(now).stream())
+  private List<String> render(
+      ClusterObjects objects, Wait wait, Safeguards safeguards, Instant now) {
+    return Stream.of(
+            WaitText.of(wait, terminal.columns()),
+            List.of(""),
+            ClusterTree.render(objects, options(), now),
+            safeguards.lines(now, terminal.columns()))
+        .flatMap(List::stream)
         .toList();
   }
 
-  private void print(ClusterObjects objects, Safeguards safeguards, Instant now) {
+  private void print(ClusterObjects objects, Wait wait, Safeguards safeguards, Instant now) {
     if (output.isEmpty()) {
-      render(objects, safeguards, now).forEach(terminal.out()::println);
+      render(objects, wait, safeguards, now).forEach(terminal.out()::println);
     } else {
-      printData(TreeDocument.of(ClusterTree.of(objects, options())).setAll(safeguards.document()));
+      ObjectNode document = TreeDocument.of(ClusterTree.of(objects, options()));
+      document.set("waiting", Mapper.valueToTree(wait));
+      printData(document.setAll(safeguards.document()));
     }
   }
 

@@ -94,6 +94,7 @@ public final class CheckUpgrade implements Callable<Integer> {
             PATIENCE);
     if (output == null) {
       PreflightReport.print(status, terminal);
+      HoldReport.of(api, objects.cluster(), terminal).forEach(terminal.out()::println);
     } else {
       JsonNode data = Mapper.valueToTree(status).retain("version", "checkedAt", "findings");
       terminal

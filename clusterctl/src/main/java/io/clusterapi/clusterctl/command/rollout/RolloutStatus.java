@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.rollout.Fleet;
 import io.clusterapi.clusterctl.rollout.FleetStatus;
+import io.clusterapi.clusterctl.rollout.FleetWaits;
 import io.clusterapi.clusterctl.rollout.StatusText;
 import io.clusterapi.clusterctl.rollout.Steering;
 import io.clusterapi.model.Mapper;
@@ -40,6 +41,7 @@ final class RolloutStatus implements Callable<Integer> {
 
   private final Terminal terminal;
   private List<String> shown = List.of();
+  private FleetWaits waits;
 
   @Mixin private FleetOptions options;
 
@@ -83,6 +85,7 @@ final class RolloutStatus implements Callable<Integer> {
     String namespace = options.namespace(api);
     Fleet fleet = Fleet.read(api, namespace, terminal::warn);
     FleetStatus status = judge(fleet, namespace);
+    waits = new FleetWaits(api, terminal.clock());
     if (watch) {
       List<Watch> watches = fleet.follow(api);
       try {
@@ -91,7 +94,7 @@ final class RolloutStatus implements Callable<Integer> {
         watches.forEach(Watch::close);
       }
     }
-    show(status, true);
+    show(status, fleet, true);
     return switch (status.state()) {
       case Complete -> 0;
       case InProgress -> ExitCodes.NOT_AVAILABLE;
@@ -116,7 +119,7 @@ final class RolloutStatus implements Callable<Integer> {
       FleetStatus status = FleetStatus.of(fleet, namespace, policy);
       long now = System.nanoTime();
       if (!hasEnded(status)) {
-        show(status, false);
+        show(status, fleet, false);
         unsettled = now;
       }
       boolean late = timeout != null && now - start >= TimeUnit.SECONDS.toNanos(timeout);
@@ -137,11 +140,11 @@ final class RolloutStatus implements Callable<Integer> {
         || (status.state() == FleetStatus.State.Stopped && !keepGoing);
   }
 
-  private void show(FleetStatus status, boolean last) {
+  private void show(FleetStatus status, Fleet fleet, boolean last) {
     List<String> lines =
         watch && options.format == FleetOptions.Format.json
             ? List.of(Mapper.valueToTree(status).toString())
-            : options.render(status, StatusText.of(status, FleetOptions.mostClusters(all)));
+            : options.render(status, describe(status, fleet));
     if (watch && terminal.interactive() && options.format == FleetOptions.Format.text) {
       draw(lines, last);
     } else if (!lines.equals(shown)) {
@@ -151,6 +154,13 @@ final class RolloutStatus implements Callable<Integer> {
       lines.forEach(terminal.out()::println);
       shown = lines;
     }
+  }
+
+  private List<String> describe(FleetStatus status, Fleet fleet) {
+    return options.format == FleetOptions.Format.text
+        ? StatusText.of(
+            status, waits.find(status, fleet), FleetOptions.mostClusters(all), terminal.columns())
+        : List.of();
   }
 
   /** The last picture stays, so it is not cut to the terminal's size. */

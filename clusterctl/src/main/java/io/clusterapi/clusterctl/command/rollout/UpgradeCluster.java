@@ -103,6 +103,11 @@ public final class UpgradeCluster implements Runnable {
     plan.lines().forEach(out::println);
     out.println();
     showPreflight(new PreflightClient(api, objects.cluster()), plan);
+    List<String> holds = HoldReport.of(api, objects.cluster(), terminal);
+    if (!holds.isEmpty()) {
+      holds.forEach(out::println);
+      out.println();
+    }
     if (dryRun) {
       out.println("This was a dry run: nothing has changed.");
       return;

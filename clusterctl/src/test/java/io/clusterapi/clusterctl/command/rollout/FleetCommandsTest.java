@@ -227,7 +227,7 @@ class FleetCommandsTest extends CommandTest {
 
     assertThat(out.toString())
         .contains(
-            "Blocked:    an upgrade of 3 machines to v1.35.3",
+            "Problem: The upgrade to v1.35.3 is held by its pre-flight",
             "Stage:      prod of RolloutPolicy team/fleet",
             "Pre-flight: budgets: PodDisruptionBudget db/main: allows no disruption. Relax it")
         .doesNotContain("etcd:");

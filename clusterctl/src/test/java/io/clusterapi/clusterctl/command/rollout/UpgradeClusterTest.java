@@ -83,7 +83,9 @@ class UpgradeClusterTest extends CommandTest {
     set("cp-1", "/status", "{failureReason: CreateError, failureMessage: no such image}");
     upgrade("--to v1.34.2 --timeout 0");
 
-    assertThat(out.toString()).containsOnlyOnce("Machine cp-1: CreateError: no such image");
+    assertThat(out.toString())
+        .containsOnlyOnce("CreateError: no such image")
+        .contains("a fault of Machine cp-1");
     assertThat(err.toString()).contains("no progress", "CreateError: no such image");
   }
 

@@ -215,7 +215,7 @@ class SnapshotCommandsTest extends CommandTest {
   @Test
   void describeShowsOnlyTheSafeguardsThatAClusterHas() {
     run("describe", "cluster", "web");
-    String tree = out.toString();
+    String tree = out.toString().split("\n\n", 2)[1];
     putSnapshots();
     cluster.withObject("/metadata/annotations").put(Protection.ANNOTATION, "true");
     server.put(cluster);
@@ -228,7 +228,7 @@ class SnapshotCommandsTest extends CommandTest {
 
     run("describe", "cluster", "web");
 
-    assertThat(out.toString().substring(tree.length()).lines())
+    assertThat(out.toString().split("\n\n", 2)[1].substring(tree.length()).lines())
         .containsExactly(
             "",
             "Protection: the cluster cannot be deleted",

@@ -7,11 +7,15 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
 import io.clusterapi.clusterctl.Watch;
 import io.clusterapi.clusterctl.template.Template;
+import io.clusterapi.clusterctl.waiting.ApiWaitSource;
+import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.waiting.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -184,8 +188,13 @@ public record Bundle(List<ObjectNode> objects) {
       if (!gone.await(within.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new Failure(
             "%s is not gone after %d s.".formatted(name(object), within.toSeconds()),
-            "See what it waits for: kubectl describe %s -n %s %s"
-                .formatted(kind.toLowerCase(Locale.ROOT), namespace, name));
+            api.get(apiVersion, kind, namespace, name)
+                .filter(found -> kind.equals("Cluster"))
+                .map(cluster -> Waits.find(cluster, new ApiWaitSource(api), Instant.now()))
+                .map(wait -> String.join("\n", WaitText.of(wait)))
+                .orElse(
+                    "See what it waits for: kubectl describe %s -n %s %s"
+                        .formatted(kind.toLowerCase(Locale.ROOT), namespace, name)));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

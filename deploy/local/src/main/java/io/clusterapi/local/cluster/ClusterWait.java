@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ClusterWatch;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
+import io.clusterapi.clusterctl.waiting.WaitText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -51,6 +53,13 @@ public final class ClusterWait {
       }
       return false;
     }
+  }
+
+  /** What the cluster waits for, for the message of a timeout; empty if it does not exist. */
+  public static String explain(ApiClient api, Recipe recipe) {
+    return ClusterObjects.fetch(api, recipe.namespace(), recipe.name())
+        .map(objects -> String.join("\n", WaitText.of(objects.findWait(api, Instant.now()))))
+        .orElse("");
   }
 
   private static boolean isReadyCluster(ObjectNode object, Recipe recipe) {

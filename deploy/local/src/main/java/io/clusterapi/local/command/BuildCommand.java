@@ -2,7 +2,6 @@ package io.clusterapi.local.command;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.clusterctl.progress.LastingErrors;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Training;
@@ -11,7 +10,6 @@ import io.clusterapi.local.cluster.ClusterWait;
 import io.clusterapi.local.cluster.Recipe;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -41,7 +39,7 @@ final class BuildCommand implements Callable<Integer> {
     Instant start = Instant.now();
     capi.terminal().line("Preparing fast starts (once for each build).");
     Consumer<String> out = capi.terminal()::line;
-    boolean made = Training.run(capi.project(), !separate, stack -> work(stack, out), out);
+    boolean made = Training.run(capi.project(), !separate, BuildCommand::work, out);
     capi.terminal()
         .line(
             made
@@ -57,7 +55,7 @@ final class BuildCommand implements Callable<Integer> {
    * Creates and deletes a cluster on each provider, so that the archives include the classes for
    * it.
    */
-  private static void work(LocalStack stack, Consumer<String> out) {
+  private static void work(LocalStack stack) {
     boolean whole = stack.options().components().containsAll(Component.simulatedStack());
     if (!whole) {
       throw new Failure("not every service is built", "");
@@ -69,10 +67,10 @@ final class BuildCommand implements Callable<Integer> {
     bundles.forEach(bundle -> bundle.apply(api, line -> {}));
     try {
       for (Recipe recipe : recipes) {
-        LastingErrors errors = new LastingErrors(InstantSource.system());
-        if (!ClusterWait.untilReady(
-            api, recipe, CREATION, objects -> errors.findNew(objects).forEach(out))) {
-          throw new Failure("the cluster %s was not ready in time".formatted(recipe.name()), "");
+        if (!ClusterWait.untilReady(api, recipe, CREATION, objects -> {})) {
+          throw new Failure(
+              "the cluster %s was not ready in time".formatted(recipe.name()),
+              ClusterWait.explain(api, recipe));
         }
       }
       new Bundle(bundles.stream().flatMap(bundle -> bundle.objects().stream()).toList())

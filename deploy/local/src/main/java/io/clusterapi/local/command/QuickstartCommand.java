@@ -215,18 +215,19 @@ final class QuickstartCommand implements Callable<Integer> {
 
   private void follow(ApiClient api, Recipe recipe, Instant start) throws InterruptedException {
     TreeView view = new TreeView(capi.terminal(), start);
-    boolean ready = ClusterWait.untilReady(api, recipe, Duration.ofSeconds(timeout), view::show);
+    boolean ready =
+        ClusterWait.untilReady(
+            api,
+            recipe,
+            Duration.ofSeconds(timeout),
+            objects -> view.show(objects, objects.findWait(api, Instant.now())));
     view.finish();
     if (!ready) {
       view.showAll(ClusterObjects.fetch(api, namespace, name));
       throw new Failure(
           "Cluster %s/%s is not ready, and nothing has changed for %d s."
               .formatted(namespace, name, timeout),
-          "See which service says why: ./capi logs   and what it waits for: kubectl --kubeconfig %s describe cluster -n %s %s"
-              .formatted(
-                  NextSteps.shown(capi.project(), capi.state().adminKubeconfig()),
-                  namespace,
-                  name));
+          ClusterWait.explain(api, recipe) + "\nThe services' logs tell more: ./capi logs");
     }
   }
 

@@ -1,12 +1,15 @@
 package io.clusterapi.local.command;
 
-import io.clusterapi.clusterctl.progress.LastingErrors;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.clusterctl.tree.ClusterTree;
 import io.clusterapi.clusterctl.tree.TreeOptions;
+import io.clusterapi.clusterctl.waiting.WaitNews;
+import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.local.cluster.ClusterProgress;
 import io.clusterapi.local.terminal.LiveBlock;
 import io.clusterapi.local.terminal.Terminal;
+import io.clusterapi.model.waiting.Need;
+import io.clusterapi.model.waiting.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,13 +20,13 @@ import java.util.Optional;
 
 /**
  * Shows a cluster's progress. On a terminal it redraws the cluster's tree; elsewhere it prints a
- * line when the numbers change, and the tree at the end. Each lasting error is printed once.
+ * line when the numbers change, and the tree at the end. It also tells what the cluster waits for.
  */
 final class TreeView {
   private final Terminal terminal;
   private final LiveBlock block;
   private final Instant start;
-  private final LastingErrors errors = new LastingErrors(InstantSource.system());
+  private final WaitNews news = new WaitNews(InstantSource.system());
   private ClusterProgress last;
   private List<String> drawn = List.of();
 
@@ -33,18 +36,23 @@ final class TreeView {
     this.start = start;
   }
 
-  void show(ClusterObjects objects) {
+  void show(ClusterObjects objects, Wait wait) {
     ClusterProgress progress = ClusterProgress.of(objects.cluster());
-    List<String> newErrors = errors.findNew(objects);
-    if (terminal.live() && !newErrors.isEmpty()) {
+    boolean ordinary = wait.need() == Need.Time;
+    List<String> told = news.take(wait);
+    List<String> lasting = terminal.live() && ordinary ? List.of() : told;
+    if (terminal.live() && !lasting.isEmpty()) {
       // They stay above the tree, where no redrawing cuts them.
       block.finish(List.of());
     }
-    newErrors.forEach(error -> terminal.line(terminal.bad(error)));
+    lasting.forEach(line -> terminal.line(ordinary ? line : terminal.bad(line)));
     if (terminal.live()) {
       drawn = new ArrayList<>(tree(objects));
       drawn.add("");
       drawn.add(line(progress));
+      if (ordinary) {
+        drawn.addAll(WaitText.briefly(wait));
+      }
       block.draw(drawn);
     } else if (!progress.equals(last)) {
       terminal.line(line(progress));

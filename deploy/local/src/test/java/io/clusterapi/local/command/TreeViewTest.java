@@ -7,10 +7,13 @@ import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.local.terminal.Terminal;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.model.waiting.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,13 +26,17 @@ class TreeViewTest {
     PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
     TreeView view = new TreeView(new Terminal(stream, live, false, 40, 10), Instant.now());
 
-    view.show(cluster("PullingImage"));
-    view.show(cluster("ImagePullFailed"));
-    view.show(cluster("ImagePullFailed"));
+    for (String reason : List.of("PullingImage", "ImagePullFailed", "ImagePullFailed")) {
+      ClusterObjects objects = cluster(reason);
+      view.show(
+          objects,
+          Waits.find(objects.cluster(), WaitSource.of(objects.referenced()), Instant.now()));
+    }
 
     assertThat(out.toString(StandardCharsets.UTF_8))
-        .doesNotContain("DevMachine cp-0: PullingImage")
-        .containsOnlyOnce("DevMachine cp-0: ImagePullFailed: kindest/node:v1.99.0\n");
+        .containsOnlyOnce("Problem: ")
+        .containsOnlyOnce("Problem: The provider cannot make Machine cp-0 as it is declared.\n")
+        .containsOnlyOnce("         ImagePullFailed: kindest/node:v1.99.0\n");
   }
 
   private static ClusterObjects cluster(String reason) {
@@ -41,7 +48,10 @@ class TreeViewTest {
           conditions: [{type: Ready, status: "False", reason: %s, message: "kindest/node:v1.99.0"}]
         """;
     return ClusterObjects.among(
-            Stream.of("{kind: Cluster, metadata: {name: demo}}", machine.replace("%s", reason))
+            Stream.of(
+                    "{kind: Cluster, metadata: {name: demo}}",
+                    "{kind: Machine, metadata: {name: cp-0}, spec: {infrastructureRef: {kind: DevMachine, name: cp-0}}}",
+                    machine.replace("%s", reason))
                 .map(yaml -> (ObjectNode) Manifests.value(yaml, Limits.DEFAULT))
                 .toList())
         .orElseThrow();

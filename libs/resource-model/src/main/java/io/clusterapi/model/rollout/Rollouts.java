@@ -24,6 +24,11 @@ public final class Rollouts {
   /** On a policy: the other namespaces whose Clusters may name it, with commas, or {@code *}. */
   public static final String ALLOWED_NAMESPACES = Groups.OPERATIONS + "/allowed-namespaces";
 
+  /**
+   * A condition of a policy. It is False, and exists only while no Cluster has one of its gates.
+   */
+  public static final String GATES_KNOWN = "GatesKnown";
+
   public static final String MANUAL = "Manual";
   public static final int MAX_CONCURRENT = 500;
 

@@ -13,6 +13,8 @@ import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachinePool;
+import io.clusterapi.model.waiting.Wait;
+import io.clusterapi.model.waiting.Waits;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.explain.TopologyChange.Action;
 import io.clusterapi.topology.plan.TopologyFailure;
@@ -23,6 +25,7 @@ import io.clusterapi.topology.proposal.PlannedCluster;
 import io.clusterapi.topology.proposal.Proposal;
 import io.clusterapi.topology.proposal.ProposalRefused;
 import io.clusterapi.topology.proposal.StoredObjects;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,12 +62,16 @@ final class Planning {
       runIfReadable(machines::addToPlan);
     }
     if (machines.rollsOut()) {
-      runIfReadable(
-          () ->
-              view.find(CLUSTER, namespace, clusterName)
-                  .ifPresent(cluster -> HoldNotes.add(cluster, view, plan)));
+      runIfReadable(() -> view.find(CLUSTER, namespace, clusterName).ifPresent(this::noteHolds));
     }
     return plan;
+  }
+
+  private void noteHolds(ObjectNode cluster) {
+    for (Wait hold :
+        Waits.forecast("The change", cluster, new ReadableObjects(view), Instant.now())) {
+      plan.note(hold.text() + "." + (hold.detail().isEmpty() ? "" : " " + hold.detail() + "."));
+    }
   }
 
   private void runIfReadable(Runnable step) {

@@ -77,15 +77,35 @@ final class UserView implements StoredObjects {
 
   @Override
   public List<ObjectNode> list(Kind kind, String namespace, String selector) {
-    ApiCall call = ApiCall.of("GET", kind, ApiPaths.of(kind, namespace, ""), user);
+    return readPage(toList(kind, namespace, selector)).items();
+  }
+
+  /**
+   * @param next the token of the following page; empty after the last
+   */
+  record Page(List<ObjectNode> items, String next) {}
+
+  /**
+   * @param token empty for the first page
+   */
+  Page listPage(Kind kind, String namespace, String selector, int size, String token) {
+    ApiCall call = toList(kind, namespace, selector).withParameter("limit", Integer.toString(size));
+    return readPage(token.isEmpty() ? call : call.withParameter("continue", token));
+  }
+
+  private ApiCall toList(Kind kind, String namespace, String selector) {
+    return ApiCall.of("GET", kind, ApiPaths.of(kind, namespace, ""), user)
+        .withParameter("labelSelector", selector);
+  }
+
+  private Page readPage(ApiCall call) {
+    Kind kind = call.kind();
+    JsonNode list = get(call).orElseGet(Mapper.json()::createObjectNode);
     List<ObjectNode> items = new ArrayList<>();
-    for (JsonNode item :
-        get(call.withParameter("labelSelector", selector))
-            .map(list -> list.path("items"))
-            .orElseGet(Mapper.json()::createArrayNode)) {
+    for (JsonNode item : list.path("items")) {
       items.add(((ObjectNode) item).put("apiVersion", kind.apiVersion()).put("kind", kind.kind()));
     }
-    return items;
+    return new Page(items, list.at("/metadata/continue").asText(""));
   }
 
   /**

@@ -36,6 +36,7 @@ public record FleetCluster(
     Instant healthSince,
     String trouble) {
   static final String PAUSED = "is paused";
+  private static final String MISSING = "missing";
   private static final int LONGEST_TEXT = 500;
 
   /** Empty for a Cluster that the policy cannot reach, or that is being deleted. */
@@ -56,6 +57,7 @@ public record FleetCluster(
     List<String> failed =
         request.gates().keySet().stream()
             .filter(type -> !Conditions.status(conditions, type).equals(request.gates().get(type)))
+            .sorted(Comparator.comparing(type -> Conditions.has(conditions, type)))
             .toList();
     Instant created = Instant.parse(own.getCreationTimestamp());
     Function<String, Instant> since =
@@ -116,7 +118,7 @@ public record FleetCluster(
   private static String describe(List<Condition> conditions, String type, boolean withMessage) {
     String message = withMessage ? shorten(Conditions.message(conditions, type)) : "";
     String status =
-        Conditions.has(conditions, type) ? Conditions.status(conditions, type) : "missing";
+        Conditions.has(conditions, type) ? Conditions.status(conditions, type) : MISSING;
     return type + " is " + status + (message.isEmpty() ? "" : ": " + message);
   }
 
@@ -140,6 +142,12 @@ public record FleetCluster(
 
   boolean isHealthy() {
     return failedGate.isEmpty();
+  }
+
+  /** The type of a gate that the Cluster has no condition for. */
+  Optional<String> findMissingGate() {
+    String type = failedGate.split(" ", 2)[0];
+    return Optional.of(type).filter(any -> failedGate.equals(type + " is " + MISSING));
   }
 
   boolean isPending() {

@@ -7,6 +7,7 @@ import io.clusterapi.model.operations.RolloutPolicyStatus;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Phase;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Problem;
 import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.safety.Coverage;
 import java.time.Instant;
 import java.util.List;
@@ -81,6 +82,31 @@ final class FleetStatus {
     progress.writeTo(status, policy, now);
     writePaused();
     Coverage.ofStages(status.stages).writeTo(status, policy, now);
+    writeUnknownGate();
+  }
+
+  /** Such a gate is most likely a typing error, and would stop each rollout at its deadline. */
+  private void writeUnknownGate() {
+    List<Optional<String>> missing =
+        stages.stream()
+            .flatMap(StageRound::clusters)
+            .map(FleetCluster::findMissingGate)
+            .distinct()
+            .toList();
+    // The default gate is missing only for the first moments of a Cluster.
+    if (policy.getSpec().gates == null || missing.size() != 1 || missing.get(0).isEmpty()) {
+      status.conditions = Conditions.remove(status.conditions, Rollouts.GATES_KNOWN);
+      return;
+    }
+    String message =
+        "spec.gates names the condition %s, which no selected Cluster has. The usual gate is Available"
+            .formatted(missing.get(0).get());
+    status.conditions =
+        Conditions.set(
+            status.conditions,
+            Conditions.of(Rollouts.GATES_KNOWN, false, StageReason.GateUnknown.name(), message),
+            status.observedGeneration,
+            now);
   }
 
   private boolean isRunning() {

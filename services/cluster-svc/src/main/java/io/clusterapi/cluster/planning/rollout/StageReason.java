@@ -28,6 +28,7 @@ enum StageReason implements Reason {
   StageComplete,
   DeadlineExceeded,
   GateFailed,
+  GateUnknown,
   PreflightFailed,
   PolicyConflict,
   PolicyNotFound,

@@ -91,6 +91,10 @@ final class StageRound {
     return clusters.stream().anyMatch(FleetCluster::isPending);
   }
 
+  Stream<FleetCluster> clusters() {
+    return clusters.stream();
+  }
+
   StageProof proof() {
     return new StageProof(spec, sound().toList());
   }
@@ -134,15 +138,25 @@ final class StageRound {
       show(Phase.Failed, describe(failures.values().iterator().next()));
       stall = Optional.of(StageReason.RolloutFailed);
     } else if (status.rolling > 0) {
-      show(
-          Phase.Rolling,
-          "%d of %d Clusters are up to date, at most %d change at once"
-              .formatted(status.upToDate, clusters.size(), status.limit));
+      show(Phase.Rolling, describeRolling());
     } else if (status.held > 0) {
       showWait(around);
     } else {
       soak(around.awaited());
     }
+  }
+
+  private String describeRolling() {
+    return sound()
+        .filter(cluster -> !cluster.isPending() && isRolling(cluster) && !cluster.isHealthy())
+        .findFirst()
+        .map(
+            cluster ->
+                "%s has taken its change, and waits for a gate: %s"
+                    .formatted(round.name(cluster), cluster.failedGate()))
+        .orElse(
+            "%d of %d Clusters are up to date, at most %d change at once"
+                .formatted(status.upToDate, clusters.size(), status.limit));
   }
 
   /** A damaged Cluster keeps its place for its next change. A failed one has lost it. */

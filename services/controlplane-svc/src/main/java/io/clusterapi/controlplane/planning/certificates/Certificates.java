@@ -16,6 +16,7 @@ import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -140,7 +141,7 @@ public final class Certificates {
           describe(request, configuration).toString(),
           Note.of(ControlPlaneReason.GeneratingCertificates, "creating Secrets %s", names));
     }
-    return new State(found, false, generation.problem().orElse("Generating " + names));
+    return new State(found, false, generation.problem().orElse(Phrases.GENERATING + names));
   }
 
   /** Whether the cluster is initialized, or has a Machine that may be initializing it. */

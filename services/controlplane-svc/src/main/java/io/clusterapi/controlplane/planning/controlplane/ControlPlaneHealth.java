@@ -16,6 +16,7 @@ import io.clusterapi.controlplane.planning.state.EtcdQuorum;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.EtcdRestore;
+import io.clusterapi.model.waiting.Phrases;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +28,6 @@ import java.util.TreeMap;
 /** Health of the control plane's components and of etcd, summed up over its Machines. */
 final class ControlPlaneHealth {
   private static final int MAX_NAMES = 3;
-  private static final String NO_HOST = "The hosts of all control-plane Machines are gone";
 
   private final ControlPlaneScope scope;
   private final List<ControlPlaneMachine> machines;
@@ -115,8 +115,8 @@ final class ControlPlaneHealth {
     }
     return scope.stackedEtcd()
         ? "%s, and etcd with them. Restore a snapshot: clusterctl snapshot restore %s -n %s"
-            .formatted(NO_HOST, scope.cluster().name(), scope.cluster().namespace())
-        : NO_HOST;
+            .formatted(Phrases.NO_HOST, scope.cluster().name(), scope.cluster().namespace())
+        : Phrases.NO_HOST;
   }
 
   boolean etcdSeen() {
@@ -184,7 +184,7 @@ final class ControlPlaneHealth {
           "Waiting for Cluster control plane to be initialized");
     }
     if (isLost()) {
-      return Conditions.of(type, false, ControlPlaneReason.NotHealthy.name(), NO_HOST);
+      return Conditions.of(type, false, ControlPlaneReason.NotHealthy.name(), Phrases.NO_HOST);
     }
     Optional<String> down = LostConnection.message(scope);
     if (down.isPresent()) {

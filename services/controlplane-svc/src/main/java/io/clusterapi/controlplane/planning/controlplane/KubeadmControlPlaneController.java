@@ -43,6 +43,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.operations.AccessGrant;
+import io.clusterapi.model.waiting.Phrases;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Obstacle;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -188,10 +189,11 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       scope
           .upgradeHolds()
           .add(
-              "spec.version is %s, but a Machine of %s has joined, and etcd has no way back. Set %s again, or run: clusterctl upgrade undo %s -n %s"
+              "spec.version is %s, but a Machine of %s has joined, and %s. Set %s again, or run: clusterctl upgrade undo %s -n %s"
                   .formatted(
                       scope.object().getSpec().version,
                       running,
+                      Phrases.NO_WAY_BACK,
                       running,
                       scope.cluster().name(),
                       scope.cluster().namespace()));

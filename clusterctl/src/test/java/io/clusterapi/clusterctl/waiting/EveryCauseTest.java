@@ -1,0 +1,126 @@
+package io.clusterapi.clusterctl.waiting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.clusterapi.clusterctl.command.CommandTest;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.model.waiting.Waits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each cause reaches {@code describe}, a command that waits, and {@code rollout status}. */
+class EveryCauseTest extends CommandTest {
+  private static List<JsonNode> documents;
+
+  @BeforeAll
+  static void readCases() throws IOException {
+    documents =
+        new YAMLMapper()
+            .readerFor(JsonNode.class)
+            .<JsonNode>readValues(EveryCauseTest.class.getResourceAsStream("/objects/waits.yaml"))
+            .readAll();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Cause.class)
+  void everyCommandTellsTheCauseAndTheNextCommand(Cause cause) throws IOException {
+    JsonNode example =
+        documents.stream()
+            .filter(one -> one.path("cause").asText().equals(cause.name()))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError("waits.yaml needs a case for " + cause));
+    serve("CredentialRotation");
+    serve("RolloutPolicy");
+    Map<String, ObjectNode> objects = new LinkedHashMap<>();
+    for (JsonNode layer : List.of(documents.get(0), example.path("objects"))) {
+      layer.forEachEntry(
+          (key, fields) -> merge(objects.computeIfAbsent(key, this::create), fields));
+    }
+    objects.values().forEach(server::put);
+
+    WaitSource source = WaitSource.of(List.copyOf(objects.values()));
+    assertThat(
+            Waits.find(objects.get("Cluster/demo"), source, terminal(folder).clock().instant())
+                .cause())
+        .isEqualTo(cause);
+    run("describe", "cluster", "demo");
+    String answer = out.toString().split("\n\n", 2)[0];
+    assertThat(answer.lines()).allMatch(line -> line.length() <= 98);
+    assertThat(joined(answer))
+        .contains(example.path("says").asText(), example.path("next").asText())
+        .doesNotContain("an echo");
+    if (cause == Cause.None) {
+      return;
+    }
+
+    // A cluster that is being deleted takes no part in a rollout.
+    if (cause != Cause.Deleting) {
+      ObjectNode cluster = objects.get("Cluster/demo");
+      cluster
+          .withArray("/status/conditions")
+          .addObject()
+          .put("type", "RollingOut")
+          .put("status", "True");
+      server.put(cluster);
+      run("rollout", "status");
+      assertThat(joined(out.toString())).as(err.toString()).contains(joined(answer));
+    }
+
+    // The new generation keeps the command waiting for a rotation that has stopped.
+    objects.values().forEach(one -> server.put(withNewGeneration(one)));
+    assertThat(run("rotate", "cluster", "demo", "--timeout", "0")).isEqualTo(1);
+    assertThat(joined(err.toString())).contains("no progress", joined(answer));
+  }
+
+  private static ObjectNode withNewGeneration(ObjectNode object) {
+    object.withObject("/metadata").put("generation", 2);
+    return object;
+  }
+
+  private ObjectNode create(String key) {
+    String[] parts = key.split("/", 2);
+    ObjectNode object = object(serve(parts[0]).apiVersion(), parts[0], parts[1]);
+    object.withObject("/metadata").put("creationTimestamp", "2026-01-01T10:00:00Z");
+    object.withObject("/metadata/labels").put(Groups.CLUSTER_NAME_LABEL, "demo");
+    return object;
+  }
+
+  private Kind serve(String name) {
+    Kind kind = Kinds.findByArgument(name).orElseThrow();
+    List<String> served = new ArrayList<>(server.served.getOrDefault(kind.apiVersion(), List.of()));
+    if (served.stream().noneMatch(entry -> entry.startsWith(name + ":"))) {
+      served.add(name + ":" + kind.plural() + ":true");
+    }
+    server.served.put(kind.apiVersion(), served);
+    return kind;
+  }
+
+  private static void merge(ObjectNode target, JsonNode fields) {
+    fields.forEachEntry(
+        (name, value) -> {
+          if (value.isObject()) {
+            merge(target.withObjectProperty(name), value);
+          } else {
+            target.set(name, value.deepCopy());
+          }
+        });
+  }
+
+  /** The text as a shell and a reader take it, without the breaks of its lines. */
+  private static String joined(String text) {
+    return text.replace("\\\n", "").replaceAll("\\s+", " ").strip();
+  }
+}

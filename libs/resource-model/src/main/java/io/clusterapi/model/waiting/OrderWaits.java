@@ -1,0 +1,106 @@
+package io.clusterapi.model.waiting;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.operations.CredentialRotationSpec;
+import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.order.Orders;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The waits of a cluster's restores and rotations. */
+record OrderWaits(Facts facts) {
+  private static final String RESTORE = "EtcdRestore";
+  private static final String ROTATION = "CredentialRotation";
+
+  /** The newest restore that runs, because it takes over from older ones. */
+  Optional<ObjectNode> findRestore() {
+    return open(RESTORE).filter(order -> !isHeld(order)).reduce((older, newer) -> newer);
+  }
+
+  Wait ofRestore(ObjectNode restore) {
+    String snapshot = restore.at("/spec/snapshotName").asText();
+    String look = Facts.kubectl("describe", restore);
+    Wait wait =
+        isStalled(restore)
+            ? Wait.of(Cause.RestoreStalled, "The restore of the snapshot " + snapshot + " is stuck")
+                .then("Remove the cause, and the restore goes on", look)
+                .then(
+                    "To begin another restore",
+                    facts.clusterctl("snapshot restore") + " --take-over")
+            : Wait.of(Cause.Restoring, "Restoring the snapshot " + snapshot)
+                .then(Waits.BY_ITSELF, look);
+    return wait.about(restore).because(state(restore)).since(Facts.created(restore));
+  }
+
+  Optional<Wait> findRotation() {
+    return open(ROTATION)
+        .filter(order -> order.path("status").has("phase") && !isHeld(order))
+        .min(Comparator.comparing(order -> order.at("/status/step").isMissingNode()))
+        .map(rotation -> ofRotation(rotation).about(rotation));
+  }
+
+  private Wait ofRotation(ObjectNode rotation) {
+    String phase = rotation.at("/status/phase").asText();
+    String rotate = facts.clusterctl("rotate cluster") + " --to ";
+    String look = Facts.kubectl("describe", rotation);
+    Reported state = state(rotation);
+    if (isStalled(rotation)) {
+      return Wait.of(Cause.RotationStalled, "The rotation of the keys is stuck in phase " + phase)
+          .because(state)
+          .then("Remove the cause, and the rotation goes on", look);
+    }
+    if (state.isTrue()) {
+      return Wait.of(Cause.RotationAtRest, "The rotation of the keys rests after phase " + phase)
+          .detail("The cluster still trusts its old keys")
+          .since(state.since())
+          .then(
+              "Fetch the cluster's kubeconfigs again, then go on",
+              rotate + (phase.equals(CredentialRotationSpec.TRUST) ? "switch" : "retire"));
+    }
+    return Wait.of(Cause.Rotating, "The rotation of the keys is in phase " + phase)
+        .because(state)
+        .then(Waits.BY_ITSELF, look);
+  }
+
+  Optional<Wait> findHeld() {
+    return Stream.concat(open(RESTORE), open(ROTATION))
+        .filter(OrderWaits::isHeld)
+        .findFirst()
+        .map(
+            order ->
+                Wait.of(Cause.OrderHeld, Facts.title(order) + " came from a file, and is held")
+                    .about(order)
+                    .since(Facts.created(order))
+                    .then("To drop it", Facts.kubectl("delete", order))
+                    .then(
+                        "To let it run",
+                        Facts.kubectl("annotate", order) + " " + Orders.HELD + "-"));
+  }
+
+  /** Orders outlive their Cluster, and do not concern another Cluster of the same name. */
+  private Stream<ObjectNode> open(String kind) {
+    String uid = facts.cluster().at("/metadata/uid").asText();
+    return facts
+        .own(
+            Groups.OPERATIONS,
+            kind,
+            order ->
+                Orders.stageOf(kind, order) != Orders.Stage.ENDED
+                    && order.at("/spec/clusterUID").asText(uid).equals(uid))
+        .stream();
+  }
+
+  private static boolean isHeld(ObjectNode order) {
+    return Orders.isHeld(order) && Orders.stageOf(Facts.kind(order), order) == Orders.Stage.WAITING;
+  }
+
+  private static boolean isStalled(ObjectNode order) {
+    return Reported.of(order, Progress.STALLED).isTrue();
+  }
+
+  private static Reported state(ObjectNode order) {
+    return Reported.of(order, isStalled(order) ? Progress.STALLED : Progress.READY);
+  }
+}

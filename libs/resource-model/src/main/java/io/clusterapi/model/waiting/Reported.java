@@ -1,0 +1,72 @@
+package io.clusterapi.model.waiting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.model.conditions.Conditions;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** One condition of any object, also in a provider's older form. Absent texts are empty. */
+record Reported(
+    String type, String status, String reason, String severity, String message, String since) {
+  static Stream<Reported> all(JsonNode object) {
+    return object.at("/status/conditions").valueStream().map(Reported::read);
+  }
+
+  /** The condition. All its texts but the type are empty if the object lacks it. */
+  static Reported of(JsonNode object, String type) {
+    return all(object)
+        .filter(condition -> condition.type.equals(type))
+        .findFirst()
+        .orElseGet(() -> new Reported(type, "", "", "", "", ""));
+  }
+
+  /** The condition, if the object has it and it is not True. */
+  static Optional<Reported> unmet(JsonNode object, String type) {
+    return Optional.of(of(object, type)).filter(Reported::isUnmet);
+  }
+
+  private static Reported read(JsonNode condition) {
+    return new Reported(
+        condition.path("type").asText(""),
+        condition.path("status").asText(""),
+        condition.path("reason").asText(""),
+        condition.path("severity").asText(""),
+        condition.path("message").asText(""),
+        condition.path("lastTransitionTime").asText(""));
+  }
+
+  boolean isTrue() {
+    return status.equals(Conditions.TRUE);
+  }
+
+  boolean isUnmet() {
+    return !status.isEmpty() && !isTrue();
+  }
+
+  /** A summary is a nested list of other conditions. Its first innermost item is the cause. */
+  String sentence() {
+    if (!message.startsWith("*")) {
+      return message.replaceAll("(?<!:)\n\\s*\\* ", "; ").replaceAll("\n\\s*\\* ", " ");
+    }
+    return message
+        .lines()
+        .map(line -> line.strip().replaceFirst("^\\* *", ""))
+        .filter(line -> !line.isEmpty() && !line.endsWith(":"))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** The sentence after its reason, which is the word that manuals and searches know. */
+  String withReason() {
+    return message.isEmpty() || reason.isEmpty() ? reason + sentence() : reason + ": " + sentence();
+  }
+
+  /** The line of the message that has this phrase. */
+  Optional<String> findLine(String phrase) {
+    return message
+        .lines()
+        .filter(line -> line.contains(phrase))
+        .map(line -> line.strip().replaceFirst("^\\* *", ""))
+        .findFirst();
+  }
+}

@@ -1,0 +1,389 @@
+package io.clusterapi.model.waiting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.operations.MaintenanceWindow;
+import io.clusterapi.model.operations.PreflightWaiver;
+import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.model.rollout.MaintenanceCalendar;
+import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.model.rollout.RolloutControls;
+import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.model.rollout.StageMember;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How MaintenanceWindows and RolloutPolicies hold a cluster's change. */
+final class RolloutWaits {
+  private static final String POLICY = "RolloutPolicy";
+  private static final String WINDOW = "MaintenanceWindow";
+
+  private final Facts facts;
+  private final Instant now;
+  private final ObjectMeta metadata;
+  private final ClusterRollout rollout;
+  private final StageMember member;
+
+  /** {@code NAMESPACE/NAME}; empty unless exactly one policy selects the Cluster. */
+  private final String policyKey;
+
+  RolloutWaits(Facts facts, Instant now) {
+    this.facts = facts;
+    this.now = now;
+    ObjectNode own = facts.cluster().objectNode();
+    for (String field : List.of("namespace", "name", "labels", "annotations")) {
+      if (facts.cluster().path("metadata").hasNonNull(field)) {
+        own.set(field, facts.cluster().get("metadata").get(field));
+      }
+    }
+    this.metadata = Mapper.value(own, ObjectMeta.class);
+    this.rollout = ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE);
+    this.member = StageMember.of(metadata).orElseGet(StageMember::new);
+    this.policyKey =
+        member.stages.keySet().stream()
+            .filter(key -> member.stages.size() == 1 && key.contains("/"))
+            .findFirst()
+            .orElse("");
+  }
+
+  /** What holds the pending change. */
+  Optional<Wait> findHold() {
+    if (rollout.waiting() == null || rollout.change() == null) {
+      return Optional.empty();
+    }
+    String since =
+        Objects.toString(member.pendingSince, Reported.of(facts.cluster(), "RollingOut").since());
+    return Optional.of(
+        explain(rollout.waiting(), describe(rollout.change()) + " is held").since(since));
+  }
+
+  /** What would hold a change that a user declared now. */
+  List<Wait> forecast(String change) {
+    String held = change + " will be held";
+    boolean unclear =
+        member.stages.size() > 1
+            || (member.named != null && !member.stages.containsKey(member.named));
+    Optional<Wait> ofPolicy =
+        unclear
+            ? Optional.of(unclear(held).detail("Exactly one RolloutPolicy must select the Cluster"))
+            : findStop(held).or(() -> forecastStage(held));
+    return Stream.of(findCalendar(held), ofPolicy, findUnknownGate())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** The gate that keeps the rollout from going on after this Cluster. */
+  Optional<Wait> findGate() {
+    if (member.phase != StageMember.Phase.UpToDate
+        || policy().filter(found -> !Reported.of(found, Progress.READY).isTrue()).isEmpty()
+        || isSkipped()) {
+      return Optional.empty();
+    }
+    return findUnknownGate()
+        .or(
+            () ->
+                gates()
+                    .filter(gate -> !condition(gate).status().equals(gate.getValue()))
+                    .findFirst()
+                    .map(this::closedGate));
+  }
+
+  private Wait closedGate(Map.Entry<String, String> gate) {
+    Reported condition = condition(gate);
+    return Wait.of(
+            Cause.GateClosed,
+            "%s waits until the Cluster's condition %s is %s"
+                .formatted(policyTitle(), gate.getKey(), gate.getValue()))
+        .about(facts.cluster())
+        .because(condition)
+        .detail(condition.status().isEmpty() ? "The Cluster lacks it" : condition.withReason())
+        .then("Remove the cause. To go on without this Cluster", facts.clusterctl("rollout skip"));
+  }
+
+  private Optional<Wait> findUnknownGate() {
+    return policy()
+        .flatMap(
+            policy ->
+                Reported.unmet(policy, Rollouts.GATES_KNOWN)
+                    .map(
+                        warning ->
+                            Wait.of(
+                                    Cause.GateUnknown,
+                                    policyTitle() + " has a gate that cannot pass")
+                                .about(policy)
+                                .because(warning)
+                                .then("Correct spec.gates", Facts.kubectl("edit", policy))));
+  }
+
+  private Wait explain(RolloutWait waiting, String held) {
+    String says = "It " + waiting.message();
+    return switch (Objects.toString(waiting.reason(), "")) {
+      case RolloutWait.WINDOW -> findCalendar(held).orElseGet(() -> unseenWindow(held, says));
+      case "PolicyConflict", "PolicyNotFound" -> unclear(held).detail(says);
+      case "Paused" -> paused(held);
+      case "PreflightFailed" ->
+          Wait.of(Cause.PreflightFailed, held + " by its pre-flight")
+              .about(facts.cluster())
+              .detail(says)
+              .then("Follow the remedy of each finding. This shows them", preflight())
+              .then("To accept all findings", waiver());
+      case "PreflightRunning" ->
+          Wait.of(Cause.PreflightRunning, held + " until its pre-flight has run")
+              .about(facts.cluster())
+              .detail(says)
+              .then(Waits.BY_ITSELF, preflight());
+      default ->
+          findStop(held)
+              .or(() -> findApproval(held))
+              .or(() -> waiting.until() == null ? Optional.empty() : findCalendar(held))
+              .or(() -> findUnknownGate().filter(any -> !isFirstStage()))
+              .orElseGet(() -> turn(held, says));
+    };
+  }
+
+  private Optional<Wait> findCalendar(String held) {
+    MaintenanceCalendar calendar =
+        MaintenanceCalendar.forCluster(
+            metadata.getLabels(),
+            facts.shared(WINDOW).stream()
+                .map(window -> Mapper.fromTree(window, MaintenanceWindow.class))
+                .toList());
+    if (calendar.isOpen(now)) {
+      return Optional.empty();
+    }
+    Optional<String> freeze = calendar.findFreeze(now);
+    String name = freeze.orElseGet(() -> calendar.names().get(0));
+    String names = freeze.orElseGet(() -> String.join(" and ", calendar.names()));
+    Wait wait =
+        freeze.isPresent()
+            ? Wait.of(Cause.Freeze, held + " by a freeze")
+            : Wait.of(Cause.WindowClosed, held + " until its window opens");
+    return Optional.of(
+        wait.about(reference(WINDOW, name))
+            .detail(
+                "%s %s holds the replacements until %s"
+                    .formatted(WINDOW, names, calendar.nextOpening(now)))
+            .then(
+                "Wait until then, or %s for all Clusters that it selects"
+                    .formatted(freeze.isPresent() ? "end the freeze" : "add a window"),
+                Facts.kubectl("edit", WINDOW, name, metadata.getNamespace())));
+  }
+
+  /** The windows are unreadable, or the moment is past. */
+  private Wait unseenWindow(String held, String says) {
+    return Wait.of(Cause.WindowClosed, held + " until its window opens")
+        .detail(says)
+        .then(
+            "Wait until then, or change the window. This lists the windows",
+            "kubectl get maintenancewindows -n " + Facts.word(metadata.getNamespace()));
+  }
+
+  /** What keeps the policy from giving this Cluster any permit. */
+  private Optional<Wait> findStop(String held) {
+    if (policy().isEmpty()) {
+      return Optional.empty();
+    }
+    ObjectNode policy = policy().get();
+    if (isSkipped()) {
+      return Optional.of(
+          Wait.of(Cause.Skipped, held + ", because " + policyTitle() + " skips this Cluster")
+              .about(policy)
+              .then("To include the Cluster again", facts.clusterctl("rollout skip") + " --undo"));
+    }
+    if (RolloutControls.isPaused(typed(policy))) {
+      return Optional.of(paused(held));
+    }
+    Reported stalled = Reported.of(policy, Progress.STALLED);
+    return stalled.isTrue()
+        ? findUnknownGate().or(() -> Optional.of(stopped(held, policy).because(stalled)))
+        : Optional.empty();
+  }
+
+  private Wait stopped(String held, ObjectNode policy) {
+    Wait wait =
+        Wait.of(Cause.RolloutStopped, held + ", because " + policyTitle() + " has stopped")
+            .about(policy);
+    JsonNode problem = policy.at("/status/problems/0");
+    if (problem.isMissingNode()) {
+      return wait.then(
+          "Correct the policy, or the labels of its Clusters", Facts.kubectl("edit", policy));
+    }
+    String culprit =
+        Facts.word(problem.path("name").asText())
+            + " -n "
+            + Facts.word(problem.path("namespace").asText());
+    return wait.then("See what stops that Cluster", "clusterctl describe cluster " + culprit)
+        .then("To go on without it", "clusterctl rollout skip " + culprit);
+  }
+
+  private Wait paused(String held) {
+    return Wait.of(Cause.PolicyPaused, held + ", because " + policyTitle() + " is paused")
+        .about(reference(POLICY, policyName()))
+        .then("To resume the rollout", onPolicy("resume", "policy/"));
+  }
+
+  private Optional<Wait> findApproval(String held) {
+    JsonNode stage = stage("/status/stages");
+    return Optional.of(stage)
+        .filter(any -> stage.path("phase").asText().equals("AwaitingApproval"))
+        .map(
+            any ->
+                approval(held)
+                    .then(
+                        "To approve all changes that wait in this stage",
+                        approve(
+                            " --change " + Facts.word(stage.path("changeToApprove").asText()))));
+  }
+
+  private Optional<Wait> forecastStage(String held) {
+    if (stage("/spec/stages").path("approval").asText().equals(Rollouts.MANUAL)) {
+      return Optional.of(approval(held).then("Approve it once it waits", approve("")));
+    }
+    return policyKey.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Wait.of(Cause.Turn, held + " until its turn in " + stageTitle())
+                .about(reference(POLICY, policyName()))
+                .then("See the stages", onPolicy("status", "")));
+  }
+
+  private Wait approval(String held) {
+    return Wait.of(Cause.Approval, held + " until somebody approves it")
+        .about(reference(POLICY, policyName()))
+        .detail("A change needs an approval in " + stageTitle());
+  }
+
+  private String approve(String options) {
+    return "clusterctl rollout approve %s %s%s -n %s"
+        .formatted(
+            Facts.word(policyName()),
+            Facts.word(stageName()),
+            options,
+            Facts.word(policyNamespace()));
+  }
+
+  /** The policy's message names the stage, the soak or the gate that comes first. */
+  private Wait turn(String held, String says) {
+    String ahead =
+        policy().map(policy -> Reported.of(policy, Progress.READY).sentence()).orElse("");
+    return Wait.of(Cause.Turn, held + " until its turn")
+        .about(reference(POLICY, policyName()))
+        .detail(ahead.isEmpty() ? says : says + ". The rollout is at " + ahead)
+        .then("To let it go before the earlier stages", facts.clusterctl("rollout release"));
+  }
+
+  private Wait unclear(String held) {
+    return Wait.of(Cause.PolicyUnclear, held + ", because the Cluster has no single RolloutPolicy")
+        .about(facts.cluster())
+        .then(
+            "Correct the policies, or the Cluster's labels and annotations. This lists the policies",
+            "kubectl get rolloutpolicies -n " + Facts.word(metadata.getNamespace()));
+  }
+
+  private String preflight() {
+    String version = Objects.toString(rollout.change().version(), "");
+    return facts.clusterctl("upgrade check")
+        + (version.isEmpty() ? "" : " --to " + Facts.word(version));
+  }
+
+  /** A waiver with a version ends with that upgrade. */
+  private String waiver() {
+    String version = Objects.toString(rollout.change().version(), "");
+    return Facts.kubectl("annotate --overwrite", facts.cluster())
+        + " "
+        + Facts.word(
+            PreflightWaiver.ANNOTATION + "=all" + (version.isEmpty() ? "" : "@" + version));
+  }
+
+  private static String describe(PendingChange change) {
+    if (change.rotates()) {
+      return "The rotation of the keys";
+    }
+    return change.version() == null || change.version().isEmpty()
+        ? "A change of %d machine%s".formatted(change.machines(), change.machines() == 1 ? "" : "s")
+        : "The upgrade to " + change.version();
+  }
+
+  private Optional<ObjectNode> policy() {
+    return policyKey.isEmpty()
+        ? Optional.empty()
+        : facts.find(Groups.OPERATIONS, POLICY, policyNamespace(), policyName());
+  }
+
+  private static RolloutPolicy typed(ObjectNode policy) {
+    return Mapper.fromTree(policy.deepCopy().without("status"), RolloutPolicy.class);
+  }
+
+  private boolean isSkipped() {
+    return RolloutControls.isSkipped(
+        RolloutControls.skips(typed(policy().orElseThrow())),
+        Rollouts.key(metadata),
+        member.change);
+  }
+
+  private Stream<Map.Entry<String, String>> gates() {
+    return policy().stream()
+        .flatMap(one -> Rollouts.gates(typed(one).getSpec()).entrySet().stream());
+  }
+
+  private Reported condition(Map.Entry<String, String> gate) {
+    return Reported.of(facts.cluster(), gate.getKey());
+  }
+
+  /** The Cluster's stage in this list of the policy. */
+  private JsonNode stage(String pointer) {
+    return policy().stream()
+        .flatMap(policy -> policy.at(pointer).valueStream())
+        .filter(stage -> stage.path("name").asText().equals(stageName()))
+        .findFirst()
+        .orElse(MissingNode.getInstance());
+  }
+
+  private boolean isFirstStage() {
+    return policy()
+        .filter(one -> one.at("/spec/stages/0/name").asText().equals(stageName()))
+        .isPresent();
+  }
+
+  private String onPolicy(String verb, String prefix) {
+    return "clusterctl rollout %s %s -n %s"
+        .formatted(verb, Facts.word(prefix + policyName()), Facts.word(policyNamespace()));
+  }
+
+  private String stageName() {
+    return member.stages.getOrDefault(policyKey, "");
+  }
+
+  private String stageTitle() {
+    return "stage " + stageName() + " of " + policyTitle();
+  }
+
+  private String policyTitle() {
+    return POLICY + " " + policyKey;
+  }
+
+  private String policyName() {
+    return policyKey.substring(policyKey.indexOf('/') + 1);
+  }
+
+  private String policyNamespace() {
+    return policyKey.substring(0, Math.max(0, policyKey.indexOf('/')));
+  }
+
+  private JsonNode reference(String kind, String name) {
+    ObjectNode object = facts.cluster().objectNode().put("kind", kind);
+    object.putObject("metadata").put("name", name);
+    return object;
+  }
+}

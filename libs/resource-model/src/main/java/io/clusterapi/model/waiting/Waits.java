@@ -1,0 +1,337 @@
+package io.clusterapi.model.waiting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.conditions.Fault;
+import io.clusterapi.model.conditions.Referenced;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds what a cluster waits for. Conditions repeat a problem upwards, from a host to the Cluster,
+ * and one problem causes others. The order of the rules leads to the first cause.
+ */
+public final class Waits {
+  static final String BY_ITSELF = "It goes on by itself. If it takes too long, look closer";
+
+  /** The usual state of these conditions is False. */
+  private static final Set<String> ACTIVITIES =
+      Set.of("Paused", "Deleting", "RollingOut", "ScalingUp", "ScalingDown", "Updating");
+
+  private static final String TOPOLOGY = "TopologyReconciled";
+
+  private final Facts facts;
+  private final ObjectNode cluster;
+  private final MachineWaits machines;
+  private final GroupWaits groups;
+  private final OrderWaits orders;
+  private final RolloutWaits rollouts;
+
+  private Waits(ObjectNode cluster, WaitSource source, Instant now) {
+    this.facts = new Facts(cluster, source);
+    this.cluster = cluster;
+    this.machines = new MachineWaits(facts);
+    this.groups = new GroupWaits(facts);
+    this.orders = new OrderWaits(facts);
+    this.rollouts = new RolloutWaits(facts, now);
+  }
+
+  /** The answer for a Cluster. */
+  public static Wait find(ObjectNode cluster, WaitSource source, Instant now) {
+    return new Waits(cluster, source, now).find();
+  }
+
+  /**
+   * The holds that a change of Machines would meet if a user declared it now.
+   *
+   * @param change begins a sentence, such as "The upgrade"
+   */
+  public static List<Wait> forecast(
+      String change, ObjectNode cluster, WaitSource source, Instant now) {
+    return new RolloutWaits(new Facts(cluster, source), now).forecast(change);
+  }
+
+  private Wait find() {
+    if (Facts.isDeleting(cluster)) {
+      return Pauses.ofCluster(cluster).orElseGet(this::ofDeletion).with(null, facts.unread());
+    }
+    Optional<Wait> hold = first(rollouts::findHold, groups::findHold, this::findTopologyHold);
+    Wait wait =
+        first(
+                () -> Pauses.ofCluster(cluster),
+                () -> orders.findRestore().map(this::ofRestore),
+                groups::findLoss,
+                this::findFailure,
+                this::findWork,
+                () -> hold,
+                this::findRest)
+            .orElseGet(
+                () -> Wait.of(Cause.None, "Waiting for nothing: the cluster is as declared"));
+    return wait.with(hold.filter(other -> !other.equals(wait)).orElse(null), facts.unread());
+  }
+
+  private Wait ofDeletion() {
+    Reported deleting = Reported.of(cluster, "Deleting");
+    if (deleting.reason().equals("WaitingForBeforeDeleteHook")) {
+      return hook(deleting);
+    }
+    return first(
+            () -> findCloudTrouble().map(trouble -> trouble.toWait(facts)),
+            () -> machines.find((machine, need) -> Facts.isDeleting(machine)),
+            () -> groups.findTrouble().map(trouble -> trouble.toWait(facts)),
+            () -> facts.groups().stream().flatMap(one -> Pauses.ofObject(one).stream()).findFirst(),
+            () -> facts.infrastructure().flatMap(Pauses::ofObject))
+        .orElseGet(
+            () ->
+                Wait.of(Cause.Deleting, "The cluster is being deleted")
+                    .about(cluster)
+                    .because(
+                        facts
+                            .infrastructure()
+                            .filter(Facts::isDeleting)
+                            .flatMap(Waits::findStep)
+                            .filter(step -> !step.message().isEmpty())
+                            .orElse(deleting))
+                    .since(Facts.deleted(cluster))
+                    .then(BY_ITSELF, facts.clusterctl("describe cluster")));
+  }
+
+  /** The control plane is down on purpose. Only a failure of the restore's own Machine counts. */
+  private Wait ofRestore(ObjectNode restore) {
+    return machines
+        .find(
+            (machine, need) ->
+                need == Need.Repair
+                    && MachineWaits.isControlPlane(machine)
+                    && Facts.created(machine).compareTo(Facts.created(restore)) >= 0)
+        .filter(wait -> wait.cause() != Cause.NodeLost && wait.cause() != Cause.Unhealthy)
+        .orElseGet(() -> orders.ofRestore(restore));
+  }
+
+  private Optional<Wait> findFailure() {
+    return first(
+        () -> findPlanningFailure(cluster).map(trouble -> trouble.toWait(facts)),
+        this::findTopologyFailure,
+        this::findUnserved,
+        () -> findCloudTrouble().filter(Trouble::lasts).map(trouble -> trouble.toWait(facts)),
+        this::findCloudWork,
+        groups::findUnfit,
+        () -> machines.find((one, need) -> need == Need.Repair && MachineWaits.isControlPlane(one)),
+        this::findSilence,
+        () -> machines.find((machine, need) -> need == Need.Repair),
+        () -> findAttachedTrouble().map(trouble -> trouble.toWait(facts)),
+        () -> groups.findTrouble().map(trouble -> trouble.toWait(facts)),
+        () -> orders.findRotation().filter(wait -> wait.need() == Need.Repair));
+  }
+
+  /** A Machine that stays for its successor is an echo of that successor. */
+  private Optional<Wait> findWork() {
+    return first(
+        () -> machines.find((machine, need) -> need != Need.Time),
+        () ->
+            machines.find(
+                (one, need) -> MachineWaits.isControlPlane(one) && !Facts.isDeleting(one)),
+        () -> machines.find((machine, need) -> !Facts.isDeleting(machine)),
+        () -> machines.find((machine, need) -> true));
+  }
+
+  private Optional<Wait> findRest() {
+    return first(
+        groups::findBlocked,
+        groups::findFailingAddOns,
+        () -> findCloudTrouble().map(trouble -> trouble.toWait(facts)),
+        groups::findActivity,
+        () -> orders.findRotation().filter(wait -> wait.need() == Need.Time),
+        this::findTopologyStep,
+        this::findUnavailable,
+        rollouts::findGate,
+        orders::findRotation,
+        orders::findHeld);
+  }
+
+  private Optional<Wait> findTopologyFailure() {
+    Reported topology = Reported.of(cluster, TOPOLOGY);
+    JsonNode named = cluster.at("/spec/topology/classRef");
+    String name = named.path("name").asText();
+    String namespace = named.path("namespace").asText(Facts.namespace(cluster));
+    Optional<Wait> wait =
+        switch (topology.reason()) {
+          case "ClusterClassNotReconciled" ->
+              Optional.of(
+                  Wait.of(Cause.ClassNotReady, "The cluster waits for ClusterClass " + name)
+                      .then(
+                          "Create or correct the class, or name another",
+                          Facts.kubectl("describe", "ClusterClass", name, namespace)));
+          case "ReconcileFailed" ->
+              Optional.of(
+                  Wait.of(Cause.TopologyFailed, "ClusterClass " + name + " cannot be applied")
+                      .then(
+                          "Correct the variable, the patch or the extension that the message names",
+                          Facts.kubectl("edit", cluster)));
+          default -> Optional.empty();
+        };
+    return wait.map(found -> found.about(cluster).because(topology));
+  }
+
+  private Optional<Wait> findTopologyHold() {
+    Reported topology = Reported.of(cluster, TOPOLOGY);
+    if (topology.reason().endsWith("sUpgradeDeferred")) {
+      return Optional.of(
+          Wait.of(Cause.UpgradeDeferred, "The upgrade of some workers is deferred")
+              .about(cluster)
+              .because(topology)
+              .then(
+                  "Remove the annotation defer-upgrade or hold-upgrade-sequence from the workers",
+                  Facts.kubectl("edit", cluster)));
+    }
+    return Optional.of(topology)
+        .filter(any -> Set.of("ClusterCreating", "ClusterUpgrading").contains(topology.reason()))
+        .filter(any -> Phrases.HOOK.matcher(topology.message()).lookingAt())
+        .map(this::hook);
+  }
+
+  private Wait hook(Reported condition) {
+    return Wait.of(Cause.ExtensionHook, "A lifecycle hook holds the cluster")
+        .about(cluster)
+        .because(condition)
+        .then(
+            "Do what the extension or the annotation of the hook asks for. This shows the hook",
+            Facts.kubectl("describe", cluster));
+  }
+
+  private Optional<Wait> findTopologyStep() {
+    return Reported.unmet(cluster, TOPOLOGY)
+        .map(
+            step ->
+                Wait.of(Cause.Replacing, "The cluster waits for the next step of its topology")
+                    .about(cluster)
+                    .because(step)
+                    .then(BY_ITSELF, Facts.kubectl("describe", cluster)));
+  }
+
+  private Optional<Wait> findUnserved() {
+    return Reported.unmet(cluster, Fault.TYPE)
+        .filter(fault -> fault.reason().equals(Fault.KIND_NOT_SERVED))
+        .map(fault -> new Trouble(Cause.KindNotServed, cluster, fault).toWait(facts));
+  }
+
+  /** A failure of the infrastructure, or of a control plane that the cloud runs. */
+  private Optional<Trouble> findCloudTrouble() {
+    return Stream.concat(facts.infrastructure().stream(), findManagedControlPlane().stream())
+        .flatMap(object -> Trouble.of(object).stream())
+        .min(Trouble.WORST_FIRST);
+  }
+
+  // Kubeadm's control plane reports failed inspections all the time that its machines start.
+  private Optional<ObjectNode> findManagedControlPlane() {
+    return facts.controlPlane().filter(plane -> !plane.path("spec").has("machineTemplate"));
+  }
+
+  private Optional<Wait> findCloudWork() {
+    Optional<Reported> infrastructure = Reported.unmet(cluster, "InfrastructureReady");
+    Optional<Reported> missing =
+        Stream.of("InfrastructureReady", "ControlPlaneAvailable")
+            .map(type -> Reported.of(cluster, type))
+            .filter(
+                one -> Set.of(Referenced.DOES_NOT_EXIST, Referenced.DELETED).contains(one.reason()))
+            .findFirst();
+    if (missing.isPresent()) {
+      return missing.map(found -> new Trouble(Cause.ObjectMissing, cluster, found).toWait(facts));
+    }
+    Optional<ObjectNode> managed =
+        findManagedControlPlane().filter(plane -> Reported.of(plane, "Ready").isUnmet());
+    if (infrastructure.isEmpty() && managed.isEmpty()) {
+      return Optional.empty();
+    }
+    ObjectNode object = managed.or(facts::infrastructure).orElse(cluster);
+    Optional<Reported> step = object.equals(cluster) ? Optional.empty() : findStep(object);
+    return findCloudTrouble()
+        .map(trouble -> trouble.toWait(facts))
+        .or(() -> Pauses.ofObject(object))
+        .or(
+            () ->
+                step.or(() -> infrastructure)
+                    .map(
+                        found ->
+                            Wait.of(Cause.CloudAtWork, Facts.title(object) + " waits for the cloud")
+                                .about(object)
+                                .because(found)
+                                .then(BY_ITSELF, Facts.kubectl("describe", object))));
+  }
+
+  /** Address claims and Fargate profiles name their cluster, but no reference leads to them. */
+  private Optional<Trouble> findAttachedTrouble() {
+    List<ObjectNode> attached = List.of();
+    if (cluster.at("/spec/controlPlaneRef/kind").asText().equals("AWSManagedControlPlane")) {
+      attached = facts.own(Groups.INFRASTRUCTURE, "AWSFargateProfile");
+    } else if (cluster.at("/spec/infrastructureRef/kind").asText().equals("VSphereCluster")
+        && machines.find((machine, need) -> true).isPresent()) {
+      attached = facts.own(Groups.IPAM, "IPAddressClaim");
+    }
+    return attached.stream().flatMap(one -> Trouble.of(one).stream()).min(Trouble.WORST_FIRST);
+  }
+
+  /** The probe of a new cluster is False from the start. A later change is a lost connection. */
+  private Optional<Wait> findSilence() {
+    Reported initialized = Reported.of(cluster, "ControlPlaneInitialized");
+    return Reported.unmet(cluster, "RemoteConnectionProbe")
+        .filter(probe -> initialized.isTrue() && probe.since().compareTo(initialized.since()) > 0)
+        .map(
+            probe ->
+                Wait.of(Cause.ApiServerSilent, "The cluster's API server does not answer")
+                    .about(cluster)
+                    .because(probe)
+                    .then(
+                        "Check the control-plane hosts, their load balancer and the network",
+                        facts.clusterctl("describe cluster") + " --echo")
+                    .then(
+                        "If etcd has lost its quorum for good",
+                        facts.clusterctl("snapshot restore")));
+  }
+
+  private Optional<Wait> findUnavailable() {
+    return Optional.of(Reported.of(cluster, "Available"))
+        .filter(available -> !available.isTrue())
+        .map(
+            available ->
+                Wait.of(Cause.Unavailable, "The cluster is not available yet")
+                    .about(cluster)
+                    .because(available)
+                    .then(BY_ITSELF, Facts.kubectl("describe", cluster)));
+  }
+
+  /** A new Cluster has the same reason in other conditions, until machine-svc has reported. */
+  static Optional<Trouble> findPlanningFailure(JsonNode object) {
+    return Stream.of("Available", "Ready")
+        .flatMap(type -> Reported.unmet(object, type).stream())
+        .filter(condition -> condition.reason().equals("InternalError"))
+        .findFirst()
+        .map(condition -> new Trouble(Cause.PlanningFails, object, condition));
+  }
+
+  /** The step at which a provider's object stands. A single step tells more than the sum Ready. */
+  static Optional<Reported> findStep(JsonNode object) {
+    return Reported.all(object)
+        .filter(condition -> condition.isUnmet() && !ACTIVITIES.contains(condition.type()))
+        .min(
+            Comparator.comparing((Reported condition) -> condition.message().isEmpty())
+                .thenComparing(condition -> condition.type().equals("Ready")));
+  }
+
+  @SafeVarargs
+  private static Optional<Wait> first(Supplier<Optional<Wait>>... rules) {
+    for (Supplier<Optional<Wait>> rule : rules) {
+      Optional<Wait> wait = rule.get();
+      if (wait.isPresent()) {
+        return wait;
+      }
+    }
+    return Optional.empty();
+  }
+}

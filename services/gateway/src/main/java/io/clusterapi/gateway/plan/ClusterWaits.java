@@ -1,0 +1,97 @@
+package io.clusterapi.gateway.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.api.Answer;
+import io.clusterapi.gateway.api.Endpoint;
+import io.clusterapi.http.protocol.ApiFailure;
+import io.clusterapi.http.protocol.ApiPath;
+import io.clusterapi.http.protocol.Bodies;
+import io.clusterapi.model.Groups;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.check.CheckRequest;
+import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.waiting.Wait;
+import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.model.waiting.Waits;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells what a cluster waits for, from the objects that the user may read. For a past moment, the
+ * request brings the objects that the user has read from the history.
+ */
+public final class ClusterWaits implements Endpoint {
+  private static final int THREADS = 2;
+  private static final int MAX_OBJECTS = 500;
+
+  private final Plans.Services services;
+  private final UserQueues queues;
+
+  public ClusterWaits(Vertx vertx, Plans.Services services) {
+    this.services = services;
+    this.queues = new UserQueues(vertx, "waits", THREADS);
+  }
+
+  @Override
+  public boolean serves(ApiPath path) {
+    return path.apiVersion().equals(CheckRequest.API_VERSION)
+        && path.namespace().isPresent()
+        && path.resource().equals("waits")
+        && path.collection();
+  }
+
+  @Override
+  public Future<Answer> answer(User user, ApiPath path, byte[] body) {
+    return queues.enqueue(
+        user.name(),
+        () -> {
+          JsonNode request = Bodies.json(body);
+          String namespace = path.namespace().orElseThrow();
+          String name = request.path("cluster").asText();
+          ProposedWrite.checkName(name, "cluster");
+          Optional<Wait> wait =
+              request.has("objects")
+                  ? Optional.of(findPast(request, namespace, name))
+                  : findPresent(new UserView(services, user), namespace, name);
+          // A client asks after each change, so also when the Cluster has just gone.
+          return new Answer(200, Mapper.valueToTree(wait.isPresent() ? wait.get() : Map.of()));
+        });
+  }
+
+  private static Optional<Wait> findPresent(UserView view, String namespace, String name) {
+    Optional<ObjectNode> cluster;
+    try {
+      cluster = view.find(Kinds.of(Cluster.class), namespace, name);
+    } catch (UserView.Hidden refusal) {
+      throw ApiFailure.of(403, "Forbidden", refusal.getMessage());
+    }
+    return cluster.map(found -> Waits.find(found, new ReadableObjects(view), Instant.now()));
+  }
+
+  private static Wait findPast(JsonNode request, String namespace, String name) {
+    JsonNode objects = request.path("objects");
+    ApiFailure refusal =
+        ApiFailure.badRequest(
+            "wanted a time in at, and in objects the Cluster and at most %d objects as the API has served them"
+                .formatted(MAX_OBJECTS));
+    if (objects.size() > MAX_OBJECTS || !objects.valueStream().allMatch(JsonNode::isObject)) {
+      throw refusal;
+    }
+    WaitSource source = WaitSource.of(objects.valueStream().map(ObjectNode.class::cast).toList());
+    try {
+      return Waits.find(
+          source.find(Groups.CLUSTER, "Cluster", namespace, name).orElseThrow(),
+          source,
+          Instant.parse(request.path("at").asText()));
+    } catch (RuntimeException unadmitted) {
+      // No admission has seen these objects, so any field may be missing or of another type.
+      throw refusal;
+    }
+  }
+}
