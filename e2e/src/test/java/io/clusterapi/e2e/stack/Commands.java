@@ -47,6 +47,14 @@ public final class Commands {
     return text.toString();
   }
 
+  /** The output of a command whose exit code only reports a state. */
+  public static String clusterctlAnyCode(Path kubeconfig, String line) {
+    StringWriter text = new StringWriter();
+    clusterctl(kubeconfig, new PrintWriter(text, true), line.split(" "));
+    System.out.printf("$ clusterctl %s%n%s", line, text);
+    return text.toString();
+  }
+
   private static int clusterctl(Path kubeconfig, PrintWriter out, String... arguments) {
     InputStream in = InputStream.nullInputStream();
     return Clusterctl.run(

@@ -1,0 +1,313 @@
+package io.clusterapi.e2e.waiting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.clusterctl.progress.ClusterFollower;
+import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.RawApi;
+import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.Simulated;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
+import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.model.waiting.Need;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A cluster is stopped in many ways. Within seconds the page's route, describe, rollout status and
+ * a command that waits all tell the same cause, and the command of the answer ends the wait.
+ */
+@Tag("ci")
+@Simulated
+class WaitingTest {
+  private static final String NEW = "v1.36.1";
+  private static final String UPGRADE = "upgrade cluster demo --yes --to " + NEW;
+  private static final Duration SOON = Duration.ofSeconds(5);
+
+  /** The pre-flight asks the cloud and the cluster. */
+  private static final Duration NEXT_LOOK = Duration.ofSeconds(90);
+
+  @TempDir static Path folder;
+  private static Stack stack;
+  private TestCluster cluster;
+
+  @BeforeAll
+  static void start() throws IOException {
+    stack =
+        Stack.start(
+            Files.createTempDirectory(Path.of("target"), "waiting-"),
+            List.of("aws"),
+            Map.of(),
+            options ->
+                options.withServiceSettings(Map.of("capi.snapshots.folder", folder.toString())));
+  }
+
+  @AfterAll
+  static void stop() {
+    if (stack != null) {
+      stack.close();
+    }
+  }
+
+  @Test
+  void eachHoldOfAnUpgradeIsNamedBeforeAndWhileItHolds() throws Exception {
+    cluster = new TestCluster(stack, "held", "demo").apply(1, 1).awaitReady(1, 1);
+    declare(
+        "MaintenanceWindow",
+        "freeze",
+        "{clusterSelector: {}, exclusions: [{from: '2020-01-01T00:00:00Z', to: '2040-01-01T00:00:00Z'}]}");
+    assertThat(run(0, UPGRADE + " --dry-run"))
+        .contains("The upgrade will be held by a freeze", "until 2040-01-01T00:00:00Z");
+    String held = run(1, UPGRADE + " --timeout=10");
+    assertThat(held.substring(0, held.indexOf("error:")))
+        .contains("The upgrade to " + NEW + " is held by a freeze");
+    assertThat(held.substring(held.indexOf("Held:")).lines())
+        .allMatch(line -> line.length() <= 100);
+    seesHold(Cause.Freeze);
+
+    patch(
+        "MaintenanceWindow",
+        "freeze",
+        "{spec: {exclusions: null, windows: [{days: [Sun], start: '02:00', duration: 1h}]}}");
+    seesHold(Cause.WindowClosed);
+
+    declare(
+        "RolloutPolicy", "fleet", "{stages: [{name: all, clusterSelector: {}, approval: Manual}]}");
+    seesHold(Cause.Approval);
+    stack.api().delete(OperationObjects.API_VERSION, "MaintenanceWindow", "held", "freeze");
+    assertThat(run(0, UPGRADE + " --dry-run")).contains("will be held until somebody approves it");
+
+    run(0, "rollout pause policy/fleet");
+    follow(seesHold(Cause.PolicyPaused), 0);
+    run(0, "rollout skip demo");
+    follow(seesHold(Cause.Skipped), 0);
+    declare("RolloutPolicy", "other", "{stages: [{name: all, clusterSelector: {}}]}");
+    seesHold(Cause.PolicyUnclear);
+    stack.api().delete(OperationObjects.API_VERSION, "RolloutPolicy", "held", "other");
+
+    // With a store, the pre-flight demands a snapshot.
+    addStore();
+    patch("RolloutPolicy", "fleet", "{spec: {gates: [{type: Ready}]}}");
+    follow(seesHold(Cause.Approval), 0);
+    assertThat(run(0, UPGRADE + " --dry-run")).contains("has a gate that cannot pass");
+    awaitAnswer(Cause.PreflightFailed, NEXT_LOOK);
+    follow(seesHold(Cause.PreflightFailed), 1);
+    // The workers are a change of their own, which would need another approval.
+    patch("RolloutPolicy", "fleet", "{spec: {stages: [{name: all, clusterSelector: {}}]}}");
+    run(0, UPGRADE + " --timeout=60");
+
+    sees(Cause.GateUnknown, SOON, true);
+    assertThat(joined(status()))
+        .contains("Warning: spec.gates names the condition Ready", "a gate: Ready is missing");
+    patch("RolloutPolicy", "fleet", "{spec: {gates: [{type: Remediating}]}}");
+    sees(Cause.GateClosed, SOON, true);
+    patch("RolloutPolicy", "fleet", "{spec: {gates: null}}");
+    awaitAnswer(Cause.None, SOON);
+  }
+
+  /** The page sends the objects of a past moment in the same way. */
+  @Test
+  void theRouteTellsEveryCause() throws Exception {
+    Path file = Settings.root().resolve("clusterctl/src/test/resources/objects/waits.yaml");
+    List<JsonNode> documents =
+        new YAMLMapper().readerFor(JsonNode.class).<JsonNode>readValues(file.toFile()).readAll();
+    List<Cause> told = new ArrayList<>();
+    for (JsonNode example : documents.subList(1, documents.size())) {
+      Map<String, ObjectNode> objects = new LinkedHashMap<>();
+      for (JsonNode layer : List.of(documents.get(0), example.path("objects"))) {
+        layer.forEachEntry(
+            (key, fields) -> merge(objects.computeIfAbsent(key, WaitingTest::create), fields));
+      }
+      ObjectNode request = yaml("{cluster: demo, at: '2026-01-01T12:00:00Z'}");
+      request.putArray("objects").addAll(objects.values());
+
+      JsonNode answer = post("team", request.toString()).json();
+
+      assertThat(answer.path("cause")).as(answer.toString()).isEqualTo(example.path("cause"));
+      assertThat(String.join("\n", answer.findValuesAsText("command")))
+          .contains(example.path("next").asText());
+      told.add(Cause.valueOf(answer.path("cause").asText()));
+    }
+    assertThat(told).containsExactlyInAnyOrder(Cause.values());
+    assertThat(post("team", "{\"cluster\": \"demo\", \"objects\": [1]}").code()).isEqualTo(400);
+    assertThat(post("team", "{\"cluster\": \"a/b\"}").code()).isEqualTo(400);
+  }
+
+  private JsonNode seesHold(Cause cause) throws Exception {
+    JsonNode answer = sees(cause, SOON, true);
+    assertThat(joined(run(1, UPGRADE + " --timeout=0"))).contains(words(answer));
+    return answer;
+  }
+
+  private JsonNode sees(Cause cause, Duration within, boolean inRollout) throws Exception {
+    JsonNode answer = awaitAnswer(cause, within);
+    String described =
+        Commands.clusterctlAnyCode(stack.local().kubeconfig(), in("describe cluster demo"));
+    assertThat(joined(described.split("\n\n", 2)[0])).contains(words(answer));
+    if (inRollout) {
+      assertThat(joined(status())).contains(words(answer));
+    }
+    List<String> printed = new ArrayList<>();
+    Duration patience = Duration.ofSeconds(cause.need() == Need.Retry ? 6 : 2);
+    ClusterFollower follower =
+        new ClusterFollower(stack.api(), cluster.namespace(), "demo", patience);
+    assertThatThrownBy(() -> follower.until(objects -> Optional.of("working"), printed::add))
+        .isInstanceOfSatisfying(
+            Failure.class, failure -> assertThat(joined(failure.text())).contains(words(answer)));
+    assertThat(joined(String.join("\n", printed))).contains(words(answer));
+    return answer;
+  }
+
+  private static String[] words(JsonNode answer) {
+    return new String[] {answer.path("text").asText(), answer.at("/next/0/command").asText()};
+  }
+
+  private JsonNode awaitAnswer(Cause cause, Duration within) throws Exception {
+    await()
+        .atMost(within)
+        .pollInterval(within.dividedBy(40))
+        .untilAsserted(
+            () -> {
+              JsonNode answer = ask();
+              assertThat(answer.path("cause").asText())
+                  .as(answer.toString())
+                  .isEqualTo(cause.name());
+            });
+    return ask();
+  }
+
+  /** Runs a command of the answer. No kubectl can call a simulation, so this acts as it would. */
+  private void follow(JsonNode answer, int step) {
+    String command = answer.at("/next/" + step + "/command").asText();
+    if (command.startsWith("clusterctl ")) {
+      clusterctl(0, command);
+      return;
+    }
+    String[] words = command.replace(" --overwrite", "").split(" ");
+    String last = words[words.length - 1];
+    assertThat(words[5]).isEqualTo(cluster.namespace());
+    Kind kind = Kinds.findByArgument(words[2]).orElseThrow();
+    switch (words[1]) {
+      case "delete" -> stack.api().delete(kind.apiVersion(), kind.kind(), words[5], words[3]);
+      case "patch" -> patch(words[2], words[3], last.replace("'", ""));
+      case "annotate" ->
+          patch(
+              words[2],
+              words[3],
+              "{metadata: {annotations: {%s}}}"
+                  .formatted(last.replaceFirst("-$", "=null").replaceFirst("=", ": ")));
+      default -> throw new AssertionError("cannot follow " + command);
+    }
+  }
+
+  private JsonNode ask() throws IOException, InterruptedException {
+    RawApi.Answer answer = post(cluster.namespace(), "{\"cluster\": \"demo\"}");
+    assertThat(answer.code()).as(answer.text()).isEqualTo(200);
+    return answer.json();
+  }
+
+  private static RawApi.Answer post(String namespace, String body)
+      throws IOException, InterruptedException {
+    String path = "/apis/clusterctl.cluster.x-k8s.io/v1alpha3/namespaces/" + namespace + "/waits";
+    return stack.http().send("POST", path, "application/json", body);
+  }
+
+  private String status() {
+    return Commands.clusterctlAnyCode(stack.local().kubeconfig(), in("rollout status"));
+  }
+
+  private String run(int exitCode, String line) {
+    return clusterctl(exitCode, in(line));
+  }
+
+  private String in(String line) {
+    return line + " -n " + cluster.namespace();
+  }
+
+  private static String clusterctl(int exitCode, String line) {
+    return Commands.clusterctl(
+        stack.local().kubeconfig(), exitCode, line.replaceFirst("^clusterctl ", ""));
+  }
+
+  private void addStore() {
+    String key = Base64.getEncoder().encodeToString(new byte[32]);
+    stack
+        .api()
+        .apply(
+            yaml(
+                "{apiVersion: v1, kind: Secret, metadata: {namespace: %s, name: keys}, stringData: {keys: '%s'}}"
+                    .formatted(cluster.namespace(), key)));
+    declare("SnapshotStore", "disk", "{folder: {name: disk}, encryption: {secretName: keys}}");
+  }
+
+  private void declare(String kind, String name, String spec) {
+    stack
+        .api()
+        .apply(
+            yaml(
+                "{apiVersion: %s, kind: %s, metadata: {namespace: %s, name: %s}, spec: %s}"
+                    .formatted(
+                        OperationObjects.API_VERSION, kind, cluster.namespace(), name, spec)));
+  }
+
+  private void patch(String kindName, String name, String change) {
+    Kind kind = Kinds.findByArgument(kindName).orElseThrow();
+    assertThat(
+            stack
+                .api()
+                .patch(kind.apiVersion(), kind.kind(), cluster.namespace(), name, yaml(change)))
+        .isPresent();
+  }
+
+  private static ObjectNode create(String key) {
+    String[] parts = key.split("/", 2);
+    ObjectNode object = Mapper.json().createObjectNode().put("kind", parts[0]);
+    object.putObject("metadata").put("namespace", "team").put("name", parts[1]);
+    return object;
+  }
+
+  private static void merge(ObjectNode target, JsonNode fields) {
+    fields.forEachEntry(
+        (name, value) -> {
+          if (value.isObject()) {
+            merge(target.withObjectProperty(name), value);
+          } else {
+            target.set(name, value);
+          }
+        });
+  }
+
+  private static ObjectNode yaml(String text) {
+    return (ObjectNode) Manifests.value(text, Limits.DEFAULT);
+  }
+
+  private static String joined(String text) {
+    return text.replace("\\\n", "").replaceAll("\\s+", " ");
+  }
+}
