@@ -58,15 +58,18 @@ public final class ApiFailure extends Failure {
     StringBuilder what = new StringBuilder("could not ").append(subject).append(": ");
     what.append(message.isEmpty() ? "the management API answered " + code : message);
     causes.forEach(cause -> what.append("\n  ").append(cause));
-    return new ApiFailure(code, reason, what.toString(), next(code, reason));
+    return new ApiFailure(code, reason, what.toString(), next(code, reason, message));
   }
 
-  private static String next(int code, String reason) {
+  private static String next(int code, String reason, String message) {
     return switch (code) {
       case 401 ->
           "The credentials of the kubeconfig are not accepted: use another one with --kubeconfig.";
+      // Other refusals, such as that of a protected Cluster, name their own remedy.
       case 403 ->
-          "This user may not do that: use a kubeconfig with more rights, or have the object changed as the message says.";
+          message.isEmpty() || message.contains("User \"")
+              ? "This user may not do that: use a kubeconfig with more rights."
+              : "";
       case 404 -> "";
       case 409 ->
           "AlreadyExists".equals(reason)

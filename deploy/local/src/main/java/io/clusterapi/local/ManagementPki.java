@@ -81,7 +81,7 @@ public record ManagementPki(StateFolder state) {
           adminKey(),
           now);
       StateFolder.writePrivately(state.adminKubeconfig(), kubeconfig(gatewayPort));
-      ensureSecret(state.internalToken(), () -> HexFormat.of().formatHex(random(32)));
+      ensureSecret(state.internalToken(), () -> HexFormat.of().formatHex(random(32)) + "\n");
       ensureSecret(
           state.apiTokens(),
           () -> HexFormat.of().formatHex(random(24)) + ",admin,admin,\"capi:admins\"\n");
@@ -89,7 +89,7 @@ public record ManagementPki(StateFolder state) {
       ensureSecret(
           state.simulatedFederatedToken(),
           () -> "simulated." + HexFormat.of().formatHex(random(16)) + ".token");
-      ensureSecret(state.secretsKey(), () -> Base64.getEncoder().encodeToString(random(32)));
+      ensureSecret(state.secretsKey(), () -> Base64.getEncoder().encodeToString(random(32)) + "\n");
       ensureSecret(state.postgresPassword(), () -> HexFormat.of().formatHex(random(16)));
     } catch (PemException | IOException e) {
       throw new IllegalStateException(

@@ -47,6 +47,8 @@ class DistributionTest {
           "docs/guide/b",
           "docs/reference/settings.md",
           "docs/releases.md",
+          "docs/benchmarks.md",
+          "docs/reliability.md",
           "docs/status.md",
           "simulator/README.md",
           "deploy/node-image/build",
