@@ -2,7 +2,7 @@
 
 /** The reasons of conditions that waiting alone may not end. */
 const FAULTS = new Set([
-  "Unauthorized", "QuotaExceeded", "InsufficientCapacity", "InvalidRequest", "NotSupported", "InstanceTerminated", "InstanceStopped",
+  "CredentialsRefused", "Unauthorized", "QuotaExceeded", "InsufficientCapacity", "InvalidRequest", "NotSupported", "InstanceTerminated", "InstanceStopped",
   "NodeDeleted", "ClusterClassMissing", "KindNotServed",
 ]);
 

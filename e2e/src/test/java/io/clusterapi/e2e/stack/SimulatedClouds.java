@@ -123,6 +123,11 @@ public final class SimulatedClouds implements AutoCloseable {
     return calls;
   }
 
+  /** How often a call, {@code service:Action}, was made. */
+  public int count(String call) throws IOException, InterruptedException {
+    return JSON.readTree(send("GET", "/calls", "")).path(call).asInt();
+  }
+
   /**
    * Sets the sizes of a cluster's etcd and the fault of its snapshots; see the simulator's README.
    */

@@ -19,6 +19,7 @@ import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.provider.secret.SecretStore;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.PartDrivers;
@@ -43,7 +44,11 @@ import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 public class AwsBeans {
   @Produces
   @Singleton
-  AwsClients clients(AwsSettingsMapping settings, ResourceStore store, ServiceClient secrets) {
+  AwsClients clients(
+      AwsSettingsMapping settings,
+      ResourceStore store,
+      ServiceClient secrets,
+      KeptCredentials kept) {
     ProxiedHttpClient.install();
     return new AwsClients(
         new AwsSettings(
@@ -57,6 +62,7 @@ public class AwsBeans {
         DefaultCredentialsProvider.builder().build(),
         new StoredIdentities(
             store, SecretValues.credentials(secrets), settings.identityNamespace()),
+        kept,
         ProxyEnvironment.of(System.getenv()),
         new SteadyClock(Clock.systemUTC()));
   }
@@ -101,7 +107,11 @@ public class AwsBeans {
   @Produces
   @Singleton
   CloudCheck check(
-      AwsSettingsMapping settings, AwsClients clients, RateLimiter limiter, ResourceStore store) {
+      AwsSettingsMapping settings,
+      AwsClients clients,
+      RateLimiter limiter,
+      ResourceStore store,
+      KeptCredentials kept) {
     return new CloudCheck(
         new AwsCheck(),
         (snapshot, secrets) ->
@@ -110,6 +120,7 @@ public class AwsBeans {
                     clients.settings(),
                     DefaultCredentialsProvider.builder().build(),
                     new ProposedIdentities(snapshot, secrets, settings.identityNamespace()),
+                    kept.apart(),
                     ProxyEnvironment.of(System.getenv()),
                     new SteadyClock(Clock.systemUTC())),
                 limiter,

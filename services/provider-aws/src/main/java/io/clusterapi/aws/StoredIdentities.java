@@ -1,6 +1,7 @@
 package io.clusterapi.aws;
 
 import io.clusterapi.aws.cloud.client.IdentitySource;
+import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Kinds;
@@ -51,9 +52,10 @@ final class StoredIdentities implements IdentitySource {
                     .orElseThrow(
                         () ->
                             OperationFailure.throttled(
-                                "CredentialsNotFound",
-                                "Wanted %s %s, found none: create it"
-                                    .formatted(type.getSimpleName(), name),
-                                Duration.ofSeconds(10))));
+                                    "CredentialsNotFound",
+                                    "Wanted %s %s, found none: create it"
+                                        .formatted(type.getSimpleName(), name),
+                                    Duration.ofSeconds(10))
+                                .untilChangeOf(CredentialChanges.identity(name))));
   }
 }

@@ -8,6 +8,7 @@ import io.clusterapi.aws.cloud.client.AwsSettings;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
+import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentity;
 import io.clusterapi.model.infrastructure.aws.AWSClusterSpec;
 import io.clusterapi.model.infrastructure.aws.AWSLoadBalancerSpec;
 import io.clusterapi.model.infrastructure.aws.AWSMachinePool;
@@ -17,7 +18,9 @@ import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplateSpec;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import io.clusterapi.planning.ManualClock;
+import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
+import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.Inheritance;
@@ -55,6 +58,8 @@ class AwsFixture implements PoolFixture {
 
   final DeclaredIdentities identities = new DeclaredIdentities();
   private volatile boolean credentials = true;
+  private volatile String ownKey = "AKIATEST";
+  private final PretendCredentials known = new PretendCredentials();
   private URI endpoint;
   private AwsClients clients;
 
@@ -106,6 +111,7 @@ class AwsFixture implements PoolFixture {
                   callTimeout()),
               this::resolve,
               identities,
+              known.restart(),
               ProxyEnvironment.NONE,
               clock);
     }
@@ -116,7 +122,7 @@ class AwsFixture implements PoolFixture {
     if (!credentials) {
       throw SdkClientException.create("Unable to load credentials from any of the providers");
     }
-    return AwsBasicCredentials.create("AKIATEST", "secret");
+    return AwsBasicCredentials.create(ownKey, "secret");
   }
 
   @Override
@@ -286,6 +292,52 @@ class AwsFixture implements PoolFixture {
   @Override
   public void credentials(Surroundings around, boolean present) {
     credentials = present;
+    }
+
+@Override
+public PretendCredentials knownCredentials() {
+return known;
+}
+
+/** Tells the clients that an identity or its Secret has changed. */
+  void identitiesChanged() {
+    known.changed();
+  }
+
+  @Override
+  public List<LoginFixture> logins() {
+    return List.of(
+        new LoginFixture(
+            "the provider's own keys",
+            "AWS_ACCESS_KEY_ID",
+            declared(),
+            key -> ownKey = key,
+            "AKIATEST",
+            "AKIAUNKNOWN"),
+        ofIdentity("a static identity", "AWSClusterStaticIdentity"),
+        ofIdentity("the source of a role", "AWSClusterRoleIdentity"));
+  }
+
+  private LoginFixture ofIdentity(String name, String kind) {
+    AWSClusterRoleIdentity role =
+        AwsIdentitiesTest.role(
+            "team",
+            "222233334444",
+            AwsIdentitiesTest.everywhere(),
+            "AWSClusterStaticIdentity",
+            "team");
+    identities.roles.put("team", role.getSpec());
+    return new LoginFixture(
+        name,
+        "Secret capa-system/team",
+        List.of(
+            AwsIdentitiesTest.cluster(kind, "team"),
+            template(),
+            role,
+            AwsIdentitiesTest.keys("team", AwsIdentitiesTest.everywhere())),
+        key -> identities.keys("team", key),
+        "111122223333",
+        "AKIAUNKNOWN");
   }
 
   @Override

@@ -78,7 +78,7 @@ class AwsIdentitiesTest {
                 .anyMatch(text -> text.contains("Secret capa-system/team, found no such Secret")));
     assertThat(run.surroundings().judge().left()).isEmpty();
     fixture.identities.keys("team", "111122223333");
-    fixture.clock.advance(Duration.ofSeconds(10));
+    fixture.identitiesChanged();
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
     run.delete();
   }
@@ -121,7 +121,7 @@ class AwsIdentitiesTest {
 
   private void keysOf(String account) {
     fixture.identities.keys("team", account);
-    fixture.clock.advance(Duration.ofSeconds(10));
+    fixture.identitiesChanged();
   }
 
   /** A service reads identities from its database on the thread that makes the calls. */
@@ -189,7 +189,7 @@ class AwsIdentitiesTest {
             refused.complaints().stream()
                 .anyMatch(text -> text.contains("AssumeRole for AWSClusterRoleIdentity builder")));
     role.getSpec().externalID = "4711";
-    fixture.clock.advance(Duration.ofSeconds(10));
+    fixture.identitiesChanged();
     refused.until("the cluster is provisioned", () -> refused.cluster().getProvisioned());
     assertThat(accounts(refused)).containsOnly("222233334444");
     refused.delete();
@@ -219,7 +219,7 @@ class AwsIdentitiesTest {
     declare(role);
     call(ec2 -> ec2.createVpc(r -> r.cidrBlock("10.0.0.0/16"))).join();
     role.getSpec().roleARN = "arn:aws:iam::333344445555:role/builder";
-    fixture.clock.advance(Duration.ofSeconds(10));
+    fixture.identitiesChanged();
     assertThat(call(Ec2AsyncClient::describeVpcs).join().vpcs())
         .as("networks of the new account")
         .noneMatch(vpc -> vpc.cidrBlock().equals("10.0.0.0/16"));
@@ -335,7 +335,7 @@ class AwsIdentitiesTest {
     return calls.getOrDefault(ASSUME, 0);
   }
 
-  private static AWSCluster cluster(String kind, String identity) {
+  static AWSCluster cluster(String kind, String identity) {
     AWSCluster cluster = AwsFixture.oneZone();
     cluster.getSpec().identityRef = reference(kind, identity);
     return cluster;
@@ -348,7 +348,7 @@ class AwsIdentitiesTest {
     return reference;
   }
 
-  private static AWSClusterStaticIdentity keys(String name, AllowedNamespaces allowed) {
+  static AWSClusterStaticIdentity keys(String name, AllowedNamespaces allowed) {
     AWSClusterStaticIdentity identity = new AWSClusterStaticIdentity();
     identity.setMetadata(new ObjectMetaBuilder().withName(name).build());
     identity.setSpec(new AWSClusterStaticIdentitySpec());
@@ -357,7 +357,7 @@ class AwsIdentitiesTest {
     return identity;
   }
 
-  private static AWSClusterRoleIdentity role(
+  static AWSClusterRoleIdentity role(
       String name, String account, AllowedNamespaces allowed, String kind, String source) {
     AWSClusterRoleIdentity identity = new AWSClusterRoleIdentity();
     identity.setMetadata(new ObjectMetaBuilder().withName(name).build());
@@ -376,7 +376,7 @@ class AwsIdentitiesTest {
     return identity;
   }
 
-  private static AllowedNamespaces everywhere() {
+  static AllowedNamespaces everywhere() {
     return new AllowedNamespaces();
   }
 

@@ -1,5 +1,6 @@
 package io.clusterapi.aws;
 
+import io.clusterapi.provider.contract.LoginFixture;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -53,7 +54,13 @@ class EksFixture extends AwsFixture {
   /** The setting capi.aws.role-policies of the next process. */
   volatile List<String> rolePolicies = List.of();
 
-  @Override
+  /** The cases with identities declare an AWSCluster. */
+@Override
+public List<LoginFixture> logins() {
+return super.logins().subList(0, 1);
+}
+
+@Override
   public List<PartDriver> drivers(Surroundings around) {
     List<PartDriver> all = new ArrayList<>(super.drivers(around));
     all.addAll(

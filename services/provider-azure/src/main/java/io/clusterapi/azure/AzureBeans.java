@@ -19,6 +19,7 @@ import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.provider.service.ProviderSettings;
 import io.vertx.core.Vertx;
@@ -49,13 +50,14 @@ public class AzureBeans {
       AzureHttp http,
       AzureSettingsMapping mapping,
       ProviderSettings provider,
+      KeptCredentials kept,
       RateLimiter limiter,
       BootstrapData bootstrap,
       ResourceStore store,
       ServiceClient services) {
     AzureSettings settings = settings(mapping);
     Credentials credentials = new StoredCredentials(store, services);
-    Tokens tokens = new Tokens(http, settings, credentials, Clock.systemUTC());
+    Tokens tokens = new Tokens(http, settings, credentials, kept, Clock.systemUTC());
     SteadyClock clock = new SteadyClock(Clock.systemUTC());
     ArmCalls calls =
         new ArmCalls(
@@ -68,11 +70,12 @@ public class AzureBeans {
 
   @Produces
   @Singleton
-  CloudCheck check(AzureHttp http, AzureSettingsMapping mapping, RateLimiter limiter) {
+  CloudCheck check(
+      AzureHttp http, AzureSettingsMapping mapping, KeptCredentials kept, RateLimiter limiter) {
     return new CloudCheck(
         new AzureCheck(),
         (snapshot, secrets) ->
-            new AzureReader(http, settings(mapping), limiter, snapshot, secrets));
+            new AzureReader(http, settings(mapping), kept, limiter, snapshot, secrets));
   }
 
   private static AzureSettings settings(AzureSettingsMapping mapping) {

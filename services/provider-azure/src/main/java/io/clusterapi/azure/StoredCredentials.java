@@ -2,6 +2,7 @@ package io.clusterapi.azure;
 
 import io.clusterapi.azure.cloud.Credentials;
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Kinds;
@@ -32,10 +33,11 @@ final class StoredCredentials implements Credentials {
                     .orElseThrow(
                         () ->
                             OperationFailure.throttled(
-                                "CredentialsNotFound",
-                                "Wanted the AzureClusterIdentity %s/%s, found none: apply it"
-                                    .formatted(namespace, name),
-                                Duration.ofSeconds(10))));
+                                    "CredentialsNotFound",
+                                    "Wanted the AzureClusterIdentity %s/%s, found none: apply it"
+                                        .formatted(namespace, name),
+                                    Duration.ofSeconds(10))
+                                .untilChangeOf(CredentialChanges.identity(name))));
   }
 
   @Override

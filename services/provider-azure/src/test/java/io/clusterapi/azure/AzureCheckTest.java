@@ -37,7 +37,13 @@ class AzureCheckTest extends CheckContract<AzureFixture> {
     return new CloudCheck(
         new AzureCheck(),
         (snapshot, secrets) ->
-            new AzureReader(fixture.http, settings, around.limiter(), snapshot, secrets));
+            new AzureReader(
+                fixture.http,
+                settings,
+                around.credentials().kept(),
+                around.limiter(),
+                snapshot,
+                secrets));
   }
 
   @Test

@@ -23,6 +23,7 @@ import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.provider.contract.BrokenProvider;
+import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
@@ -91,8 +92,9 @@ class AzureFixture implements PoolFixture {
   private final Vertx vertx = Vertx.vertx();
   final AzureHttp http = new AzureHttp(vertx, Duration.ofSeconds(10), ProxyEnvironment.NONE);
   private volatile boolean known = true;
+  private volatile String password = "simulated-password";
   private volatile Clock clock = Clock.systemUTC();
-  private volatile Tokens tokens;
+
   private volatile ArmCalls calls;
   private volatile SecretsInMemory secrets;
   private volatile AzureClusterIdentity identity = object(AzureClusterIdentity.class, IDENTITY);
@@ -126,7 +128,9 @@ class AzureFixture implements PoolFixture {
             URI.create("http://127.0.0.1:1"),
             Optional.empty(),
             Duration.ofSeconds(10));
-    tokens = new Tokens(http, settings, credentials(), Clock.systemUTC());
+    Tokens tokens =
+        new Tokens(
+            http, settings, credentials(), around.credentials().restart(), Clock.systemUTC());
     calls =
         new ArmCalls(
             http, settings, tokens, around.limiter(), new ResourceLimits(around.clock(), true));
@@ -139,6 +143,11 @@ class AzureFixture implements PoolFixture {
   @Override
   public Inheritance inheritance(Surroundings around) {
     return new AzureInheritance(calls);
+  }
+
+  /** Changes the password in the Secret. */
+  void password(String text) {
+    password = text;
   }
 
   /** The calls of the latest process. */
@@ -179,7 +188,7 @@ class AzureFixture implements PoolFixture {
       @Override
       public Uni<String> password(String namespace, String secret) {
         return known
-            ? Uni.createFrom().item("simulated-password")
+            ? Uni.createFrom().item(password)
             : Uni.createFrom()
                 .failure(
                     OperationFailure.throttled(
@@ -297,11 +306,21 @@ class AzureFixture implements PoolFixture {
 
   /** A real token lasts an hour; here it ends with the password. */
   @Override
+  public List<LoginFixture> logins() {
+    return List.of(
+        new LoginFixture(
+            "a service principal",
+            "Secret default/password",
+            declared(),
+            this::password,
+            "simulated-password",
+            "mistyped"));
+  }
+
+  @Override
   public void credentials(Surroundings around, boolean present) {
     known = present;
-    if (tokens != null) {
-      AzureCalls.forget(tokens, ACCOUNT);
-    }
+    around.credentials().changed();
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplateSpec;
 import io.clusterapi.provider.contract.BrokenProvider;
+import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
@@ -243,6 +244,11 @@ final class DockerFixture implements PoolFixture {
   }
 
   /** An engine has no credentials; the provider has its address or not. */
+  @Override
+  public List<LoginFixture> logins() {
+    return List.of();
+  }
+
   @Override
   public void credentials(Surroundings around, boolean present) {
     reachable = present;

@@ -1,6 +1,7 @@
 package io.clusterapi.maas;
 
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.maas.cloud.MaasCensus;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
@@ -34,7 +35,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 public class MaasBeans {
   @Produces
   @Singleton
-  MaasClient client(Vertx vertx, MaasSettingsMapping settings, RateLimiter limiter) {
+  MaasClient client(Vertx vertx, MaasSettingsMapping settings, Logins logins, RateLimiter limiter) {
     return new MaasClient(
         vertx,
         ProxyEnvironment.of(System.getenv()),
@@ -43,6 +44,7 @@ public class MaasBeans {
             settings::apiKey,
             settings.callTimeout(),
             settings.markFailedBroken()),
+        logins,
         limiter,
         Clock.systemUTC());
   }

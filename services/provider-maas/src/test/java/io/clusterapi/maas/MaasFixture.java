@@ -13,6 +13,7 @@ import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplateSpec;
 import io.clusterapi.provider.contract.BrokenProvider;
+import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.ProviderFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
@@ -46,6 +47,7 @@ final class MaasFixture implements ProviderFixture {
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, String> nodes = new ConcurrentHashMap<>();
   private volatile boolean credentials = true;
+  private volatile String key = MaasCloud.API_KEY;
   private MaasClient client;
 
   @Override
@@ -61,9 +63,10 @@ final class MaasFixture implements ProviderFixture {
             ProxyEnvironment.NONE,
             new MaasSettings(
                 Optional.of(around.simulator().uri().resolve("/MAAS")),
-                () -> credentials ? Optional.of(MaasCloud.API_KEY) : Optional.empty(),
+                () -> credentials ? Optional.of(key) : Optional.empty(),
                 Duration.ofSeconds(10),
                 true),
+            around.credentials().restart().logins(),
             around.limiter(),
             Clock.systemUTC());
     return MaasDrivers.all(
@@ -80,6 +83,11 @@ final class MaasFixture implements ProviderFixture {
   @Override
   public Inheritance inheritance(Surroundings around) {
     return new MaasInheritance(client);
+  }
+
+  /** The client of the latest process. */
+  MaasClient client() {
+    return client;
   }
 
   /** ProviderIDs by Node name. */
@@ -166,6 +174,18 @@ final class MaasFixture implements ProviderFixture {
   @Override
   public Map<BrokenProvider, String> needless() {
     return Map.of(BrokenProvider.NO_STABLE_TOKEN, "no call of MAAS takes a token");
+  }
+
+  @Override
+  public List<LoginFixture> logins() {
+    return List.of(
+        new LoginFixture(
+            "the provider's key",
+            "capi.maas.api-key",
+            declared(),
+            text -> key = text,
+            MaasCloud.API_KEY,
+            "old:deleted:key"));
   }
 
   @Override

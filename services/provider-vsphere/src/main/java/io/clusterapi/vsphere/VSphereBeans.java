@@ -10,6 +10,7 @@ import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.vsphere.cloud.VSphereCensus;
@@ -41,12 +42,14 @@ public class VSphereBeans {
       VSphereSettingsMapping mapping,
       ResourceStore store,
       ServiceClient secrets,
+      KeptCredentials kept,
       RateLimiter limiter) {
     return calls(
         vertx,
         mapping,
         SecretValues.credentials(secrets),
         identity -> secret(store, identity),
+        kept,
         limiter);
   }
 
@@ -55,6 +58,7 @@ public class VSphereBeans {
       VSphereSettingsMapping mapping,
       SecretValues secrets,
       Function<String, Uni<Optional<String>>> identities,
+      KeptCredentials kept,
       RateLimiter limiter) {
     VSphereSettings settings =
         new VSphereSettings(
@@ -70,6 +74,7 @@ public class VSphereBeans {
         ProxyEnvironment.of(System.getenv()),
         settings,
         Credentials.from(secrets, identities, settings),
+        kept,
         limiter,
         Infrastructure.getDefaultWorkerPool());
   }
@@ -99,7 +104,8 @@ public class VSphereBeans {
 
   @Produces
   @Singleton
-  CloudCheck check(Vertx vertx, VSphereSettingsMapping mapping, RateLimiter limiter) {
+  CloudCheck check(
+      Vertx vertx, VSphereSettingsMapping mapping, KeptCredentials kept, RateLimiter limiter) {
     return new CloudCheck(
         new VSphereCheck(),
         (snapshot, secrets) ->
@@ -114,6 +120,7 @@ public class VSphereBeans {
                                 snapshot
                                     .clusterScoped(VSphereClusterIdentity.class, identity)
                                     .map(found -> found.getSpec().secretName)),
+                    kept.apart(),
                     limiter)));
   }
 }

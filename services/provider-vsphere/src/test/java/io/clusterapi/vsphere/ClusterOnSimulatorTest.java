@@ -56,6 +56,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     assertThat(run.cluster().getProvisioned()).isFalse();
 
     fixture.password("simulated-password");
+    run.credentialsChanged("Secret default/demo");
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
   }
 
@@ -119,6 +120,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     ProviderRun run = run(everybody(), ofEverybody(), VSphereFixture.template());
     run.until("it is refused", () -> Boolean.FALSE.equals(ready(run)));
     fixture.password("simulated-password");
+    run.credentialsChanged("Secret default/demo");
     run.until("it is taken", () -> Boolean.TRUE.equals(ready(run)));
     run.delete();
   }
@@ -142,7 +144,9 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     assertThat(cloud.simulator().machines().all())
         .extracting(one -> one.hostname())
         .containsExactlyInAnyOrder("cp-0", "w-0");
-    assertThat(fixture.logins()).as("one session for everything").isEqualTo(1);
+    assertThat(cloud.simulator().faults().calls())
+        .as("one session for everything")
+        .containsEntry("vsphere:Login", 1);
     run.delete();
     assertThat(run.snapshot().all(VSphereMachineTemplate.class)).isEmpty();
   }

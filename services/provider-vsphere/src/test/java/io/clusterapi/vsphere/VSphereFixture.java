@@ -1,5 +1,6 @@
 package io.clusterapi.vsphere;
 
+import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.model.core.APIEndpoint;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
@@ -9,6 +10,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplateSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec;
 import io.clusterapi.provider.contract.BrokenProvider;
+import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.ProviderFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
@@ -45,14 +47,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** vSphere for the contract suite. */
 class VSphereFixture implements ProviderFixture {
   private final Vertx vertx = Vertx.vertx();
   private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
   private final Duration cloneDelay;
-  private final AtomicInteger logins = new AtomicInteger();
+
   private volatile String password = "simulated-password";
   private volatile boolean credentials = true;
   private volatile boolean identities = true;
@@ -105,11 +106,6 @@ class VSphereFixture implements ProviderFixture {
     identities = present;
   }
 
-  /** The number of logins. */
-  int logins() {
-    return logins.get();
-  }
-
   @Override
   public ProviderService<?, ?, ?> service() {
     return new VSphereService();
@@ -144,6 +140,7 @@ class VSphereFixture implements ProviderFixture {
                 account.namespace().equals(VCenterAccount.IDENTITY) && !identities
                     ? nameless.of(account)
                     : login(),
+            around.credentials().restart(),
             around.limiter(),
             scheduler);
     return VSphereDrivers.all(
@@ -161,9 +158,12 @@ class VSphereFixture implements ProviderFixture {
   }
 
   private Uni<Credentials.Login> login() {
-    logins.incrementAndGet();
+
     return credentials
-        ? Uni.createFrom().item(new Credentials.Login("administrator@vsphere.local", password))
+        ? Uni.createFrom()
+            .item(
+                new Credentials.Login(
+                    "administrator@vsphere.local", password, Origin.secret("default", NAME)))
         : Uni.createFrom()
             .failure(
                 new CloudException(
@@ -284,11 +284,21 @@ class VSphereFixture implements ProviderFixture {
   }
 
   @Override
+  public List<LoginFixture> logins() {
+    return List.of(
+        new LoginFixture(
+            "a Secret",
+            "Secret default/" + NAME,
+            declared(),
+            this::password,
+            "simulated-password",
+            "mistyped"));
+  }
+
+  @Override
   public void credentials(Surroundings around, boolean present) {
     credentials = present;
-    if (!present && calls != null) {
-      calls.close(); // An open session would hide that the credentials are missing.
-    }
+    around.credentials().changed();
   }
 
   @Override

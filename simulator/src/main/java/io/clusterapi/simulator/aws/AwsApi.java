@@ -34,6 +34,9 @@ import java.util.function.Function;
 
 /** Answers AWS API calls on the wire, with the faults that are in force. */
 public final class AwsApi implements CloudApi {
+  /** Access keys that begin so do not exist. All others do. */
+  private static final String UNKNOWN_KEYS = "AKIAUNKNOWN";
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The services whose reads lag behind writes in a strict cloud. */
@@ -70,6 +73,10 @@ public final class AwsApi implements CloudApi {
       return CompletableFuture.completedFuture(Wire.EC2.error(e));
     }
     Wire wire = Wire.of(signed.service());
+    if (signed.accessKey().startsWith(UNKNOWN_KEYS)) {
+      faults.countRefusedLogin();
+      return CompletableFuture.completedFuture(wire.error(unknownKey(wire)));
+    }
     Instant now = world.clock().instant();
     Caller caller;
     try {
@@ -117,6 +124,23 @@ public final class AwsApi implements CloudApi {
         verdict.delay(),
         () -> later.complete(answer(caller, action, parameters, body, wire, verdict)));
     return later;
+  }
+
+  private static AwsError unknownKey(Wire wire) {
+    String invalid = "The security token included in the request is invalid.";
+    return switch (wire) {
+      case EC2 ->
+          new AwsError(
+              401, "AuthFailure", "AWS was not able to validate the provided access credentials");
+      case S3 ->
+          new AwsError(
+              403,
+              "InvalidAccessKeyId",
+              "The AWS Access Key Id you provided does not exist in our records.");
+      case JSON -> new AwsError(400, "UnrecognizedClientException", invalid);
+      case EKS -> new AwsError(403, "UnrecognizedClientException", invalid);
+      default -> new AwsError(403, "InvalidClientTokenId", invalid);
+    };
   }
 
   private static ObjectNode json(String body) {

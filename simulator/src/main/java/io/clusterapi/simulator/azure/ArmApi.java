@@ -67,7 +67,7 @@ public final class ArmApi implements CloudApi {
     this.store = store;
     this.diagnostics = diagnostics;
     this.registrations = registrations;
-    this.tokens = new TokenEndpoint(world.clock());
+    this.tokens = new TokenEndpoint(world.clock(), faults);
   }
 
   @Override

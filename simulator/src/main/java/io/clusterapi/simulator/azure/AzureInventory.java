@@ -29,6 +29,9 @@ final class AzureInventory {
   /** Its password, where one is used instead of a federated token. */
   static final String PASSWORD = "simulated-password";
 
+  /** An application has two while its secret is rotated. */
+  static final List<String> PASSWORDS = List.of(PASSWORD, "rotated-password");
+
   private static final String IDENTITY =
       "/resourcegroups/capz-ci/providers/microsoft.managedidentity/userassignedidentities/"
           + "cloud-provider-user-identity";

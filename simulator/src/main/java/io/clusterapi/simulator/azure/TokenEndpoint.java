@@ -2,6 +2,7 @@ package io.clusterapi.simulator.azure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.http.CloudRequest;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -32,9 +33,11 @@ final class TokenEndpoint {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final Clock clock;
+  private final Faults faults;
   private final byte[] key = new byte[32];
 
-  TokenEndpoint(Clock clock) {
+  TokenEndpoint(Clock clock, Faults faults) {
+    this.faults = faults;
     this.clock = clock;
     new SecureRandom().nextBytes(key);
   }
@@ -60,6 +63,7 @@ final class TokenEndpoint {
     }
     String client = form.getOrDefault("client_id", "");
     if (!AzureInventory.CLIENT.equals(client)) {
+      faults.countRefusedLogin();
       throw new ArmError(
           400,
           "unauthorized_client",
@@ -68,7 +72,8 @@ final class TokenEndpoint {
     }
     if (form.containsKey("client_assertion")) {
       assertion(form, path.group(1));
-    } else if (!AzureInventory.PASSWORD.equals(form.get("client_secret"))) {
+    } else if (!AzureInventory.PASSWORDS.contains(form.getOrDefault("client_secret", ""))) {
+      faults.countRefusedLogin();
       throw new ArmError(401, "invalid_client", "AADSTS7000215: Invalid client secret provided.");
     }
     return answer(client);

@@ -68,6 +68,7 @@ public final class Faults {
 
   private List<Rule> rules = List.of();
   private Instant shown;
+  private int refusedLogins;
   private final Map<String, Integer> calls = new TreeMap<>();
   private volatile Strictness strictness = Strictness.LENIENT;
 
@@ -101,6 +102,16 @@ public final class Faults {
   /** How often each call, {@code service:Action}, was made since the start. */
   public synchronized Map<String, Integer> calls() {
     return new TreeMap<>(calls);
+  }
+
+  /** Counts a call whose password or key was wrong. */
+  public synchronized void countRefusedLogin() {
+    refusedLogins++;
+  }
+
+  /** How often a password or key was wrong since the start. */
+  public synchronized int refusedLogins() {
+    return refusedLogins;
   }
 
   /** Throws the dice for one call, {@code service:Action}. */

@@ -73,7 +73,7 @@ final class MaasApi implements CloudApi {
     Operation operation;
     Call call;
     try {
-      String user = Users.of(request.header("Authorization"));
+      String user = Users.of(request.header("Authorization"), faults);
       Matcher path = PATH.matcher(request.path().replaceFirst("^" + ROOT, ""));
       if (!request.path().startsWith(ROOT) || !path.matches()) {
         // Without the slash at the end MAAS redirects, which loses the body of a POST.

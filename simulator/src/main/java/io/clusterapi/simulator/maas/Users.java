@@ -1,5 +1,6 @@
 package io.clusterapi.simulator.maas;
 
+import io.clusterapi.simulator.cloud.Faults;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ final class Users {
    *
    * @throws MaasError 401 when the request is not signed with a known key
    */
-  static String of(String authorization) {
+  static String of(String authorization, Faults faults) {
     if (!authorization.startsWith("OAuth ")) {
       throw new MaasError(401, "Unrecognised signature: the request is not signed");
     }
@@ -49,7 +50,8 @@ final class Users {
     if (user == null
         || !found.containsKey("oauth_nonce")
         || !found.containsKey("oauth_timestamp")) {
-      throw new MaasError(401, "Authorization Error: 'Invalid API key.'");
+      faults.countRefusedLogin();
+      throw new MaasError(401, "Authorization Error: Invalid API key.");
     }
     return user;
   }

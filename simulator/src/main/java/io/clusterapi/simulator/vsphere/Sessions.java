@@ -1,5 +1,6 @@
 package io.clusterapi.simulator.vsphere;
 
+import io.clusterapi.simulator.cloud.Faults;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -7,9 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Who is logged in. Lost with the process, as those of a vCenter that is restarted. */
 final class Sessions {
   private final VSphereSettings settings;
+  private final Faults faults;
   private final Set<String> keys = ConcurrentHashMap.newKeySet();
 
-  Sessions(VSphereSettings settings) {
+  Sessions(VSphereSettings settings, Faults faults) {
+    this.faults = faults;
     this.settings = settings;
   }
 
@@ -18,6 +21,7 @@ final class Sessions {
    */
   String login(String user, String password) {
     if (!user.equals(settings.user()) || !password.equals(settings.password())) {
+      faults.countRefusedLogin();
       throw new VimFault(
           "InvalidLogin", "Cannot complete login due to an incorrect user name or password.");
     }

@@ -40,7 +40,7 @@ public final class VSphereCloud implements SimulatedCloud, CloudApi {
     tasks = new Tasks(world, scheduler);
     DrsGroups groups = new DrsGroups(inventory, tasks, settings.taskDelay());
     virtualMachines = new VirtualMachines(world, inventory, tasks, scheduler, settings, machines);
-    sessions = new Sessions(settings);
+    sessions = new Sessions(settings, faults);
     VimActions actions =
         new VimActions(
             inventory,

@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jboss.logging.Logger;
 import org.postgresql.PGConnection;
@@ -32,6 +33,10 @@ public class Announcements {
   private final Database database;
   private final Pool pool;
   private final String channel;
+
+  /** Release 0.4 does not listen here. It takes every text on the other channel for a revision. */
+  private final String secretChannel;
+
   private long announced;
   private boolean sending;
   private volatile boolean stopped;
@@ -42,6 +47,7 @@ public class Announcements {
     // A channel's name has at most 63 characters, as a schema's has.
     this.channel =
         "capi " + UUID.nameUUIDFromBytes(database.schema().getBytes(StandardCharsets.UTF_8));
+    this.secretChannel = channel + " secrets";
   }
 
   /** Says that the journal has reached a revision. Calls during a statement share the next one. */
@@ -61,12 +67,17 @@ public class Announcements {
 
   /** Says that the round has changed. */
   public void announceRound() {
-    publish("", () -> {});
+    publish(channel, "", () -> {});
+  }
+
+  /** Says that a Secret has changed. */
+  public void announceSecret(String source) {
+    publish(secretChannel, source, () -> {});
   }
 
   /** Passes on the announcements of all replicas until {@link #stop}. No listener may block. */
-  public void listen(LongConsumer revisions, Runnable rounds) {
-    Thread thread = new Thread(() -> run(revisions, rounds), "capi-announcements");
+  public void listen(LongConsumer revisions, Runnable rounds, Consumer<String> secrets) {
+    Thread thread = new Thread(() -> run(revisions, rounds, secrets), "capi-announcements");
     thread.setDaemon(true);
     thread.start();
   }
@@ -77,6 +88,7 @@ public class Announcements {
 
   private void send(long revision) {
     publish(
+        channel,
         Long.toString(revision),
         () -> {
           long next;
@@ -90,18 +102,19 @@ public class Announcements {
         });
   }
 
-  private void publish(String text, Runnable then) {
+  private void publish(String on, String text, Runnable then) {
     pool.preparedQuery("select pg_notify($1, $2)")
-        .execute(Tuple.of(channel, text))
+        .execute(Tuple.of(on, text))
         .subscribe()
         .with(sent -> then.run(), lost -> then.run());
   }
 
-  private void run(LongConsumer revisions, Runnable rounds) {
+  private void run(LongConsumer revisions, Runnable rounds, Consumer<String> secrets) {
     while (!stopped) {
       try (Connection connection = database.jdbc().getConnection();
           Statement statement = connection.createStatement()) {
         statement.execute("listen \"" + channel + "\"");
+        statement.execute("listen \"" + secretChannel + "\"");
         while (!stopped) {
           PGNotification[] heard =
               connection.unwrap(PGConnection.class).getNotifications((int) QUIET.toMillis());
@@ -109,7 +122,7 @@ public class Announcements {
             // A lost host closes no connection.
             statement.execute(Database.REQUIRE_PRIMARY);
           } else if (!stopped) {
-            pass(heard, revisions, rounds);
+            pass(heard, revisions, rounds, secrets);
           }
         }
       } catch (SQLException | NumberFormatException e) {
@@ -119,9 +132,12 @@ public class Announcements {
     }
   }
 
-  private static void pass(PGNotification[] heard, LongConsumer revisions, Runnable rounds) {
+  private void pass(
+      PGNotification[] heard, LongConsumer revisions, Runnable rounds, Consumer<String> secrets) {
     for (PGNotification notification : heard) {
-      if (notification.getParameter().isEmpty()) {
+      if (notification.getName().equals(secretChannel)) {
+        secrets.accept(notification.getParameter());
+      } else if (notification.getParameter().isEmpty()) {
         rounds.run();
       } else {
         revisions.accept(Long.parseLong(notification.getParameter()));

@@ -22,6 +22,7 @@ public class Consumers {
   private final Ownership ownership;
   private final ReplicaConsumer group;
   private final Announcements announcements;
+  private final CredentialNotices notices;
 
   Consumers(
       ChannelRegistry channels,
@@ -30,12 +31,14 @@ public class Consumers {
       Ownership ownership,
       ReplicaConsumer group,
       Announcements announcements,
+      CredentialNotices notices,
       MeterRegistry metrics) {
     this.channels = channels;
     this.names = names;
     this.topics = topics;
     this.ownership = ownership;
     this.group = group;
+    this.notices = notices;
     this.announcements = announcements;
     if (ownership.isDivided()) {
       Gauge.builder("capi.partitions", ownership::countOpen)
@@ -47,7 +50,7 @@ public class Consumers {
   /** Called once, when this replica has read its state. */
   public void start(Commits commits, Locks locks) {
     if (ownership.isDivided()) {
-      announcements.listen(commits::follow, locks::wake);
+      announcements.listen(commits::follow, locks::wake, notices::announced);
       group.start();
     }
   }

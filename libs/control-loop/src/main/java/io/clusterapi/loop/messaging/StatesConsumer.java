@@ -52,6 +52,7 @@ public class StatesConsumer implements Duty {
   private final Ownership ownership;
   private final ServiceDefinition definition;
   private final SchemaLearning schemas;
+  private final CredentialNotices notices;
   private final EventCodec codec = new EventCodec();
   private final Progress progress = new Progress("states", "read the states of other services");
   private final AcknowledgedInOrder acknowledged =
@@ -62,13 +63,15 @@ public class StatesConsumer implements Duty {
           CompletableFuture.delayedExecutor(
               UNREAD_WAIT_MS, TimeUnit.MILLISECONDS, Infrastructure.getDefaultWorkerPool()));
 
-  public StatesConsumer(
+  StatesConsumer(
       ReceivedStates states,
       Intake queue,
       DeadLetters deadLetters,
       ServiceDefinition definition,
       SchemaLearning schemas,
-      Ownership ownership) {
+      Ownership ownership,
+      CredentialNotices notices) {
+    this.notices = notices;
     this.schemas = schemas;
     this.ownership = ownership;
     this.states = states;
@@ -117,6 +120,7 @@ public class StatesConsumer implements Duty {
     for (ConsumerRecord<String, byte[]> record : records) {
       try {
         ReceivedState received = read(record);
+        notices.received(received);
         if (definition.usesKind(received.topic(), received.key().kind())) {
           read.add(new Read(record, received));
           if (received.relevant()) {

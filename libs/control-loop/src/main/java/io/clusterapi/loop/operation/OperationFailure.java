@@ -24,6 +24,7 @@ public final class OperationFailure extends RuntimeException {
   private final String reason;
   private final transient Optional<Duration> retryAfter;
   private final boolean throttled;
+  private final String awaited;
 
   private OperationFailure(
       Kind kind,
@@ -32,7 +33,19 @@ public final class OperationFailure extends RuntimeException {
       Optional<Duration> retryAfter,
       boolean throttled,
       Throwable cause) {
+    this(kind, reason, message, retryAfter, throttled, cause, null);
+  }
+
+  private OperationFailure(
+      Kind kind,
+      String reason,
+      String message,
+      Optional<Duration> retryAfter,
+      boolean throttled,
+      Throwable cause,
+      String awaited) {
     super(message, cause);
+    this.awaited = awaited;
     this.kind = kind;
     this.reason = reason;
     this.retryAfter = retryAfter;
@@ -55,6 +68,26 @@ public final class OperationFailure extends RuntimeException {
   public static OperationFailure throttled(String reason, String message, Duration retryAfter) {
     return new OperationFailure(
         Kind.TRANSIENT, reason, message, Optional.ofNullable(retryAfter), true, null);
+  }
+
+  /**
+   * The same failure, whose pause ends when a Secret or an identity changes.
+   *
+   * @param source as {@code CredentialChanges} names it
+   */
+  public OperationFailure untilChangeOf(String source) {
+    return new OperationFailure(
+        kind, reason, getMessage(), retryAfter, throttled, getCause(), source);
+  }
+
+  /** The source whose change a failure, or one of its causes, waits for. */
+  public static Optional<String> findAwaited(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof OperationFailure known && known.awaited != null) {
+        return Optional.of(known.awaited);
+      }
+    }
+    return Optional.empty();
   }
 
   public Kind kind() {

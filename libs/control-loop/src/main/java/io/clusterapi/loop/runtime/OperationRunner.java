@@ -2,6 +2,7 @@ package io.clusterapi.loop.runtime;
 
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.failure.ProductFault;
+import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.OperationFailure;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,10 @@ class OperationRunner {
   private final Ownership ownership;
   private final Fence fence;
   private final FailedCalls failedCalls;
+  private final CredentialChanges changes;
+
+  /** The operations that pause for a credential, each with the source that it waits for. */
+  private final Map<Tried, String> awaiting = new LinkedHashMap<>();
 
   /** The tries under way, also of forgotten operations, each with its cluster. */
   private final Map<CompletableFuture<Void>, ClusterKey> underWay = new ConcurrentHashMap<>();
@@ -79,6 +85,7 @@ class OperationRunner {
     long timer = -1;
     Instant since;
     Problem problem;
+    long credentialsAsOf;
     CompletableFuture<Void> reported;
 
     Tried(ClusterKey clusterKey, OperationIntent intent, int attempt, Outcomes outcomes) {
@@ -100,6 +107,7 @@ class OperationRunner {
       Seniority seniority,
       Ownership ownership,
       FailedCalls failedCalls,
+      CredentialChanges changes,
       MeterRegistry metrics,
       @ConfigProperty(name = "capi.operations.at-once", defaultValue = "64") int atOnce) {
     handlers.forEach(handler -> this.handlers.put(handler.type(), handler));
@@ -109,10 +117,12 @@ class OperationRunner {
     this.ownership = ownership;
     this.fence = fence;
     this.failedCalls = failedCalls;
+    this.changes = changes;
     this.waiting = new OperationQueue<>(atOnce, this::atOnceOf);
     Gauge.builder("capi.operations.in.flight", () -> size())
         .description("Operations begun and not ended")
         .register(metrics);
+    changes.listen(this::wake);
   }
 
   /**
@@ -137,6 +147,7 @@ class OperationRunner {
     Tried tried = known.remove(id);
     if (tried != null) {
       tried.forgotten = true;
+      awaiting.remove(tried);
       waiting.remove(tried.intent.type(), tried);
       if (tried.timer >= 0) {
         vertx.cancelTimer(tried.timer);
@@ -204,6 +215,7 @@ class OperationRunner {
       underWay.put(tried.reported, tried.clusterKey);
       tried.active = true;
       tried.attempt++;
+      tried.credentialsAsOf = changes.revision();
       // On a worker: the first call of a client library loads thousands of classes (EC2: 2-4 s of
       // CPU).
       Infrastructure.getDefaultWorkerPool().execute(() -> attempt(tried));
@@ -315,12 +327,28 @@ class OperationRunner {
     synchronized (this) {
       tried.problem = problem;
       if (!tried.forgotten && !stopped) {
-        tried.timer = vertx.setTimer(Math.max(1, delay.toMillis()), id -> again(tried));
+        Optional<String> awaited = OperationFailure.findAwaited(failure);
+        awaited.ifPresent(source -> awaiting.put(tried, source));
+        boolean changed =
+            awaited.filter(source -> changes.isOutdated(source, tried.credentialsAsOf)).isPresent();
+        tried.timer =
+            vertx.setTimer(changed ? 1 : Math.max(1, delay.toMillis()), id -> again(tried));
       }
     }
   }
 
+  /** Ends the pauses that wait for this Secret or identity. */
+  private synchronized void wake(String changed) {
+    awaiting.forEach(
+        (tried, source) -> {
+          if (CredentialChanges.concerns(changed, source) && vertx.cancelTimer(tried.timer)) {
+            tried.timer = vertx.setTimer(1, id -> again(tried));
+          }
+        });
+  }
+
   private synchronized void again(Tried tried) {
+    awaiting.remove(tried);
     tried.timer = -1;
     if (!tried.forgotten && !stopped) {
       queue(tried);

@@ -61,7 +61,7 @@ public final class HandReplica implements Locks.Work, AutoCloseable {
             journal, seal, Clock.systemUTC(), leadership, statements, new SimpleMeterRegistry());
     states = new ReceivedStates(pool, statements, commits);
     new JournalStart(journal).at(journal.positions().await().atMost(Duration.ofSeconds(20))[0]);
-    announcements.listen(commits::follow, locks::wake);
+    announcements.listen(commits::follow, locks::wake, source -> {});
     locks.offer(this);
     ledAtOnce = locks.seek(Duration.ZERO);
   }

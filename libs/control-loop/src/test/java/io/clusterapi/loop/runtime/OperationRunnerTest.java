@@ -2,6 +2,7 @@ package io.clusterapi.loop.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
@@ -19,15 +20,18 @@ import io.vertx.core.Vertx;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class OperationRunnerTest {
   private final Vertx vertx = Vertx.vertx();
+  private final CredentialChanges changes = new CredentialChanges();
 
   @AfterEach
   void close() {
@@ -65,6 +69,7 @@ class OperationRunnerTest {
             new Seniority(),
             AlwaysLeading.alone(),
             new FailedCalls(Clock.systemUTC()),
+            changes,
             new SimpleMeterRegistry(),
             2);
     List<Phase> told = new CopyOnWriteArrayList<>();
@@ -87,6 +92,54 @@ class OperationRunnerTest {
         });
     assertThat(both.await(20, TimeUnit.SECONDS)).isTrue();
     assertThat(told).containsExactly(Phase.RETRYING, Phase.SUCCEEDED);
+  }
+
+  @Test
+  void aChangedSecretEndsThePauseThatWaitsForIt() throws Exception {
+    String secret = CredentialChanges.secret("team", "login");
+    OperationHandler refusedTwice =
+        new OperationHandler() {
+          @Override
+          public String type() {
+            return "Make";
+          }
+
+          @Override
+          public Uni<OperationResult> run(OperationTry attempt) {
+            if (attempt.attempt() == 1) {
+              changes.changed(secret); // The try has read the Secret already.
+            }
+            return attempt.attempt() > 2
+                ? Uni.createFrom().item(OperationResult.done())
+                : Uni.createFrom()
+                    .failure(
+                        OperationFailure.throttled("CredentialsRefused", "no", Duration.ofHours(1))
+                            .untilChangeOf(secret));
+          }
+        };
+    BlockingQueue<Phase> told = new LinkedBlockingQueue<>();
+    new OperationRunner(
+            new Fence(),
+            List.of(refusedTwice),
+            vertx,
+            Clock.systemUTC(),
+            new Seniority(),
+            AlwaysLeading.alone(), new FailedCalls(Clock.systemUTC()), changes,
+            new SimpleMeterRegistry(),
+            1)
+        .start(
+            new ClusterKey("team", "c1"),
+            new OperationIntent("op", "u", "Make", "token", "{}"),
+            0,
+            (key, operation, result) -> told.add(operation.phase()));
+    assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
+    assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
+
+    changes.changed(CredentialChanges.secret("team", "other"));
+    assertThat(told.poll(200, TimeUnit.MILLISECONDS)).isNull();
+    changes.changed(secret);
+
+    assertThat(told.poll(20, TimeUnit.SECONDS)).isEqualTo(Phase.SUCCEEDED);
   }
 
   @Test
@@ -114,6 +167,7 @@ class OperationRunnerTest {
             new Seniority(),
             AlwaysLeading.alone(),
             new FailedCalls(Clock.systemUTC()),
+            changes,
             new SimpleMeterRegistry(),
             1);
     List<String> ended = new CopyOnWriteArrayList<>();

@@ -1,7 +1,11 @@
 package io.clusterapi.provider.driver;
 
+import java.util.function.Function;
 import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.Receipt;
+import io.clusterapi.loop.credential.Logins;
+import io.clusterapi.loop.operation.OperationFailure;
+import java.util.Optional;
 
 /** Carries a {@link CloudFailure} from the cloud's client to the driver, which may interpret it. */
 public final class CloudException extends RuntimeException {
@@ -20,9 +24,31 @@ public final class CloudException extends RuntimeException {
     this.receipt = receipt;
   }
 
+  /** This refusal of credentials with the request IDs of the server's answer, if it has one. */
+  CloudException withReceipt(Function<Throwable, CloudException> classify) {
+    Throwable[] answers = getCause().getSuppressed();
+    return answers.length == 0 ? this : new CloudException(failure, classify.apply(answers[0]).receipt, getCause());
+  }
+
   /** The failure as a support bundle shows it. */
   public FailedCall asCall(String action) {
     return new FailedCall(action, failure.code(), failure.message(), receipt);
+  }
+
+  /** The failure as one of the cloud, if {@link Logins} reports refused credentials with it. */
+  public static Optional<CloudException> findRefusal(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (Logins.isRefusal(cause)) {
+        CloudFailure refusal =
+            new CloudFailure(
+                CloudFailure.Category.CREDENTIALS_REFUSED,
+                "",
+                cause.getMessage(),
+                ((OperationFailure) cause).retryAfter());
+        return Optional.of(new CloudException(refusal, cause));
+      }
+    }
+    return Optional.empty();
   }
 
   public CloudFailure failure() {

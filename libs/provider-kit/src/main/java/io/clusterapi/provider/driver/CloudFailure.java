@@ -1,5 +1,6 @@
 package io.clusterapi.provider.driver;
 
+import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.part.PartGraph;
 import java.time.Duration;
@@ -51,6 +52,8 @@ public record CloudFailure(
     NO_CAPACITY,
     /** Missing, expired or insufficient credentials: nothing happened. */
     UNAUTHORIZED,
+    /** The cloud refuses the credentials themselves, which now pause: nothing happened. */
+    CREDENTIALS_REFUSED,
     /** The request is invalid: nothing happened, and trying again does not help. */
     INVALID,
     /** The state of something it depends on does not allow it yet: nothing happened. */
@@ -63,7 +66,7 @@ public record CloudFailure(
   public OperationFailure asFailure() {
     return switch (category) {
       case INVALID, ENDED -> OperationFailure.terminal(reason(), text());
-      case THROTTLED, QUOTA, NO_CAPACITY, UNAUTHORIZED ->
+      case THROTTLED, QUOTA, NO_CAPACITY, UNAUTHORIZED, CREDENTIALS_REFUSED ->
           OperationFailure.throttled(reason(), text(), retryAfter.orElse(pause()));
       default -> OperationFailure.transientProblem(reason(), text(), null);
     };
@@ -87,6 +90,7 @@ public record CloudFailure(
       case QUOTA -> "QuotaExceeded";
       case NO_CAPACITY -> "InsufficientCapacity";
       case UNAUTHORIZED -> "Unauthorized";
+      case CREDENTIALS_REFUSED -> Logins.REFUSED;
       case INVALID -> "InvalidRequest";
       case NOT_YET -> "NotYetPossible";
       case UNKNOWN_OUTCOME -> PartGraph.OUTCOME_UNKNOWN;

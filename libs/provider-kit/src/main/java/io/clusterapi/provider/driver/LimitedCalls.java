@@ -172,7 +172,9 @@ public final class LimitedCalls {
         .onFailure()
         .transform(
             failure -> {
-              CloudException classified = classify.apply(action, failure);
+              CloudException classified =
+                  CloudException.findRefusal(failure).map(refusal -> refusal.withReceipt(answer -> classify.apply(action, answer)))
+                      .orElseGet(() -> classify.apply(action, failure));
               if (classified.failure().category() == Category.THROTTLED) {
                 limiter.throttled(account, callClass, classified.failure().retryAfter());
               }

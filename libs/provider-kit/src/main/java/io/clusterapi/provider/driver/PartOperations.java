@@ -292,7 +292,9 @@ public final class PartOperations implements OperationHandler {
       if (cloud.failure().category() == Category.ENDED) {
         outcomes.done(address);
       }
-      return removal ? cloud.failure().asRemovalFailure() : cloud.failure().asFailure();
+      OperationFailure ended =
+          removal ? cloud.failure().asRemovalFailure() : cloud.failure().asFailure();
+      return OperationFailure.findAwaited(cloud).map(ended::untilChangeOf).orElse(ended);
     }
     if (failure instanceof OperationFailure known) {
       if (removal && known.kind() == OperationFailure.Kind.TERMINAL) {

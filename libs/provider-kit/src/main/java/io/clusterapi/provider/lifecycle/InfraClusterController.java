@@ -4,6 +4,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.ResourceChanged;
+import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
@@ -16,6 +17,7 @@ import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartSituation;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.RefusedCredentials;
 import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -100,6 +102,11 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   /** The first condition about its cloud resources; empty if it only looks parts up. */
   protected abstract Optional<String> resourcesCondition();
 
+  /** The condition that shows refused credentials. {@link #report} must set it too. */
+  protected Optional<String> credentialsCondition() {
+    return resourcesCondition();
+  }
+
   protected abstract void reportRefusal(C object, Refusal refusal, ClusterSnapshot snapshot);
 
   /** Sets the conditions that say what the deletion waits for. */
@@ -177,6 +184,14 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     plan.effect(new Effect.Remember(object, parts.parts())).effects(parts.effects());
     parts.wakeAt().ifPresent(plan::wakeAt);
     nextRenewal(parts.parts(), snapshot.now()).ifPresent(plan::wakeAt);
+    Optional<String> refused = RefusedCredentials.find(parts.within(desired).parts());
+    if (refused.isPresent() && credentialsCondition().isPresent()) {
+      reportRefusal(
+          object,
+          new Refusal(credentialsCondition().get(), Logins.REFUSED, refused.get()),
+          snapshot);
+      return plan.build();
+    }
     boolean before = InfraContract.isClusterProvisioned(object);
     // A failed lookup is no problem of the cluster.
     report(object, cluster, parts.without(Capacity.KIND).within(desired), snapshot);

@@ -4,6 +4,7 @@ import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.WatchRequestListener;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartPhase;
@@ -20,11 +21,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -92,6 +96,10 @@ public final class Observer implements WatchRequestListener {
                 .thenComparing(each -> each.address, Address.ORDER));
     private final Group group;
     boolean calling;
+
+    /** Whether the last call found the credentials refused. */
+    boolean refused;
+
     long timerAt = Long.MAX_VALUE;
 
     GroupState(Group group) {
@@ -208,6 +216,24 @@ public final class Observer implements WatchRequestListener {
             });
   }
 
+  /** Observes the parts of these accounts at once, because their credentials have changed. */
+  public synchronized void observeNow(Set<Account> accounts) {
+    if (!accounts.isEmpty()) {
+      observeNow(state -> accounts.contains(state.group.account()));
+    }
+  }
+
+  private void observeNow(Predicate<GroupState> chosen) {
+    for (GroupState state : groups.values().stream().filter(chosen).toList()) {
+      state.refused = false;
+      for (Watched watched : List.copyOf(state.watched.values())) {
+        watched.announced = true;
+        state.put(watched, pace.millis());
+      }
+      arm(state.group, state);
+    }
+  }
+
   // Accounts come and go with their clusters. A timer that is still set finds its group missing, or
   // a new one with a timer of its own.
   private void forgetIfIdle(Group group, GroupState state) {
@@ -304,15 +330,15 @@ public final class Observer implements WatchRequestListener {
         .invoke((sightings, failure) -> report(group, batch, notes.calls(failure != null)))
         .subscribe()
         .with(
-            notes.context(),
-            sightings -> finished(group, batch, sightings, askedAt),
+notes.context(),
+            sightings -> answered(group, batch, sightings, askedAt),
             failure -> {
               // The next observation follows anyway, and operations report a cloud that does not
               // answer.
               LOG.debugf(
                   "Describing %d %s in %s failed: %s",
                   batch.size(), group.kind(), group.account(), failure.getMessage());
-              finished(group, batch, List.of(), askedAt);
+              failed(group, batch, failure, askedAt);
             });
   }
 
@@ -347,6 +373,37 @@ public final class Observer implements WatchRequestListener {
 
   private synchronized Watched findWatched(Group group, PartWatchRequest part) {
     return groups.get(group).find(new Address(part.ownerUid(), part.key()));
+  }
+
+  private void answered(
+      Group group, List<PartWatchRequest> batch, List<Sighting> sightings, long askedAt) {
+    synchronized (this) {
+      if (groups.get(group).refused) {
+        // The cluster shows the refusal until its last part has been observed again.
+        observeNow(state -> state.refused && state.group.account().equals(group.account()));
+      }
+    }
+    // The driver's own sighting of a part comes later in the list, and so counts.
+    List<Sighting> all = new ArrayList<>();
+    batch.stream()
+        .filter(part -> part.refusal() != null)
+        .forEach(part -> all.add(Sighting.unseen(part.id(), null)));
+    all.addAll(sightings);
+    finished(group, batch, all, askedAt);
+  }
+
+  private void failed(Group group, List<PartWatchRequest> batch, Throwable failure, long askedAt) {
+    Optional<String> refusal = CloudException.findRefusal(failure).map(Throwable::getMessage);
+    synchronized (this) {
+      groups.get(group).refused |= refusal.isPresent();
+    }
+    finished(
+        group,
+        batch,
+        refusal.stream()
+            .flatMap(text -> batch.stream().map(part -> Sighting.unseen(part.id(), text)))
+            .toList(),
+        askedAt);
   }
 
   private List<PartWatchRequest> due(Group group, GroupState state, long now) {
@@ -411,6 +468,12 @@ public final class Observer implements WatchRequestListener {
   }
 
   static boolean differs(Sighting sighting, PartWatchRequest known) {
+    if (sighting.presence() == Presence.UNSEEN) {
+      return !Objects.equals(sighting.message(), known.refusal());
+    }
+    if (known.refusal() != null) {
+      return true;
+    }
     boolean attributes =
         !known.attributes().entrySet().containsAll(sighting.attributes().entrySet());
     return switch (sighting.presence()) {

@@ -133,7 +133,11 @@ final class PartChanges {
                 if (part.busy()) {
                   effects.add(new Effect.Forget(part.operation()));
                 }
-                parts.put(part.key(), seen(part, sighting));
+                parts.put(
+                    part.key(),
+                    sighting.presence() == Sighting.Presence.UNSEEN
+                        ? part.observedWith(sighting.message())
+                        : seen(part, sighting).observedWith(null));
               });
     }
   }

@@ -201,6 +201,7 @@ public record PartState(
     return edit()
         .without(UNCLAIMED)
         .without(UNCONFIRMED)
+        .without(RefusedCredentials.ATTRIBUTE)
         .noRemovedTags()
         .phase(phase.on(cause))
         .operation(null)
@@ -311,6 +312,15 @@ public record PartState(
         .created(createdAt, now)
         .failures(failures + 1, again)
         .problem(why, text)
+        .state();
+  }
+
+  /** With the refusal that an observation got; null for none. */
+  PartState observedWith(String refusal) {
+    Edit without = edit().without(RefusedCredentials.ATTRIBUTE);
+    return (refusal == null
+            ? without
+            : without.attributes(Map.of(RefusedCredentials.ATTRIBUTE, refusal)))
         .state();
   }
 

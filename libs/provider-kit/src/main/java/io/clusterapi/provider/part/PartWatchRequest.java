@@ -70,6 +70,11 @@ public record PartWatchRequest(
         mark.intern());
   }
 
+  /** The known refusal of the credentials; null if there is none. */
+  public String refusal() {
+    return attributes.get(RefusedCredentials.ATTRIBUTE);
+  }
+
   private static Map<String, String> shared(Map<String, String> texts) {
     Map<String, String> shared = new HashMap<>();
     texts.forEach(

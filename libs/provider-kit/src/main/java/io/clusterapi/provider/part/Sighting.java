@@ -38,7 +38,9 @@ public record Sighting(
     /** The cloud reports that it has ended (terminated, deleted). */
     GONE,
     /** The cloud does not know it. Shortly after the creation that proves nothing. */
-    UNKNOWN
+    UNKNOWN,
+    /** The cloud did not tell. If it refused the credentials, the message says so. */
+    UNSEEN
   }
 
   public Sighting {
@@ -66,6 +68,13 @@ public record Sighting(
 
   public static Sighting drift(String id, Map<String, String> attributes, String message) {
     return new Sighting(id, Presence.READY, attributes, true, "Drifted", message);
+  }
+
+  /**
+   * @param refusal how the cloud refused the credentials; null if it took them
+   */
+  public static Sighting unseen(String id, String refusal) {
+    return new Sighting(id, Presence.UNSEEN, Map.of(), false, null, refusal);
   }
 
   /** The same sighting as the answer to this request. */

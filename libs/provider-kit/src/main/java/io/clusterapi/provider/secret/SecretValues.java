@@ -1,6 +1,8 @@
 package io.clusterapi.provider.secret;
 
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.loop.credential.CredentialChanges;
+import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.smallrye.mutiny.Uni;
@@ -41,7 +43,7 @@ public final class SecretValues {
     this.again = again;
   }
 
-  /** Credentials of an identity. A corrected Secret takes effect within 10 s. */
+  /** Credentials of an identity. */
   public static SecretValues credentials(ServiceClient reader) {
     return credentials(reader::secret);
   }
@@ -88,20 +90,21 @@ public final class SecretValues {
     found.map(Secret::getData).orElse(Map.of()).forEach((key, text) -> put(values, key, text));
     List<String> absent = wanted.stream().filter(key -> !values.containsKey(key)).toList();
     if (found.isPresent() && absent.isEmpty()) {
-      return new Values(values);
+      return new Values(values, Origin.secret(namespace, name));
     }
     throw OperationFailure.throttled(
-        missing,
-        "Wanted the %s%s of Secret %s/%s, found %s"
-            .formatted(
-                what,
-                wanted.isEmpty() ? "" : " under " + keys(wanted.stream()),
-                namespace,
-                name,
-                found.isEmpty()
-                    ? "no such Secret"
-                    : values.isEmpty() ? "no keys" : keys(values.keySet().stream().sorted())),
-        again);
+            missing,
+            "Wanted the %s%s of Secret %s/%s, found %s"
+                .formatted(
+                    what,
+                    wanted.isEmpty() ? "" : " under " + keys(wanted.stream()),
+                    namespace,
+                    name,
+                    found.isEmpty()
+                        ? "no such Secret"
+                        : values.isEmpty() ? "no keys" : keys(values.keySet().stream().sorted())),
+            again)
+        .untilChangeOf(CredentialChanges.secret(namespace, name));
   }
 
   private static void put(Map<String, byte[]> values, String key, String text) {
@@ -121,9 +124,15 @@ public final class SecretValues {
   /** The values of a Secret. {@code toString} shows only the keys. */
   public static final class Values {
     private final Map<String, byte[]> values;
+    private final Origin origin;
 
-    Values(Map<String, byte[]> values) {
+    Values(Map<String, byte[]> values, Origin origin) {
       this.values = values;
+      this.origin = origin;
+    }
+
+    public Origin origin() {
+      return origin;
     }
 
     /** The bytes under a key; null without that key. */

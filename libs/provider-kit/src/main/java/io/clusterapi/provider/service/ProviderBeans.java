@@ -1,6 +1,8 @@
 package io.clusterapi.provider.service;
 
 import io.clusterapi.http.ServiceClient;
+import io.clusterapi.loop.credential.CredentialChanges;
+import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -12,6 +14,7 @@ import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.observation.ObservationSchedule;
 import io.clusterapi.provider.observation.Observer;
 import io.clusterapi.provider.secret.BootstrapData;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
@@ -31,6 +34,12 @@ public class ProviderBeans {
             ? new RateLimiter(scheduler(), steady)
             : RateLimiter.lifted(scheduler(), steady);
     return limiter.withPermission(ownership::held).withShare(ownership::share);
+  }
+
+  @Produces
+  @Singleton
+  KeptCredentials credentials(Logins logins, CredentialChanges changes) {
+    return new KeptCredentials(logins, changes, new SteadyClock(Clock.systemUTC()));
   }
 
   @Produces
@@ -61,9 +70,12 @@ public class ProviderBeans {
       PartDrivers drivers,
       Observations observations,
       ProviderSettings settings,
-      FailedCalls failedCalls) {
+FailedCalls failedCalls,
+      KeptCredentials credentials,
+      CredentialChanges changes) {
     ObservationSchedule usual = ObservationSchedule.DEFAULT;
-    return new Observer(
+    Observer observer =
+        new Observer(
             drivers.all(),
             observations::deliver,
             scheduler(),
@@ -72,6 +84,8 @@ public class ProviderBeans {
             new ObservationSchedule(
                 usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()))
         .reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
+    changes.listen(source -> observer.observeNow(credentials.affectedBy(source)));
+    return observer;
   }
 
   private static ScheduledExecutorService scheduler() {

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -90,6 +91,34 @@ public abstract class ProviderContract {
   @Test
   void deletingAClusterLeavesAnEarlierNeighborWhole() {
     NeighborCases.theSecondIsDeleted(fixture);
+  }
+
+  @TestFactory
+  List<DynamicTest> aRefusedCredentialIsTriedTooSeldomToLockItsAccount() {
+    return forEachLogin(LoginCases::aRefusedCredentialIsTriedSeldom);
+  }
+
+  @TestFactory
+  List<DynamicTest> anEditedCredentialCountsAtOnce() {
+    return forEachLogin(LoginCases::anEditedCredentialCountsAtOnce);
+  }
+
+  /** A further fixture of a provider gets its credentials as the first does. */
+private List<DynamicTest> forEachLogin(Consumer<LoginCases> act) {
+    return fixture.logins().stream()
+        .filter(login -> turns == 1)
+        .map(
+            login ->
+                DynamicTest.dynamicTest(
+                    login.name(),
+                    () -> {
+                      try (SimulatedCloud cloud = new SimulatedCloud(fixture)) {
+                        act.accept(new LoginCases(fixture, login, cloud));
+                      } finally {
+                        login.write().accept(login.right());
+                      }
+                    }))
+        .toList();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.clusterapi.provider.contract;
 
+import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationResult;
@@ -41,6 +42,10 @@ final class ProviderProcess {
   private final Inheritance inheritance;
   private final Observer observer;
   private final Set<String> observed = new HashSet<>();
+  private final PretendCredentials credentials;
+
+  /** The Secrets that operations wait for, by the id of the operation. */
+  private final Map<String, String> awaited = new HashMap<>();
 
   ProviderProcess(
       ProviderFixture fixture,
@@ -49,6 +54,7 @@ final class ProviderProcess {
       PretendTime time,
       FakeSnapshot snapshot) {
     this.snapshot = snapshot;
+    this.credentials = around.credentials();
     time.forget();
     intact = fixture.drivers(around);
     List<PartDriver> drivers =
@@ -90,6 +96,7 @@ final class ProviderProcess {
   /** Tries an operation once and returns the state that the runtime would store. */
   OperationState attempt(OperationState operation, Instant now) {
     int number = operation.attempt() + 1;
+    awaited.remove(operation.id());
     try {
       OperationResult result =
           handler
@@ -104,6 +111,8 @@ final class ProviderProcess {
           Optional.empty(),
           Optional.of(result.result()));
     } catch (OperationFailure failure) {
+      OperationFailure.findAwaited(failure)
+          .ifPresent(source -> awaited.put(operation.id(), source));
       boolean again = failure.kind() == OperationFailure.Kind.TRANSIENT;
       Duration pause = failure.retryAfter().orElse(BACKOFF.multipliedBy(1L << Math.min(number, 6)));
       return new OperationState(
@@ -114,6 +123,23 @@ final class ProviderProcess {
           again ? Optional.of(now.plus(pause)) : Optional.empty(),
           Optional.empty());
     }
+  }
+
+  /** Does what the runtime does when it hears of a changed Secret. */
+  void credentialsChanged(String source) {
+    credentials.changed(source);
+    observer.observeNow(credentials.kept().affectedBy(source));
+    snapshot.operations.replaceAll(
+        (id, one) ->
+            awaited.containsKey(id) && CredentialChanges.concerns(source, awaited.get(id))
+                ? new OperationState(
+                    one.intent(),
+                    one.phase(),
+                    one.attempt(),
+                    one.problem(),
+                    Optional.empty(),
+                    one.result())
+                : one);
   }
 
   Surveyor surveyor() {

@@ -122,6 +122,11 @@ public final class ProviderRun {
     startProcess();
   }
 
+  /** Tells the process of a changed Secret: {@code Secret NAMESPACE/NAME}. */
+  public void credentialsChanged(String source) {
+    process.credentialsChanged(source);
+  }
+
   /** From now on, kills the process when this holds after a call, before the outcome is stored. */
   void killWhen(BooleanSupplier condition) {
     killed = condition;

@@ -28,6 +28,7 @@ public final class SimulatedCloud implements AutoCloseable {
   private final List<LedgerEntry> furniture;
   private final Set<String> withheld = new HashSet<>();
   private final PretendSecrets secrets = new PretendSecrets();
+  private final PretendCredentials credentials;
   private final ImpatientScheduler scheduler = new ImpatientScheduler();
   private final ExecutorService blocking =
       Executors.newCachedThreadPool(
@@ -44,6 +45,7 @@ public final class SimulatedCloud implements AutoCloseable {
 
   public SimulatedCloud(ProviderFixture fixture) {
     this.fixture = fixture;
+this.credentials = fixture.knownCredentials();
     try {
       this.folder = Files.createTempDirectory("capi-contract");
     } catch (IOException e) {
@@ -76,11 +78,13 @@ public final class SimulatedCloud implements AutoCloseable {
   /** The surroundings of a new run. */
   Surroundings surroundings(Clock clock) {
     simulator.faults().replace(List.of());
+    credentials.begin(clock);
     Surroundings around =
         new Surroundings(
             simulator,
             new RateLimiter(scheduler, scheduler.clock()),
             secrets,
+            credentials,
             blocking,
             clock,
             new Judge(fixture, simulator.ledger()));

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
  * @param simulator the cloud
  * @param limiter admits every call at once
  * @param secrets credentials and bootstrap data
+ * @param credentials what the process knows of them
  * @param blocking runs blocking code
  * @param clock of the controllers, advanced by the test
  * @param judge checks the created resources
@@ -20,6 +21,7 @@ public record Surroundings(
     Simulator simulator,
     RateLimiter limiter,
     PretendSecrets secrets,
+    PretendCredentials credentials,
     Executor blocking,
     Clock clock,
     Judge judge) {

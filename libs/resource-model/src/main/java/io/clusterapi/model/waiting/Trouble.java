@@ -20,7 +20,7 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
   private static final Map<String, Cause> BY_REASON = new HashMap<>();
 
   static {
-    enter(Cause.CredentialsRefused, "Unauthorized", "CredentialsNotFound");
+    enter(Cause.CredentialsRefused, "CredentialsRefused", "Unauthorized", "CredentialsNotFound");
     enter(Cause.QuotaExceeded, "QuotaExceeded");
     enter(Cause.NoCapacity, "InsufficientCapacity", "PoolExhausted");
     enter(

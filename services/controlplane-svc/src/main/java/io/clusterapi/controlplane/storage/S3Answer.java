@@ -11,12 +11,17 @@ import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /** A server's whole answer to one request. */
 record S3Answer(int status, MultiMap headers, Buffer body) {
+
+  /** AccessDenied is not among them: it refuses one action. */
+  private static final Set<String> WRONG_KEY =
+      Set.of("InvalidAccessKeyId", "SignatureDoesNotMatch");
 
   /** The texts of all XML elements with this name; none if the body is no XML. */
   List<String> texts(String element) {
@@ -80,7 +85,8 @@ record S3Answer(int status, MultiMap headers, Buffer body) {
         "cannot %s: the server answered %s; %s"
             .formatted(act, (status + " " + code()).strip(), advice());
     Receipt receipt = Receipt.of(status, headers::get, "x-amz-request-id", "x-amz-id-2");
-    return new S3Refusal(new FailedCall("S3: " + act, code(), message, receipt));
+    S3Refusal refusal = new S3Refusal(new FailedCall("S3: " + act, code(), message, receipt));
+return status == 401 || WRONG_KEY.contains(code()) ? new KeyRefused((status + " " + code()).strip(), refusal) : refusal;
   }
 
   private String code() {

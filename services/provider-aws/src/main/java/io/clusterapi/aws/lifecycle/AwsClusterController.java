@@ -97,6 +97,11 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   }
 
   @Override
+  protected Optional<String> credentialsCondition() {
+    return Optional.of(AwsConditions.CREDENTIALS);
+  }
+
+  @Override
   protected void reportRefusal(AWSCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     new ClusterReporting(object, Parts.NONE, snapshot.now())
         .refused(refusal.condition(), refusal.reason(), refusal.message());

@@ -131,6 +131,11 @@ public final class EksControlPlaneController
   }
 
   @Override
+  protected Optional<String> credentialsCondition() {
+    return Optional.of(AwsConditions.CREDENTIALS);
+  }
+
+  @Override
   protected void reportRefusal(
       AWSManagedControlPlane plane, Refusal refusal, ClusterSnapshot snapshot) {
     new EksReporting(plane, snapshot.now())

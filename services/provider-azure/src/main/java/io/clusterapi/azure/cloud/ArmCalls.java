@@ -60,6 +60,11 @@ public final class ArmCalls {
     return account.scope().substring(account.scope().indexOf('/') + 1);
   }
 
+  /** Fails unless Azure takes the credentials. */
+  Uni<Void> logIn(Account account) {
+    return tokens.token(account).replaceWithVoid();
+  }
+
   Uni<ObjectNode> get(Account account, ArmType type, String id) {
     return send(account, READ, "GET", path(id, type), Map.of(), null, "Reading " + name(id))
         .map(ArmAnswer::body);

@@ -25,7 +25,7 @@ public final class AzureDrivers {
     all.add(new SizeDriver(offers));
     all.add(new CapacityDriver(offers));
     all.add(new SerialLogDriver(calls));
-    all.add(new CloudConfigDriver(credentials, secrets));
+    all.add(new CloudConfigDriver(calls, credentials, secrets));
     for (ArmType type : ArmType.values()) {
       switch (type) {
         case MACHINE -> all.add(new MachineDriver(calls, bootstrap));

@@ -9,11 +9,13 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.provider.check.CloudReader;
 import io.clusterapi.provider.check.planning.Query;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.provider.secret.SecretValues;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -33,11 +35,14 @@ public final class AzureReader implements CloudReader {
   public AzureReader(
       AzureHttp http,
       AzureSettings settings,
+      KeptCredentials kept,
       RateLimiter limiter,
       ClusterSnapshot snapshot,
       SecretValues secrets) {
     SteadyClock clock = new SteadyClock(Clock.systemUTC());
-    tokens = new Tokens(http, settings, new Proposed(snapshot, secrets), Clock.systemUTC());
+    tokens =
+        new Tokens(
+            http, settings, new Proposed(snapshot, secrets), kept.apart(), Clock.systemUTC());
     calls = new ArmCalls(http, settings, tokens, limiter, new ResourceLimits(clock, true));
     // The driver's own list of sizes would register a new subscription.
     offers = new Offers(calls::sizesIfRegistered, clock);
@@ -99,7 +104,10 @@ public final class AzureReader implements CloudReader {
         .token(account)
         .replaceWith(true)
         .onFailure()
-        .transform(failure -> AzureFailures.of("The login", failure));
+        .transform(
+            failure ->
+                CloudException.findRefusal(failure)
+                    .orElseGet(() -> AzureFailures.of("The login", failure)));
   }
 
   private Uni<List<String>> missing(Account account, List<String> subnets) {

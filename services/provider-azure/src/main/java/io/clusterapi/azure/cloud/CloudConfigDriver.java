@@ -6,18 +6,25 @@ import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.lifecycle.Marks;
+import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest.Verb;
+import io.clusterapi.provider.part.PartWatchRequest;
+import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,8 +37,10 @@ final class CloudConfigDriver implements PartDriver {
 
   private final Credentials credentials;
   private final Secrets secrets;
+  private final ArmCalls calls;
 
-  CloudConfigDriver(Credentials credentials, Secrets secrets) {
+  CloudConfigDriver(ArmCalls calls, Credentials credentials, Secrets secrets) {
+    this.calls = calls;
     this.credentials = credentials;
     this.secrets = secrets;
   }
@@ -127,6 +136,55 @@ final class CloudConfigDriver implements PartDriver {
         .map(done -> PartOutcome.gone());
   }
 
+  /** Finds the copies of a password that has changed, once Azure takes the new one. */
+  @Override
+  public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
+    return calls
+        .logIn(account)
+        .chain(() -> password(account))
+        .flatMap(
+            password ->
+                Multi.createFrom()
+                    .iterable(parts)
+                    .select()
+                    .when(part -> hasOtherPassword(part, password))
+                    .map(
+                        part ->
+                            Sighting.drift(part.id(), Map.of(), "The identity has a new password"))
+                    .collect()
+                    .asList());
+  }
+
+  /** A changed Secret causes an observation at once, so these only make up for a lost notice. */
+  @Override
+  public int intervalsPerObservation() {
+    return 60;
+  }
+
+  private Uni<Boolean> hasOtherPassword(PartWatchRequest part, String password) {
+    String[] name = part.id().split("/", 2);
+    return secrets
+        .read(name[0], name[1])
+        .map(
+            found ->
+                found
+                    .filter(
+                        secret -> Marks.annotation(secret, OWNER).equals(Optional.of(part.mark())))
+                    .map(CloudConfigDriver::passwordIn)
+                    .filter(copy -> !copy.isEmpty() && !copy.equals(password))
+                    .isPresent());
+  }
+
+  private static String passwordIn(Secret secret) {
+    try {
+      byte[] document = Base64.getDecoder().decode(secret.getData().getOrDefault("azure.json", ""));
+      return Mapper.json().readTree(document).path("aadClientSecret").asText();
+    } catch (IOException e) {
+      // Somebody has edited the document, and the parser's message would quote it.
+      return "";
+    }
+  }
+
   private static String id(PartTry attempt) {
     Params.CloudConfig config = attempt.parameters(Params.CloudConfig.class);
     return config.namespace() + "/" + config.name();
@@ -146,7 +204,12 @@ final class CloudConfigDriver implements PartDriver {
     if (config.config().path(CloudConfig.MANAGED_IDENTITY).asBoolean()) {
       return Uni.createFrom().item(secret(attempt, config, ""));
     }
-    String[] identity = attempt.account().identity().split("/", 2);
+    return password(attempt.account()).map(password -> secret(attempt, config, password));
+  }
+
+  /** Empty for an identity without one. */
+  private Uni<String> password(Account account) {
+    String[] identity = account.identity().split("/", 2);
     return credentials
         .identity(identity[0], identity[1])
         .flatMap(
@@ -158,8 +221,7 @@ final class CloudConfigDriver implements PartDriver {
                             ? identity[0]
                             : found.getSpec().clientSecret.namespace,
                         found.getSpec().clientSecret.name)
-                    : Uni.createFrom().item(""))
-        .map(password -> secret(attempt, config, password));
+                    : Uni.createFrom().item(""));
   }
 
   private static Secret secret(PartTry attempt, Params.CloudConfig config, String password) {

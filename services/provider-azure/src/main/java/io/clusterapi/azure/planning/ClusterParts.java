@@ -263,13 +263,14 @@ public final class ClusterParts {
         .map(
             entry ->
                 PartSpec.of(
-                    PartKeys.config(entry.getKey()),
-                    PartKeys.CONFIG,
-                    new Params.CloudConfig(
-                        object.getMetadata().getNamespace(),
-                        entry.getKey() + "-azure-json",
-                        cluster,
-                        entry.getValue())))
+                        PartKeys.config(entry.getKey()),
+                        PartKeys.CONFIG,
+                        new Params.CloudConfig(
+                            object.getMetadata().getNamespace(),
+                            entry.getKey() + "-azure-json",
+                            cluster,
+                            entry.getValue()))
+                    .watched())
         .toList();
   }
 }

@@ -34,11 +34,6 @@ public final class AzureCalls {
     return SshKeys.random();
   }
 
-  /** Drops the current token. */
-  public static void forget(Tokens tokens, Account account) {
-    tokens.refused(account);
-  }
-
   public static void delete(ArmCalls calls, Account account, ArmType type, String id) {
     calls.delete(account, type, id).await().atMost(PATIENCE);
   }

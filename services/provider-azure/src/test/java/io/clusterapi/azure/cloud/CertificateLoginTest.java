@@ -3,12 +3,16 @@ package io.clusterapi.azure.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.loop.credential.CredentialChanges;
+import io.clusterapi.loop.credential.Logins;
+import io.clusterapi.loop.testing.LoginsInMemory;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
 import io.clusterapi.provider.contract.IdleKubeadm;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.simulator.SimulatorSettings;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -44,6 +48,7 @@ class CertificateLoginTest {
 
   private Instant wall = Instant.now();
   private int logins;
+  private KeptCredentials kept;
 
   @BeforeAll
   static void makeTheCertificate() throws Exception {
@@ -102,7 +107,9 @@ class CertificateLoginTest {
             URI.create("http://127.0.0.1:1"),
             Optional.empty(),
             Duration.ofSeconds(10));
-    return new Tokens(http, settings, credentials, clock, steady);
+    CredentialChanges changes = new CredentialChanges();
+    kept = new KeptCredentials(new Logins(new LoginsInMemory(), changes, clock), changes, steady);
+    return new Tokens(http, settings, credentials, kept, clock, steady);
   }
 
   @Test
@@ -151,10 +158,10 @@ class CertificateLoginTest {
       passed.addAndGet(Duration.ofMinutes(4).toNanos());
     }
     // A token lasts an hour, or ten minutes without a call.
-    assertThat(tokens.kept()).isEqualTo(3);
+    assertThat(kept.size()).isEqualTo(3);
     passed.addAndGet(Duration.ofHours(2).toNanos());
     tokens.token(ACCOUNT).await().atMost(PATIENCE);
-    assertThat(tokens.kept()).isEqualTo(1);
+    assertThat(kept.size()).isEqualTo(1);
   }
 
   @Test

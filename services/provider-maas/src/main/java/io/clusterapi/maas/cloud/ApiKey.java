@@ -1,5 +1,7 @@
 package io.clusterapi.maas.cloud;
 
+import io.clusterapi.loop.credential.Credential;
+import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +46,15 @@ final class ApiKey {
         + parameter("oauth_signature", "&" + secret)
         + parameter("oauth_nonce", UUID.randomUUID().toString())
         + parameter("oauth_timestamp", Long.toString(now.getEpochSecond()));
+  }
+
+  Credential at(String endpoint) {
+    return Credential.key(
+        "MAAS",
+        endpoint,
+        consumer + ":" + token,
+        secret,
+        Origin.settings("provider-maas", "the setting capi.maas.api-key"));
   }
 
   private static String parameter(String name, String value) {

@@ -3,6 +3,7 @@ package io.clusterapi.maas.cloud;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.clusterapi.http.WholeAnswer;
+import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
@@ -35,6 +36,7 @@ public final class MaasClient implements AutoCloseable {
 
   private final MaasSettings settings;
   private final Clock clock;
+  private final Logins logins;
   private final LimitedCalls calls;
   private final HttpClient http;
   private final ProxyEnvironment proxies;
@@ -43,8 +45,10 @@ public final class MaasClient implements AutoCloseable {
       Vertx vertx,
       ProxyEnvironment proxies,
       MaasSettings settings,
+      Logins logins,
       RateLimiter limiter,
       Clock clock) {
+    this.logins = logins;
     this.proxies = proxies;
     this.settings = settings;
     this.clock = clock;
@@ -91,19 +95,26 @@ public final class MaasClient implements AutoCloseable {
         callClass,
         repetition(method),
         action,
+        () -> Uni.createFrom().deferred(() -> send(action, method, path, body)));
+  }
+
+  private Uni<JsonNode> send(String action, HttpMethod method, String path, Form body) {
+    URI endpoint = settings.endpoint().orElseThrow(() -> missing("capi.maas.endpoint"));
+    ApiKey key =
+        ApiKey.parse(settings.apiKey().get().orElseThrow(() -> missing("capi.maas.api-key")));
+    return logins.call(
+        key.at(endpoint.toString()),
         () ->
             Uni.createFrom()
                 .completionStage(
                     () ->
-                        WholeAnswer.of(http, request(method, path), content(body))
+                        WholeAnswer.of(http, request(endpoint, key, method, path), content(body))
                             .toCompletionStage())
-                .map(answer -> read(action, answer)));
+                .map(answer -> read(action, answer)),
+        MaasFailures::findRefusal);
   }
 
-  private RequestOptions request(HttpMethod method, String path) {
-    URI endpoint = settings.endpoint().orElseThrow(() -> missing("capi.maas.endpoint"));
-    ApiKey key =
-        ApiKey.parse(settings.apiKey().get().orElseThrow(() -> missing("capi.maas.api-key")));
+  private RequestOptions request(URI endpoint, ApiKey key, HttpMethod method, String path) {
     RequestOptions request =
         new RequestOptions()
             .setMethod(method)

@@ -10,10 +10,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Classifies the errors of MAAS. */
 final class MaasFailures {
   private static final int LONGEST = 300;
+  private static final Pattern WRONG_KEY =
+      Pattern.compile("Invalid (consumer|access token|signature|API key)");
 
   private MaasFailures() {}
 
@@ -47,6 +50,18 @@ final class MaasFailures {
             seconds(headers.apply("Retry-After"))),
         Receipt.of(status, headers, "MAAS-trace-id"),
         null);
+  }
+
+  /**
+   * Why MAAS refused the key itself. It also answers 401 to a wrong clock and a repeated nonce. Its
+   * own words may quote a part of the key.
+   */
+  static Optional<String> findRefusal(Throwable failure) {
+    return failure instanceof CloudException cloud
+            && cloud.failure().code().equals("HTTP 401")
+            && WRONG_KEY.matcher(cloud.getMessage()).find()
+        ? Optional.of("HTTP 401: it does not know this key")
+        : Optional.empty();
   }
 
   /** MAAS has no error codes beyond HTTP's, so the words decide where a status is ambiguous. */

@@ -3,6 +3,7 @@ package io.clusterapi.maas.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.provider.contract.LoopbackProxy;
+import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.part.Account;
 import io.vertx.core.Vertx;
@@ -45,7 +46,13 @@ class MaasProxyTest {
             true);
     try (LoopbackProxy proxy = new LoopbackProxy(vertx, maas.actualPort());
         MaasClient client =
-            new MaasClient(vertx, proxy.environment(), settings, limiter, Clock.systemUTC())) {
+            new MaasClient(
+                vertx,
+                proxy.environment(),
+                settings,
+                new PretendCredentials().kept().logins(),
+                limiter,
+                Clock.systemUTC())) {
       assertThat(
               client
                   .get(new Account("maas", "maas"), "Reading", "version/", Form.NONE)

@@ -10,6 +10,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereClusterIdentityStatus;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.RefusedCredentials;
 import io.clusterapi.vsphere.planning.PartKinds;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,9 +64,14 @@ public final class IdentityKeeping implements ClusterPlanner {
       VSphereClusterIdentity identity, VSphereCluster cluster, ClusterSnapshot snapshot) {
     Optional<PartState> vcenter =
         snapshot.memory(cluster, Parts.class).orElse(Parts.NONE).part(PartKinds.KEY_VCENTER);
-    boolean accepted = vcenter.map(PartState::ready).orElse(false);
-    boolean refused = vcenter.filter(part -> REFUSED.equals(part.reason())).isPresent();
-    if (!accepted && !refused) {
+    Optional<String> refusal =
+        vcenter.flatMap(
+            part ->
+                REFUSED.equals(part.reason())
+                    ? Optional.of(part.message())
+                    : RefusedCredentials.find(part));
+    boolean accepted = refusal.isEmpty() && vcenter.map(PartState::ready).orElse(false);
+    if (!accepted && refusal.isEmpty()) {
       return; // If vCenter does not answer, that tells nothing about the Secret.
     }
     if (identity.getStatus() == null) {
@@ -77,11 +83,7 @@ public final class IdentityKeeping implements ClusterPlanner {
                 identity.getStatus().conditions,
                 identity.getMetadata().getGeneration(),
                 snapshot.now())
-            .set(
-                TYPE,
-                accepted,
-                accepted ? "Available" : "SecretNotAvailable",
-                accepted ? "" : vcenter.get().message())
+            .set(TYPE, accepted, accepted ? "Available" : "SecretNotAvailable", refusal.orElse(""))
             .list();
   }
 }

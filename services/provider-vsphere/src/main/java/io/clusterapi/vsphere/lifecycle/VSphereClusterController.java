@@ -115,6 +115,11 @@ public final class VSphereClusterController extends InfraClusterController<VSphe
   }
 
   @Override
+  protected Optional<String> credentialsCondition() {
+    return Optional.of(VSphereConditions.VCENTER);
+  }
+
+  @Override
   protected void reportRefusal(VSphereCluster object, Refusal refusal, ClusterSnapshot snapshot) {
     status(object).conditions =
         conditions(object, snapshot)

@@ -100,6 +100,7 @@ public final class Complaints {
       case NOT_YET -> failure.code().isEmpty() && failure.message().contains("spec.");
       case UNAUTHORIZED ->
           LOGINS.contains(question.subject()) && !SecretValues.isOutage(thrown.getCause());
+      case CREDENTIALS_REFUSED -> LOGINS.contains(question.subject());
       case IN_USE, THROTTLED, UNKNOWN_OUTCOME -> false;
     };
   }

@@ -8,6 +8,7 @@ import io.clusterapi.controlplane.planning.snapshot.SnapshotReason;
 import io.clusterapi.controlplane.planning.snapshot.SnapshotStoreController;
 import io.clusterapi.controlplane.storage.AllowedEndpoints;
 import io.clusterapi.controlplane.storage.FolderStore;
+import io.clusterapi.controlplane.storage.KeyRefused;
 import io.clusterapi.controlplane.storage.ObjectStore;
 import io.clusterapi.controlplane.storage.S3Connection;
 import io.clusterapi.controlplane.storage.S3Refusal;
@@ -15,6 +16,9 @@ import io.clusterapi.controlplane.storage.S3Requests;
 import io.clusterapi.controlplane.storage.S3Store;
 import io.clusterapi.controlplane.storage.SnapshotArchive;
 import io.clusterapi.loop.operation.CallNotes;
+import io.clusterapi.loop.credential.Credential;
+import io.clusterapi.loop.credential.Logins;
+import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -44,6 +48,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 public class SnapshotStores {
   private final ResourceStore resources;
   private final Vertx vertx;
+  private final Logins logins;
   private final Optional<String> root;
   private final AllowedEndpoints endpoints;
   private final Duration callTimeout;
@@ -56,12 +61,14 @@ public class SnapshotStores {
   public SnapshotStores(
       ResourceStore resources,
       Vertx vertx,
+      Logins logins,
       @ConfigProperty(name = "capi.snapshots.folder") Optional<String> root,
       @ConfigProperty(name = "capi.snapshots.endpoints", defaultValue = "*") List<String> endpoints,
       @ConfigProperty(name = "capi.snapshots.call-timeout", defaultValue = "60S")
           Duration callTimeout) {
     this.resources = resources;
     this.vertx = vertx;
+    this.logins = logins;
     this.root = root;
     this.endpoints = new AllowedEndpoints(endpoints);
     this.callTimeout = callTimeout;
@@ -137,7 +144,8 @@ public class SnapshotStores {
     <T> T use(Use<T> use) {
       SealKeys keys = keys();
       try (ObjectStore store = spec.s3 == null ? folder() : bucket()) {
-        return use.apply(new SnapshotArchive(store, namespace, keys));
+        SnapshotArchive archive = new SnapshotArchive(store, namespace, keys);
+        return spec.s3 == null ? use.apply(archive) : useWithKey(use, archive, notes);
       } catch (SealException e) {
         throw failure(
             e.isWrongKey() ? SnapshotReason.WrongKey : SnapshotReason.SnapshotDamaged,
@@ -151,6 +159,31 @@ public class SnapshotStores {
       } catch (IOException e) {
         S3Refusal.behind(e).ifPresent(notes::note);
         throw failure(SnapshotReason.StoreUnavailable, name, e.getMessage());
+      }
+    }
+
+    private <T> T useWithKey(Use<T> use, SnapshotArchive archive, CallNotes notes) throws IOException {
+      SnapshotStoreSpec.S3 s3 = spec.s3;
+      // The region and the style of the address are signed too, so correcting them counts at once.
+      Credential key =
+          Credential.key(
+              "The server of SnapshotStore " + name,
+              s3.endpoint + " " + s3.region + " " + s3.pathStyle,
+              entry("spec.s3", s3.secretName, "accessKeyID"),
+              entry("spec.s3", s3.secretName, "secretAccessKey"),
+              Origin.secret(namespace, s3.secretName));
+      logins.requireDue(key);
+      try {
+        T result = use.apply(archive);
+        logins.accepted(key);
+        return result;
+      } catch (IOException | RuntimeException e) {
+        Optional<String> answer = KeyRefused.find(e);
+        if (answer.isPresent()) {
+          S3Refusal.behind(e).ifPresent(notes::note);
+throw logins.refused(key, answer.get());
+        }
+        throw e;
       }
     }
 

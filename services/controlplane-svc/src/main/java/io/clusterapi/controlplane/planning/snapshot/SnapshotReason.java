@@ -12,6 +12,7 @@ public enum SnapshotReason implements Reason {
   StoreUnusable,
   StoreUnavailable,
   StoreNotWritable,
+  CredentialsRefused,
   WaitingForSecret,
   // snapshots
   WaitingForStore,
@@ -50,7 +51,10 @@ public enum SnapshotReason implements Reason {
 
   /** Whether no snapshot can be read from a store that reports this reason. */
   static boolean hindersReads(String reason) {
-    return StoreUnusable.is(reason) || StoreUnavailable.is(reason) || WaitingForSecret.is(reason);
+    return StoreUnusable.is(reason)
+        || StoreUnavailable.is(reason)
+        || WaitingForSecret.is(reason)
+        || CredentialsRefused.is(reason);
   }
 
   boolean is(String reason) {

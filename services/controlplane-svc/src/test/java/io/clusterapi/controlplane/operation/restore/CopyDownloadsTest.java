@@ -71,7 +71,7 @@ class CopyDownloadsTest {
       port = free.getLocalPort();
     }
     SnapshotStores stores =
-        new SnapshotStores(null, vertx, Optional.empty(), List.of(), Duration.ZERO) {
+        new SnapshotStores(null, vertx, null, Optional.empty(), List.of(), Duration.ZERO) {
           @Override
           public <T> Uni<T> with(String namespace, String name, Use<T> use) {
             return Uni.createFrom()

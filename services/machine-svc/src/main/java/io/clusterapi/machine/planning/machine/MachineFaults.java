@@ -22,6 +22,7 @@ public final class MachineFaults {
   private static final Set<String> OF_PROVIDERS =
       Set.of(
           "Unauthorized",
+          "CredentialsRefused",
           "QuotaExceeded",
           "InsufficientCapacity",
           "InvalidRequest",

@@ -212,12 +212,11 @@ public final class AwsCalls {
 
   /** Signing needs credentials, but no call. */
   public Uni<EksToken> signEksToken(Account account, String cluster) {
-    return call(
+    return sign(
         account,
         AwsBuckets.TOKENS,
-        READ,
         "Signing a token for " + cluster,
-        () -> CompletableFuture.completedFuture(clients.signEksToken(account, cluster)));
+        () -> clients.signEksToken(account, cluster));
   }
 
   /** The number of the AWS account to which the credentials belong. */
@@ -244,12 +243,24 @@ public final class AwsCalls {
 
   /** A URL with which anybody can read the object. Signing needs credentials, but no call. */
   public Uni<String> presign(Account account, ObjectPath path, Duration life) {
-    return call(
+    return sign(
         account,
         AwsBuckets.STORAGE,
-        READ,
         "Signing a URL of the bucket " + path.bucket(),
-        () -> CompletableFuture.completedFuture(clients.presign(account, path, life)));
+        () -> clients.presign(account, path, life));
+  }
+
+  /** A signature tells nothing of whether AWS takes the keys. */
+  private <R> Uni<R> sign(Account account, CallClass limit, String action, Supplier<R> signature) {
+    return inRegion(
+        account,
+        () ->
+            limited.call(
+                account,
+                limit,
+                Repetition.READS,
+                action,
+                () -> clients.prepare(account).map(ready -> signature.get())));
   }
 
   public AwsSettings settings() {
@@ -262,6 +273,23 @@ public final class AwsCalls {
       Kind kind,
       String action,
       Supplier<CompletableFuture<R>> call) {
+    return inRegion(
+        account,
+        () ->
+            AwsPages.whole(
+                action,
+                call,
+                page ->
+                    limited.call(
+                        account,
+                        limit,
+                        kind.repetition(),
+                        action,
+                        () ->
+                            clients.call(account, () -> Uni.createFrom().completionStage(page)))));
+  }
+
+  private static <R> Uni<R> inRegion(Account account, Supplier<Uni<R>> call) {
     // The region becomes a part of the host name that gets the signature and the session token.
     if (!REGION.matcher(account.scope()).matches()) {
       return Uni.createFrom()
@@ -271,19 +299,7 @@ public final class AwsCalls {
                   "spec.region is \"%s\", which is no region. Create the AWSCluster again with a region such as eu-central-1"
                       .formatted(account.scope())));
     }
-    return AwsPages.whole(
-        action,
-        call,
-        page ->
-            limited.call(
-                account,
-                limit,
-                kind.repetition(),
-                action,
-                () ->
-                    clients
-                        .prepare(account)
-                        .flatMap(ready -> Uni.createFrom().completionStage(page))));
+    return call.get();
   }
 
   /** The parameters last applied to a part; empty when they are not known. */

@@ -2,6 +2,7 @@ package io.clusterapi.aws.cloud.client;
 
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.smallrye.mutiny.Uni;
 import java.net.URI;
 import java.net.URL;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -59,11 +61,12 @@ public final class AwsClients implements AutoCloseable {
       AwsSettings settings,
       AwsCredentialsProvider own,
       IdentitySource identities,
+      KeptCredentials kept,
       ProxyEnvironment proxies,
       Clock clock) {
     this.settings = settings;
     this.clock = clock;
-    this.principals = new Principals(own, identities, this::tokens, clock);
+    this.principals = new Principals(own, identities, this::tokens, kept, clock);
     this.http = new ProxiedAsyncHttpClient(proxies);
   }
 
@@ -72,6 +75,11 @@ public final class AwsClients implements AutoCloseable {
    */
   public Uni<Void> prepare(Account account) {
     return principals.prepare(account);
+  }
+
+  /** Prepares and makes a call, unless AWS has lately refused the account's keys. */
+  <R> Uni<R> call(Account account, Supplier<Uni<R>> call) {
+    return principals.call(account, call);
   }
 
   public Ec2AsyncClient ec2(Account account) {

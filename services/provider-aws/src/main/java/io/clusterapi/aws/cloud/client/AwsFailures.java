@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
@@ -43,9 +44,28 @@ public final class AwsFailures {
           "RequestTimeTooSkewed",
           "UnrecognizedClientException",
           "SignatureDoesNotMatch",
+          "InvalidSignatureException",
           "MissingAuthenticationToken",
           "OptInRequired",
           "RequestExpired");
+
+  /** The codes of the query protocols, of S3 and of the JSON protocols for wrong keys. */
+  private static final Set<String> WRONG_KEYS =
+      Set.of(
+          "InvalidClientTokenId",
+          "SignatureDoesNotMatch",
+          "InvalidAccessKeyId",
+          "InvalidToken",
+          "UnrecognizedClientException",
+          "InvalidSignatureException");
+
+  /** How EC2's AuthFailure tells wrong keys from its other meanings. */
+  private static final String NOT_VALIDATED =
+      "not able to validate the provided access credentials";
+
+  /** A wrong clock gets the codes of a wrong signature. */
+  private static final Pattern WRONG_TIME = Pattern.compile("Signature (expired|not yet current)");
+
   private static final Set<String> IN_USE =
       Set.of(
           "DependencyViolation",
@@ -197,6 +217,34 @@ public final class AwsFailures {
             .formatted(action, PlainWords.inBrackets(failure)),
         Optional.empty(),
         failure);
+  }
+
+  /** The code by which AWS refused the keys themselves. Its message may quote the request. */
+  static Optional<String> findRefusal(Throwable thrown) {
+    return findDetails(thrown)
+        .filter(
+            error -> {
+              String said = String.valueOf(error.errorMessage());
+              return error.errorCode().equals("AuthFailure")
+                  ? said.contains(NOT_VALIDATED)
+                  : WRONG_KEYS.contains(error.errorCode()) && !WRONG_TIME.matcher(said).find();
+            })
+        .map(AwsErrorDetails::errorCode);
+  }
+
+  /** Whether AWS no longer takes the session of a role. */
+  static boolean endsSession(Throwable thrown) {
+    return findRefusal(thrown).isPresent()
+        || findDetails(thrown)
+            .filter(error -> error.errorCode().startsWith("ExpiredToken"))
+            .isPresent();
+  }
+
+  private static Optional<AwsErrorDetails> findDetails(Throwable thrown) {
+    Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    return failure instanceof AwsServiceException service
+        ? Optional.ofNullable(service.awsErrorDetails()).filter(error -> error.errorCode() != null)
+        : Optional.empty();
   }
 
   // The SDK wraps the failure that kept it from getting credentials.

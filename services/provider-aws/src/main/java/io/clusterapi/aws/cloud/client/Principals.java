@@ -2,12 +2,15 @@ package io.clusterapi.aws.cloud.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.aws.planning.AwsIdentity;
+import io.clusterapi.loop.credential.Credential;
+import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.AWSClusterRoleIdentitySpec;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.part.Account;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.provider.secret.SecretValues;
 import io.smallrye.mutiny.Uni;
 import java.time.Clock;
@@ -18,11 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
 import software.amazon.awssdk.services.sts.StsAsyncClient;
 import software.amazon.awssdk.services.sts.model.AssumeRoleRequest;
 import software.amazon.awssdk.services.sts.model.AssumeRoleResponse;
@@ -31,33 +37,36 @@ import software.amazon.awssdk.services.sts.model.PolicyDescriptorType;
 /**
  * Provides the credentials for each account: the provider's own, keys from a Secret, or a session
  * of an assumed role. The role's source identity assumes it. Concurrent calls share one request,
- * and a session is kept until shortly before it ends.
+ * and a session is kept until shortly before it ends, or until its identity or its source changes.
  */
 final class Principals {
-  /**
-   * How long credentials are cached: a corrected identity or a renewed Secret takes effect after
-   * this time.
-   */
-  static final Duration FRESH = Duration.ofSeconds(10);
-
-  /** How long a refused role is not requested again. */
-  private static final Duration REFUSED = Duration.ofSeconds(5);
+  private static final Origin OWN =
+      Origin.settings("provider-aws", "the provider's environment, such as AWS_ACCESS_KEY_ID");
 
   /** Sessions are renewed this early, since clocks differ and calls take time. */
   private static final Duration BEFORE_END = Duration.ofMinutes(5);
 
   private static final int LONGEST_SESSION_NAME = 64;
 
-  private record Outcome(AwsCredentials credentials, CloudException failure, Instant until) {}
-
-  private record Session(String declared, AwsCredentials credentials, Instant renewAt) {}
+  /**
+   * @param credential for a session, that of the keys which assumed the first role
+   * @param declared the roles that lead to a session; empty for keys
+   * @param fresh whether a session has time left
+   */
+  private record Principal(
+      Credential credential, AwsCredentials keys, String declared, BooleanSupplier fresh)
+      implements KeptCredentials.Kept {
+    @Override
+    public boolean lasts() {
+      return fresh.getAsBoolean();
+    }
+  }
 
   private final AwsCredentialsProvider own;
   private final IdentitySource identities;
   private final Function<Account, StsAsyncClient> tokens;
   private final Clock clock;
-  private final Map<Account, Uni<Outcome>> outcomes = new ConcurrentHashMap<>();
-  private final Map<Account, Session> sessions = new ConcurrentHashMap<>();
+  private final KeptCredentials kept;
   private final Map<Account, AwsCredentials> fetched = new ConcurrentHashMap<>();
 
   /**
@@ -68,7 +77,9 @@ final class Principals {
       AwsCredentialsProvider own,
       IdentitySource identities,
       Function<Account, StsAsyncClient> tokens,
+      KeptCredentials kept,
       Clock clock) {
+    this.kept = kept;
     this.own = own;
     this.identities = identities;
     this.tokens = tokens;
@@ -99,57 +110,59 @@ final class Principals {
    * Fetches the credentials of an account. Must be called before each call of one of its clients.
    */
   Uni<Void> prepare(Account account) {
-    return isOwn(account)
-        ? Uni.createFrom().voidItem()
-        : resolve(account)
-            .invoke(credentials -> fetched.put(account, credentials))
-            .replaceWithVoid();
+    return resolve(account).replaceWithVoid();
   }
 
-  Uni<AwsCredentials> resolve(Account account) {
-    Uni<Outcome> known = outcomes.computeIfAbsent(account, this::shared);
-    return known
-        .flatMap(
-            outcome -> {
-              if (clock.instant().isBefore(outcome.until())) {
-                return Uni.createFrom().item(outcome);
-              }
-              outcomes.remove(account, known);
-              return outcomes.computeIfAbsent(account, this::shared);
-            })
-        .map(
-            outcome -> {
-              if (outcome.failure() != null) {
-                throw outcome.failure();
-              }
-              return outcome.credentials();
-            });
+  /** Prepares and makes a call, unless AWS has lately refused the account's keys. */
+  <R> Uni<R> call(Account account, Supplier<Uni<R>> call) {
+    return resolve(account).flatMap(principal -> call(account, principal, call));
   }
 
-  private Uni<Outcome> shared(Account account) {
-    return Uni.createFrom()
-        .deferred(() -> fetch(account))
-        .map(credentials -> new Outcome(credentials, null, clock.instant().plus(FRESH)))
+  private <R> Uni<R> call(Account account, Principal principal, Supplier<Uni<R>> call) {
+    if (principal.declared().isEmpty()) {
+      return kept.logins().call(principal.credential(), call, AwsFailures::findRefusal);
+    }
+    // A session that has ended says nothing of the keys behind it.
+    return call.get().onFailure(AwsFailures::endsSession).invoke(() -> kept.drop(account));
+  }
+
+  private Uni<Principal> resolve(Account account) {
+    if (isOwn(account)) {
+      return Uni.createFrom().item(() -> principal(account, own.resolveCredentials(), OWN));
+    }
+    return kept.current(account, Principal.class, former -> fetch(account, former))
+        .invoke(principal -> fetched.put(account, principal.keys()))
         .onFailure()
-        .recoverWithItem(
-            thrown -> new Outcome(null, refusal(account, thrown), clock.instant().plus(REFUSED)))
-        .memoize()
-        .indefinitely();
+        .transform(thrown -> refusal(account, thrown));
   }
 
-  private Uni<AwsCredentials> fetch(Account account) {
+  private Uni<Principal> fetch(Account account, Optional<Principal> former) {
     AwsIdentity identity = AwsIdentity.of(account);
     return switch (identity.kind()) {
-      case AwsIdentity.STATIC -> identities.keys(identity.name()).map(Principals::keys);
-      case AwsIdentity.ROLE ->
+      case AwsIdentity.STATIC ->
           identities
-              .role(identity.name())
-              .flatMap(role -> session(account, identity, role))
-              .map(Session::credentials);
+              .keys(identity.name())
+              .map(values -> principal(account, keys(values), values.origin()));
+      case AwsIdentity.ROLE ->
+          identities.role(identity.name()).flatMap(role -> session(account, role, former));
       default ->
           throw AwsFailures.exception(
               Category.UNAUTHORIZED, "There are no credentials of the kind " + identity.kind());
     };
+  }
+
+  /** Keys count by region, since a region that is not enabled refuses keys that work elsewhere. */
+  private static Principal principal(Account account, AwsCredentials keys, Origin origin) {
+    String token =
+        keys instanceof AwsSessionCredentialsIdentity session ? session.sessionToken() : "";
+    Credential credential =
+        Credential.key(
+            "AWS",
+            account.scope(),
+            keys.accessKeyId(),
+            keys.secretAccessKey() + " " + token,
+            origin);
+    return new Principal(credential, keys, "", () -> true);
   }
 
   private static AwsCredentials keys(SecretValues.Values values) {
@@ -164,37 +177,39 @@ final class Principals {
 
   // ---------------------------------------------------------------- roles
 
-  private Uni<Session> session(
-      Account account, AwsIdentity identity, AWSClusterRoleIdentitySpec role) {
-    String declared = json(role);
-    Session known = sessions.get(account);
-    if (known != null
-        && known.declared().equals(declared)
-        && clock.instant().isBefore(known.renewAt())) {
-      return Uni.createFrom().item(known);
-    }
-    Set<String> seen = new HashSet<>(Set.of(identity.name()));
-    return ends(role, seen)
-        .flatMap(done -> assume(account, identity, role))
-        .map(
-            answer -> {
-              Instant end = answer.credentials().expiration();
-              Duration life = Duration.between(clock.instant(), end);
-              Duration margin =
-                  life.dividedBy(3).compareTo(BEFORE_END) < 0 ? life.dividedBy(3) : BEFORE_END;
-              Session session =
-                  new Session(
-                      declared,
-                      AwsSessionCredentials.builder()
-                          .accessKeyId(answer.credentials().accessKeyId())
-                          .secretAccessKey(answer.credentials().secretAccessKey())
-                          .sessionToken(answer.credentials().sessionToken())
-                          .expirationTime(end)
-                          .build(),
-                      end.minus(margin));
-              sessions.put(account, session);
-              return session;
+  private Uni<Principal> session(
+      Account account, AWSClusterRoleIdentitySpec role, Optional<Principal> former) {
+    AwsIdentity identity = AwsIdentity.of(account);
+    Account from = AwsIdentity.of(role.sourceIdentityRef).in(account.scope());
+    return ends(role, new HashSet<>(Set.of(identity.name())))
+        .chain(() -> resolve(from))
+        .flatMap(
+            source -> {
+              String declared = source.declared() + json(role);
+              if (former.isPresent()
+                  && former.get().declared().equals(declared)
+                  && former.get().credential().equals(source.credential())) {
+                return Uni.createFrom().item(former.get());
+              }
+              return call(from, source, () -> assume(from, identity, role))
+                  .map(answer -> session(source, declared, answer));
             });
+  }
+
+  private Principal session(Principal source, String declared, AssumeRoleResponse answer) {
+    Instant end = answer.credentials().expiration();
+    Duration third = Duration.between(clock.instant(), end).dividedBy(3);
+    Instant renewAt = end.minus(third.compareTo(BEFORE_END) < 0 ? third : BEFORE_END);
+    return new Principal(
+        source.credential(),
+        AwsSessionCredentials.builder()
+            .accessKeyId(answer.credentials().accessKeyId())
+            .secretAccessKey(answer.credentials().secretAccessKey())
+            .sessionToken(answer.credentials().sessionToken())
+            .expirationTime(end)
+            .build(),
+        declared,
+        () -> clock.instant().isBefore(renewAt));
   }
 
   /** Fails if the chain of source identities never ends. */
@@ -213,8 +228,7 @@ final class Principals {
   }
 
   private Uni<AssumeRoleResponse> assume(
-      Account account, AwsIdentity identity, AWSClusterRoleIdentitySpec role) {
-    Account source = AwsIdentity.of(role.sourceIdentityRef).in(account.scope());
+      Account source, AwsIdentity identity, AWSClusterRoleIdentitySpec role) {
     AssumeRoleRequest.Builder request =
         AssumeRoleRequest.builder()
             .roleArn(role.roleARN)
@@ -229,10 +243,7 @@ final class Principals {
               .toList());
     }
     AssumeRoleRequest built = request.build();
-    return prepare(source)
-        .flatMap(
-            ready ->
-                Uni.createFrom().completionStage(() -> tokens.apply(source).assumeRole(built)));
+    return Uni.createFrom().completionStage(() -> tokens.apply(source).assumeRole(built));
   }
 
   /** The session's name in CloudTrail: 2 to 64 characters of a limited set. */
@@ -263,6 +274,10 @@ final class Principals {
 
   /** The failure to get credentials, which also means that the actual call was not made. */
   private static CloudException refusal(Account account, Throwable thrown) {
+    Optional<CloudException> refused = CloudException.findRefusal(thrown);
+    if (refused.isPresent()) {
+      return refused.get();
+    }
     AwsIdentity identity = AwsIdentity.of(account);
     if (thrown instanceof OperationFailure failure) {
       return AwsFailures.exception(

@@ -7,6 +7,8 @@ import io.clusterapi.provider.driver.CloudFailure.Category;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
 class AwsFailuresTest {
@@ -81,5 +83,22 @@ class AwsFailuresTest {
     assertThat(failure.failure().category()).isEqualTo(Category.UNAUTHORIZED);
     assertThat(failure.failure().asFailure().getMessage()).contains("AWS_ACCESS_KEY_ID");
     assertThat(failure.failure().asFailure().retryAfter()).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AuthFailure, AWS was not able to validate the provided access credentials, true",
+    "InvalidClientTokenId, The security token included in the request is invalid., true",
+    "InvalidSignatureException, The request signature we calculated does not match, true",
+    "SignatureDoesNotMatch, Signature expired: 20300101T000000Z is now earlier than, false",
+    "AuthFailure, Not authorized for images: [ami-0a1b2c], false",
+    "UnauthorizedOperation, You are not authorized to perform this operation., false",
+    "AccessDenied, User is not authorized to perform: sts:AssumeRole, false",
+    "ExpiredToken, The security token included in the request is expired, false"
+  })
+  void onlyWrongKeysAreRefusedCredentials(String code, String said, boolean refused) {
+    AwsErrorDetails details = AwsErrorDetails.builder().errorCode(code).errorMessage(said).build();
+    Throwable failure = AwsServiceException.builder().awsErrorDetails(details).build();
+    assertThat(AwsFailures.findRefusal(failure).isPresent()).isEqualTo(refused);
   }
 }

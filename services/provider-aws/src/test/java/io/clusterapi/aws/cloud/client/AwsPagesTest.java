@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.clusterapi.aws.cloud.instance.InstanceTypes;
+import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.part.Account;
@@ -61,6 +62,7 @@ class AwsPagesTest {
                 Duration.ofSeconds(30)),
             () -> AwsBasicCredentials.create("AKIATEST", "secret"),
             null,
+            new PretendCredentials().kept(),
             ProxyEnvironment.NONE,
             Clock.systemUTC());
     calls = new AwsCalls(clients, new RateLimiter(scheduler, Clock.systemUTC()));

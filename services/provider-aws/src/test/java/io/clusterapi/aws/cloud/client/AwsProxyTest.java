@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.clusterapi.provider.contract.LoopbackProxy;
+import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.vertx.core.Vertx;
@@ -71,6 +72,7 @@ class AwsProxyTest {
             Duration.ofSeconds(10)),
         KEYS,
         null,
+        new PretendCredentials().kept(),
         proxies,
         Clock.systemUTC());
   }

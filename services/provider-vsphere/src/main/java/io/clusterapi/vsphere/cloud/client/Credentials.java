@@ -1,5 +1,7 @@
 package io.clusterapi.vsphere.cloud.client;
 
+import io.clusterapi.loop.credential.CredentialChanges;
+import io.clusterapi.loop.credential.Origin;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.secret.SecretValues;
@@ -14,7 +16,7 @@ import java.util.function.Function;
 public interface Credentials {
 
   /** A user name and password; {@code toString} shows neither. */
-  record Login(String username, String password) {
+  record Login(String username, String password, Origin origin) {
     @Override
     public String toString() {
       return "Login";
@@ -66,7 +68,11 @@ public interface Credentials {
         settings.servers(),
         "the provider's own account",
         "capi.vsphere.servers");
-    return new Login(settings.username().get(), settings.password().get());
+    return new Login(
+        settings.username().get(),
+        settings.password().get(),
+        Origin.settings(
+            "provider-vsphere", "the settings capi.vsphere.username and capi.vsphere.password"));
   }
 
   /** The account of a VSphereClusterIdentity. Its Secret may have a list of servers of its own. */
@@ -98,13 +104,17 @@ public interface Credentials {
   }
 
   private static Login login(SecretValues.Values values) {
-    return new Login(values.text("username").orElseThrow(), values.text("password").orElseThrow());
+    return new Login(
+        values.text("username").orElseThrow(),
+        values.text("password").orElseThrow(),
+        values.origin());
   }
 
   private static OperationFailure missing(String identity) {
     return OperationFailure.throttled(
-        "CredentialsNotFound",
-        "Wanted VSphereClusterIdentity %s, found none: create it".formatted(identity),
-        Duration.ofSeconds(10));
+            "CredentialsNotFound",
+            "Wanted VSphereClusterIdentity %s, found none: create it".formatted(identity),
+            Duration.ofSeconds(10))
+        .untilChangeOf(CredentialChanges.identity(identity));
   }
 }

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -31,10 +33,9 @@ final class VCenter {
   private static final String XML = "text/xml; charset=utf-8";
 
   private final VCenterHttp http;
-  private final VCenterAccount account;
-  private final Credentials credentials;
-  private final Session soap = new Session(this::login, "NotAuthenticated");
-  private final Session rest = new Session(this::restLogin, "HTTP 401");
+  private final Passwords passwords;
+  private final Session soap;
+  private final Session rest;
 
   /** Names the latest session in calls. It is not the cookie. */
   private volatile String sessionKey = "";
@@ -44,16 +45,13 @@ final class VCenter {
       ProxyEnvironment proxies,
       VCenterAccount account,
       VSphereSettings settings,
-      Credentials credentials) {
-    this.account = account;
-    this.credentials = credentials;
-    this.http =
-        new VCenterHttp(
-            vertx,
-            proxies,
-            settings.endpoint().orElseGet(account::address),
-            account.thumbprint(),
-            settings);
+      Credentials credentials,
+      KeptCredentials kept) {
+    URI address = settings.endpoint().orElseGet(account::address);
+    this.http = new VCenterHttp(vertx, proxies, address, account.thumbprint(), settings);
+    this.passwords = new Passwords(account, address, credentials, kept);
+    this.soap = new Session(passwords::current, this::login, this::soapLogout, "NotAuthenticated");
+    this.rest = new Session(passwords::current, this::restLogin, this::restLogout, "HTTP 401");
   }
 
   /** Calls a method of an object, in the session. */
@@ -143,16 +141,16 @@ final class VCenter {
   }
 
   private Uni<String> login() {
-    return credentials
-        .of(account)
-        .flatMap(
-            login ->
-                send(
-                    new Xml()
-                        .text("userName", login.username())
-                        .text("password", login.password())
-                        .envelope("Login", ManagedObject.SESSIONS),
-                    ""))
+    return passwords.logIn(this::login);
+  }
+
+  private Uni<String> login(Credentials.Login login) {
+    return send(
+            new Xml()
+                .text("userName", login.username())
+                .text("password", login.password())
+                .envelope("Login", ManagedObject.SESSIONS),
+            "")
         .map(
             answer -> {
               sessionKey = result(answer).at("returnval.key");
@@ -168,16 +166,14 @@ final class VCenter {
   }
 
   private Uni<String> restLogin() {
-    return credentials
-        .of(account)
-        .flatMap(
-            login -> {
-              String pair = login.username() + ":" + login.password();
-              String basic =
-                  Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
-              return http.send(
-                  HttpMethod.POST, REST + "session", Map.of("Authorization", "Basic " + basic), "");
-            })
+    return passwords.logIn(this::restLogin);
+  }
+
+  private Uni<String> restLogin(Credentials.Login login) {
+    String pair = login.username() + ":" + login.password();
+    String basic = Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
+    return http.send(
+            HttpMethod.POST, REST + "session", Map.of("Authorization", "Basic " + basic), "")
         .map(
             answer -> {
               String body = answer.body().toString();
@@ -197,19 +193,16 @@ final class VCenter {
    * connections.
    */
   Uni<Void> logout() {
-    return soap.end(
-            cookie ->
-                send(new Xml().envelope("Logout", ManagedObject.SESSIONS), cookie)
-                    .replaceWithVoid())
-        .chain(
-            done ->
-                rest.end(
-                    key ->
-                        http.send(
-                                HttpMethod.DELETE, REST + "session", Map.of(REST_SESSION, key), "")
-                            .replaceWithVoid()))
-        .onTermination()
-        .invoke(http::close);
+    return soap.end().chain(rest::end).onTermination().invoke(http::close);
+  }
+
+  private Uni<Void> soapLogout(String cookie) {
+    return send(new Xml().envelope("Logout", ManagedObject.SESSIONS), cookie).replaceWithVoid();
+  }
+
+  private Uni<Void> restLogout(String key) {
+    return http.send(HttpMethod.DELETE, REST + "session", Map.of(REST_SESSION, key), "")
+        .replaceWithVoid();
   }
 
   private Uni<WholeAnswer> send(String envelope, String cookie) {

@@ -7,6 +7,7 @@ import io.clusterapi.provider.limit.CallClass;
 import io.clusterapi.provider.limit.RateLimiter;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
+import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -34,13 +35,15 @@ public final class VSphereCalls implements AutoCloseable {
       ProxyEnvironment proxies,
       VSphereSettings settings,
       Credentials credentials,
+      KeptCredentials kept,
       RateLimiter limiter,
       ScheduledExecutorService scheduler) {
     this.limited = new LimitedCalls(limiter, VSphereFailures::of);
     this.vcenters =
         new VCenters(
             account ->
-                new VCenter(vertx, proxies, VCenterAccount.of(account), settings, credentials),
+                new VCenter(
+                    vertx, proxies, VCenterAccount.of(account), settings, credentials, kept),
             scheduler,
             System::nanoTime);
   }

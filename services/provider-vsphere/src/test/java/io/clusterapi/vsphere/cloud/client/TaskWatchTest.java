@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.clusterapi.loop.credential.Origin;
+import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.vsphere.planning.VCenterAccount;
 import io.smallrye.mutiny.Uni;
@@ -63,7 +65,11 @@ class TaskWatchTest {
             ProxyEnvironment.NONE,
             new VCenterAccount("vcenter", "", "", ""),
             settings,
-            account -> Uni.createFrom().item(new Credentials.Login("user", "password")));
+            account ->
+                Uni.createFrom()
+                    .item(
+                        new Credentials.Login("user", "password", Origin.secret("team", "login"))),
+            new PretendCredentials().kept());
     watch = new TaskWatch(vcenter, scheduler);
   }
 

@@ -2,6 +2,7 @@ package io.clusterapi.vsphere.cloud.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.provider.contract.PretendCredentials;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.proxy.ProxyEnvironment;
 import io.clusterapi.vsphere.planning.VCenterAccount;
@@ -44,7 +45,8 @@ class VCentersTest {
                     true,
                     Duration.ofSeconds(1)),
                 asked ->
-                    Uni.createFrom().failure(new IllegalStateException("nobody may log in here")));
+                    Uni.createFrom().failure(new IllegalStateException("nobody may log in here")),
+                new PretendCredentials().kept());
           },
           scheduler,
           () -> nanos);
