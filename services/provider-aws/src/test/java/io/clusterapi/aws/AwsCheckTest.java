@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.aws.cloud.AwsReader;
 import io.clusterapi.aws.planning.AwsCheck;
 import io.clusterapi.model.check.Subjects;
+import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.contract.CheckContract;
 import io.clusterapi.provider.contract.Surroundings;
@@ -87,6 +88,31 @@ vpc | 1 | AWSCluster spec.network.vpc | leaves 0
         check().stream().filter(one -> !one.subject().equals(Subjects.NAME)).toList(),
         place,
         words);
+  }
+
+  @Test
+  void theAddressesOfAnApplicationLoadBalancerAreOutsideTheQuota() {
+    AWSCluster other = AwsFixture.oneZone();
+    other.getSpec().network.vpc.availabilityZoneUsageLimit = 2;
+
+    provisioned(other, AwsFixture.template());
+    var ec2 = fixture.clients(cloud.simulator()).ec2(AwsFixture.ACCOUNT);
+    String[] publicSubnets =
+        ec2.describeNatGateways().join().natGateways().stream()
+            .map(gateway -> gateway.subnetId())
+            .toArray(String[]::new);
+    fixture
+        .clients(cloud.simulator())
+        .loadBalancing(AwsFixture.ACCOUNT)
+        .createLoadBalancer(r -> r.name("shop").type("application").subnets(publicSubnets))
+        .join();
+    assertThat(ec2.describeAddresses().join().addresses())
+        .as("two of NAT gateways, two of the load balancer")
+        .hasSize(4);
+
+    limit("elastic-ip", 3);
+
+    assertThat(check()).noneMatch(one -> one.subject().equals(Subjects.QUOTA));
   }
 
   @Test

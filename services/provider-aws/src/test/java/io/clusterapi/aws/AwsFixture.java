@@ -292,14 +292,14 @@ class AwsFixture implements PoolFixture {
   @Override
   public void credentials(Surroundings around, boolean present) {
     credentials = present;
-    }
+  }
 
-@Override
-public PretendCredentials knownCredentials() {
-return known;
-}
+  @Override
+  public PretendCredentials knownCredentials() {
+    return known;
+  }
 
-/** Tells the clients that an identity or its Secret has changed. */
+  /** Tells the clients that an identity or its Secret has changed. */
   void identitiesChanged() {
     known.changed();
   }

@@ -1,6 +1,5 @@
 package io.clusterapi.aws;
 
-import io.clusterapi.provider.contract.LoginFixture;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -15,6 +14,7 @@ import io.clusterapi.model.admission.gate.Admission;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlane;
 import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneSpec;
 import io.clusterapi.model.schema.FieldValidation;
+import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.provider.driver.PartDriver;
@@ -55,12 +55,12 @@ class EksFixture extends AwsFixture {
   volatile List<String> rolePolicies = List.of();
 
   /** The cases with identities declare an AWSCluster. */
-@Override
-public List<LoginFixture> logins() {
-return super.logins().subList(0, 1);
-}
+  @Override
+  public List<LoginFixture> logins() {
+    return super.logins().subList(0, 1);
+  }
 
-@Override
+  @Override
   public List<PartDriver> drivers(Surroundings around) {
     List<PartDriver> all = new ArrayList<>(super.drivers(around));
     all.addAll(

@@ -8,9 +8,12 @@ import io.clusterapi.model.infrastructure.maas.MaasMachine;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The hosts of one cluster. */
 class MachinesOnSimulatorTest extends MaasOnSimulator {
@@ -152,6 +155,20 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     run.provision("w-0", false, "");
     untilSaid(run, "MachineDeployed", "spec.image: MAAS has no image ubuntu-2204-kube-v1.35.1 and");
     assertThat(cloud.simulator().faults().calls()).doesNotContainKey("maas:DeployMachine");
+    run.delete();
+  }
+
+  /** MAAS ignores the system, and searches the series in all of them. */
+  @ParameterizedTest
+  @CsvSource({"custom/noble, ubuntu/noble", "rhel/8, centos/8", "rhel/9, rhel/9.4"})
+  void noImageOfAnotherSystemOrSeriesIsDeployed(String wanted, String other) {
+    MaasMachineTemplate template = MaasFixture.template();
+    template.getSpec().template.spec.image = wanted;
+    ProviderRun run = provisioned(MaasFixture.cluster(), template);
+    run.provision("w-0", false, "");
+    run.during(Duration.ofSeconds(5));
+    assertThat(cloud.simulator().faults().calls()).doesNotContainKey("maas:DeployMachine");
+    untilSaid(run, "MachineDeployed", "spec.image", other);
     run.delete();
   }
 

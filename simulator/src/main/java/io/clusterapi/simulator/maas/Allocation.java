@@ -33,6 +33,7 @@ final class Allocation {
             .filter(machine -> Status.of(machine) == Status.READY)
             .filter(machine -> fits(machine, form, tags))
             .findFirst()
+            .or(() -> VmHosts.compose(call, machines.size(), disk(form.text("storage"))))
             .orElseThrow(() -> none(form));
     Resource allocated =
         Machines.set(chosen, Status.ALLOCATED, "")
@@ -58,7 +59,8 @@ final class Allocation {
     JsonNode shown = machine.shown();
     return shown.path("cpu_count").asInt() >= form.number("cpu_count")
         && shown.path("memory").asInt() >= form.number("mem")
-        && shown.path("storage").asDouble() >= 1000.0 * disk(form.text("storage"))
+        && shown.at("/blockdevice_set/0/size").asLong(Inventory.ROOT_DISK_BYTES)
+            >= 1e9 * disk(form.text("storage"))
         && matches(form.text("zone"), shown.path("zone").path("name").asText())
         && matches(form.text("pool"), shown.path("pool").path("name").asText())
         && matches(form.text("system_id"), machine.id())
@@ -70,7 +72,7 @@ final class Allocation {
     return Documents.items(names).anyMatch(item -> item.asText().equals(name));
   }
 
-  /** {@code label:size} in GB; the first one counts, the simulated machines have one disk. */
+  /** {@code label:size} in GB; the first one is that of the disk with the root. */
   private static int disk(String constraint) {
     if (constraint.isEmpty()) {
       return 0;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the simulated MAAS has from the start: zones, pools, tags, domains, images, machines. */
 final class Inventory {
@@ -35,7 +36,14 @@ final class Inventory {
   private static final String KUBERNETES = "-kube-";
 
   /** Custom images with a kubeadm of the version in their name, made with image-builder. */
-  static final List<String> IMAGES = images();
+  private static final List<String> IMAGES = images();
+
+  /** Images of other systems. They have no kubeadm, and two of them share a series. */
+  private static final List<String> SYSTEMS =
+      List.of("ubuntu/noble", "centos/8", "rhel/8", "rhel/9.4");
+
+  static final long ROOT_DISK_BYTES = 214_748_000_000L;
+  private static final long DATA_DISK_BYTES = 2_000_000_000_000L;
 
   private Inventory() {}
 
@@ -50,16 +58,44 @@ final class Inventory {
     return List.copyOf(images);
   }
 
-  /** The image MAAS deploys for a name: the one of this name, else the last that begins so. */
-  static Optional<String> image(String asked) {
-    String name = asked.startsWith("custom/") ? asked.substring("custom/".length()) : asked;
-    return name.isEmpty() || IMAGES.contains(name)
-        ? Optional.of(name).filter(IMAGES::contains)
-        : IMAGES.stream().filter(image -> image.startsWith(name)).max(Comparator.naturalOrder());
+  /** The names of all images. A custom image has no system in its name. */
+  static List<String> bootResources() {
+    return Stream.concat(SYSTEMS.stream(), IMAGES.stream()).toList();
   }
 
+  /**
+   * The image that MAAS deploys for a series: the first of any system that has it, else the last
+   * that begins so. It does not complete Ubuntu's series.
+   */
+  static Optional<String> image(String asked) {
+    String wanted = asked.replaceFirst("^custom/", "");
+    return bootResources().stream()
+        .filter(image -> series(image).equals(wanted))
+        .findFirst()
+        .or(
+            () ->
+                bootResources().stream()
+                    .filter(
+                        image ->
+                            !wanted.isEmpty()
+                                && !system(image).equals("ubuntu")
+                                && series(image).startsWith(wanted))
+                    .max(Comparator.comparing(Inventory::series)));
+  }
+
+  static String system(String image) {
+    return image.contains("/") ? image.substring(0, image.indexOf('/')) : "custom";
+  }
+
+  static String series(String image) {
+    return image.substring(image.indexOf('/') + 1);
+  }
+
+  /** Empty for an image without kubeadm. */
   static String kubernetesVersion(String image) {
-    return image.substring(image.indexOf(KUBERNETES) + KUBERNETES.length());
+    return image.contains(KUBERNETES)
+        ? image.substring(image.indexOf(KUBERNETES) + KUBERNETES.length())
+        : "";
   }
 
   /** Puts the machines into the racks, once. */
@@ -81,7 +117,7 @@ final class Inventory {
   }
 
   // Zones change every second machine, so that each role has machines in all of them.
-  private static ObjectNode machine(int number, String tag) {
+  static ObjectNode machine(int number, String tag) {
     String zone = ZONES.get(number / 2 % ZONES.size());
     String hostname = "node-" + String.format("%03d", number + 1);
     String pool = tag.equals(FAULTY) ? "spare" : "default";
@@ -103,7 +139,9 @@ final class Inventory {
         "memory",
         16384,
         "storage",
-        214748.0,
+        (ROOT_DISK_BYTES + DATA_DISK_BYTES) / 1e6,
+        "blockdevice_set",
+        array(disk("sda", ROOT_DISK_BYTES, "/"), disk("sdb", DATA_DISK_BYTES, "/data")),
         "architecture",
         "amd64/generic",
         "tag_names",
@@ -128,6 +166,11 @@ final class Inventory {
         "",
         "resource_uri",
         "/MAAS/api/2.0/machines/" + systemId(number) + "/");
+  }
+
+  static ObjectNode disk(String name, long bytes, String mountPoint) {
+    ObjectNode partition = object("filesystem", object("mount_point", mountPoint));
+    return object("name", name, "size", bytes, "partitions", array(partition));
   }
 
   /** Six characters, as MAAS makes them of a number. */

@@ -149,7 +149,10 @@ final class MaasApi implements CloudApi {
       case "GET resourcepools" -> read("ListResourcePools", call -> named(Inventory.POOLS));
       case "GET domains" -> read("ListDomains", call -> named(Inventory.DOMAINS));
       case "GET tags" -> read("ListTags", call -> named(Inventory.TAGS));
-      case "GET boot-resources" -> read("ListBootResources", call -> named(Inventory.IMAGES));
+      case "GET boot-resources" ->
+          read("ListBootResources", call -> named(Inventory.bootResources()));
+      case "GET pods" -> read("ListVmHosts", VmHosts::list);
+      case "POST pods" -> write("CreateVmHost", 200, VmHosts::create);
       case "GET version" ->
           read("ReadVersion", call -> object("version", "3.5.0", "capabilities", array()));
       default -> throw new MaasError(op.isEmpty() ? 405 : 400, "Unrecognised signature: " + key);

@@ -106,9 +106,9 @@ final class Machines {
         set(machine, Status.DEPLOYING, "Deploying")
             .with(
                 shown -> {
-                  String system = form.text("osystem");
-                  shown.put("osystem", system.isEmpty() ? "custom" : system);
-                  shown.put("distro_series", image);
+                  // MAAS does not read the parameter osystem.
+                  shown.put("osystem", Inventory.system(image));
+                  shown.put("distro_series", Inventory.series(image));
                   shown.put("ephemeral_deploy", form.flag("ephemeral_deploy"));
                   shown.put("power_state", "on");
                   shown.set("ip_addresses", array(Inventory.address(machine.text("hostname"))));

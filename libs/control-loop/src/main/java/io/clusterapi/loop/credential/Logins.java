@@ -266,8 +266,8 @@ public class Logins {
                 Optional<String> answer = Optional.ofNullable(failure).flatMap(refusal);
                 if (answer.isPresent()) {
                   OperationFailure refused = refused(credential, answer.get());
-// It has the server's request IDs. As a cause, it would be classified again.
-refused.addSuppressed(failure);
+                  // It has the server's request IDs. As a cause, it would be classified again.
+                  refused.addSuppressed(failure);
                   Instant now = clock.instant();
                   return record(announced, List.of(LoginTry.begin(credential, now).refusedAt(now)))
                       .replaceWith(Uni.createFrom().<T>failure(refused));

@@ -124,7 +124,9 @@ class OperationRunnerTest {
             vertx,
             Clock.systemUTC(),
             new Seniority(),
-            AlwaysLeading.alone(), new FailedCalls(Clock.systemUTC()), changes,
+            AlwaysLeading.alone(),
+            new FailedCalls(Clock.systemUTC()),
+            changes,
             new SimpleMeterRegistry(),
             1)
         .start(

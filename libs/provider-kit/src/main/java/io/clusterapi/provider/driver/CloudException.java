@@ -1,11 +1,11 @@
 package io.clusterapi.provider.driver;
 
-import java.util.function.Function;
-import io.clusterapi.loop.operation.FailedCall;
-import io.clusterapi.loop.operation.Receipt;
 import io.clusterapi.loop.credential.Logins;
+import io.clusterapi.loop.operation.FailedCall;
 import io.clusterapi.loop.operation.OperationFailure;
+import io.clusterapi.loop.operation.Receipt;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Carries a {@link CloudFailure} from the cloud's client to the driver, which may interpret it. */
 public final class CloudException extends RuntimeException {
@@ -27,7 +27,9 @@ public final class CloudException extends RuntimeException {
   /** This refusal of credentials with the request IDs of the server's answer, if it has one. */
   CloudException withReceipt(Function<Throwable, CloudException> classify) {
     Throwable[] answers = getCause().getSuppressed();
-    return answers.length == 0 ? this : new CloudException(failure, classify.apply(answers[0]).receipt, getCause());
+    return answers.length == 0
+        ? this
+        : new CloudException(failure, classify.apply(answers[0]).receipt, getCause());
   }
 
   /** The failure as a support bundle shows it. */

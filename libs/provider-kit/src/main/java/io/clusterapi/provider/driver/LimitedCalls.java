@@ -173,7 +173,8 @@ public final class LimitedCalls {
         .transform(
             failure -> {
               CloudException classified =
-                  CloudException.findRefusal(failure).map(refusal -> refusal.withReceipt(answer -> classify.apply(action, answer)))
+                  CloudException.findRefusal(failure)
+                      .map(refusal -> refusal.withReceipt(answer -> classify.apply(action, answer)))
                       .orElseGet(() -> classify.apply(action, failure));
               if (classified.failure().category() == Category.THROTTLED) {
                 limiter.throttled(account, callClass, classified.failure().retryAfter());

@@ -330,7 +330,7 @@ public final class Observer implements WatchRequestListener {
         .invoke((sightings, failure) -> report(group, batch, notes.calls(failure != null)))
         .subscribe()
         .with(
-notes.context(),
+            notes.context(),
             sightings -> answered(group, batch, sightings, askedAt),
             failure -> {
               // The next observation follows anyway, and operations report a cloud that does not

@@ -70,20 +70,20 @@ public class ProviderBeans {
       PartDrivers drivers,
       Observations observations,
       ProviderSettings settings,
-FailedCalls failedCalls,
+      FailedCalls failedCalls,
       KeptCredentials credentials,
       CredentialChanges changes) {
     ObservationSchedule usual = ObservationSchedule.DEFAULT;
     Observer observer =
         new Observer(
-            drivers.all(),
-            observations::deliver,
-            scheduler(),
-            Clock.systemUTC(),
-            new SteadyClock(Clock.systemUTC()),
-            new ObservationSchedule(
-                usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()))
-        .reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
+                drivers.all(),
+                observations::deliver,
+                scheduler(),
+                Clock.systemUTC(),
+                new SteadyClock(Clock.systemUTC()),
+                new ObservationSchedule(
+                    usual.first(), usual.longest(), settings.observeInterval(), usual.doubt()))
+            .reportingTo((cluster, call) -> failedCalls.record(cluster, call, false));
     changes.listen(source -> observer.observeNow(credentials.affectedBy(source)));
     return observer;
   }

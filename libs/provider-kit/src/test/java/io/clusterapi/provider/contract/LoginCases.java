@@ -1,10 +1,10 @@
 package io.clusterapi.provider.contract;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Mapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,10 +116,10 @@ final class LoginCases {
   }
 
   private static JsonNode conditions(HasMetadata object) {
-return Mapper.toTree(object).at("/status/conditions");
-}
+    return Mapper.toTree(object).at("/status/conditions");
+  }
 
-private Optional<String> findRefusal() {
+  private Optional<String> findRefusal() {
     for (JsonNode condition : conditions(run.clusterObject())) {
       if (condition.path("reason").asText().equals("CredentialsRefused")) {
         return Optional.of(condition.path("message").asText());

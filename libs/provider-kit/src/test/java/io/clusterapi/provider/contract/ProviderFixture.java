@@ -129,11 +129,11 @@ public interface ProviderFixture extends AutoCloseable {
   void credentials(Surroundings around, boolean present);
 
   /** For a new cloud. A fixture whose clients outlive a process returns the one that they use. */
-default PretendCredentials knownCredentials() {
-return new PretendCredentials();
-}
+  default PretendCredentials knownCredentials() {
+    return new PretendCredentials();
+  }
 
-/** Each way to get credentials that the cloud can refuse. A container engine has none. */
+  /** Each way to get credentials that the cloud can refuse. A container engine has none. */
   List<LoginFixture> logins();
 
   /** Changes by others that the provider must revert. */

@@ -45,7 +45,7 @@ public final class SimulatedCloud implements AutoCloseable {
 
   public SimulatedCloud(ProviderFixture fixture) {
     this.fixture = fixture;
-this.credentials = fixture.knownCredentials();
+    this.credentials = fixture.knownCredentials();
     try {
       this.folder = Files.createTempDirectory("capi-contract");
     } catch (IOException e) {

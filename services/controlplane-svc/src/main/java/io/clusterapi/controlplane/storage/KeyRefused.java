@@ -7,7 +7,8 @@ import java.util.Optional;
 public final class KeyRefused extends IOException {
   private static final long serialVersionUID = 1L;
 
-  KeyRefused(String answer, S3Refusal cause) { super(answer, cause);
+  KeyRefused(String answer, S3Refusal cause) {
+    super(answer, cause);
   }
 
   /** The server's answer, if such a refusal has caused the failure. */

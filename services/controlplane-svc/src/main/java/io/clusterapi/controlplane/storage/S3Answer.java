@@ -86,7 +86,9 @@ record S3Answer(int status, MultiMap headers, Buffer body) {
             .formatted(act, (status + " " + code()).strip(), advice());
     Receipt receipt = Receipt.of(status, headers::get, "x-amz-request-id", "x-amz-id-2");
     S3Refusal refusal = new S3Refusal(new FailedCall("S3: " + act, code(), message, receipt));
-return status == 401 || WRONG_KEY.contains(code()) ? new KeyRefused((status + " " + code()).strip(), refusal) : refusal;
+    return status == 401 || WRONG_KEY.contains(code())
+        ? new KeyRefused((status + " " + code()).strip(), refusal)
+        : refusal;
   }
 
   private String code() {

@@ -44,11 +44,13 @@ record QuotaReader(AwsCalls calls, Account account) {
                 calls
                     .ec2(
                         account, AwsCalls.READ, "DescribeAddresses", ec2 -> ec2.describeAddresses())
-                    // Addresses of the account's own ranges do not count.
+                    // Addresses of the account's own ranges do not count, nor those that AWS
+                    // manages for a service.
                     .map(
                         answer ->
                             limit
                                 - answer.addresses().stream()
+                                    .filter(one -> one.serviceManaged() == null)
                                     .filter(
                                         one ->
                                             one.publicIpv4Pool() == null

@@ -1,7 +1,6 @@
 package io.clusterapi.maas.cloud;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,26 +14,42 @@ record Image(String system, String series) {
     return parts.length == 2 ? new Image(parts[0], parts[1]) : new Image(CUSTOM, text);
   }
 
-  boolean isCustom() {
-    return system.equals(CUSTOM);
+  static List<Image> parseAll(JsonNode images) {
+    return images.valueStream().map(one -> parse(one.path("name").asText())).distinct().toList();
   }
 
   /**
-   * The image that MAAS would deploy in place of a missing one. MAAS completes an unknown name to
-   * the last one with that prefix: {@code v1.35.1} to {@code v1.35.10}.
+   * Why MAAS might deploy another image. It ignores the system, and takes the first image of any
+   * system with that series. Without one, it completes the series, except Ubuntu's: {@code v1.35.1}
+   * to {@code v1.35.10}. It also takes the name of a system for its last series.
    *
-   * @param images all images of MAAS
+   * @param all the images of MAAS
    */
-  Optional<String> substitute(JsonNode images) {
-    List<String> custom = new ArrayList<>();
-    for (JsonNode image : images) {
-      Image one = parse(image.path("name").asText());
-      if (one.isCustom()) {
-        custom.add(one.series);
-      }
+  Optional<String> findMixUp(List<Image> all) {
+    Optional<Image> namesake =
+        all.stream().filter(one -> one.series.equals(series) && !one.equals(this)).findFirst();
+    if (all.contains(this)) {
+      return namesake.map(
+          other ->
+              "MAAS chooses an image by its series alone, and may deploy %s in place of %s: remove one of them, or upload the image under a name of its own"
+                  .formatted(other, this));
     }
-    return custom.contains(series)
-        ? Optional.empty()
-        : custom.stream().filter(one -> one.startsWith(series)).max(Comparator.naturalOrder());
+    return namesake
+        .or(() -> all.stream().filter(this::isCompletedTo).max(Comparator.comparing(Image::series)))
+        .map(
+            other ->
+                "MAAS has no image %s and would deploy %s in its place: upload it, or name another in a new template"
+                    .formatted(this, other));
+  }
+
+  private boolean isCompletedTo(Image other) {
+    return other.system.equals(series)
+        || (!other.system.equals("ubuntu") && other.series.startsWith(series));
+  }
+
+  /** As MAAS lists it. */
+  @Override
+  public String toString() {
+    return system.equals(CUSTOM) ? series : system + "/" + series;
   }
 }

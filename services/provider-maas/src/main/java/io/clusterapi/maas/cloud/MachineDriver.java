@@ -186,24 +186,17 @@ final class MachineDriver extends DescribedDriver {
     }
   }
 
-  /** Fails while MAAS lacks the image: it would deploy another one instead. */
+  /** Fails while MAAS might deploy another image instead. */
   private Uni<Void> exactImage(PartTry attempt, Image image) {
-    return image.isCustom()
-        ? maas.get(attempt.account(), "Listing images", "boot-resources/", Form.NONE)
-            .map(image::substitute)
-            .invoke(
-                other -> {
-                  if (other.isPresent()) {
-                    throw MaasFailures.exception(
-                        Category.NOT_YET,
-                        "",
-                        ("spec.image: MAAS has no image %s and would deploy %s in its place: upload"
-                                + " it, or name another in a new template")
-                            .formatted(image.series(), other.get()));
-                  }
-                })
-            .replaceWithVoid()
-        : Uni.createFrom().voidItem();
+    return maas.get(attempt.account(), "Listing images", "boot-resources/", Form.NONE)
+        .map(all -> image.findMixUp(Image.parseAll(all)))
+        .invoke(
+            mixUp -> {
+              if (mixUp.isPresent()) {
+                throw MaasFailures.exception(Category.NOT_YET, "", "spec.image: " + mixUp.get());
+              }
+            })
+        .replaceWithVoid();
   }
 
   /** Checks the owner: the machine may have been released and allocated to somebody else. */
@@ -235,7 +228,6 @@ final class MachineDriver extends DescribedDriver {
   private static Form deployment(Params.Host host, byte[] userData) {
     Image image = Image.parse(host.image());
     return Form.of("distro_series", image.series())
-        .with("osystem", image.system())
         .with("user_data", Base64.getEncoder().encodeToString(userData))
         .withIf(host.inMemory(), "ephemeral_deploy", true);
   }

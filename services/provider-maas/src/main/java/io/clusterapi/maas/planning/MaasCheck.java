@@ -6,6 +6,7 @@ import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
 import io.clusterapi.provider.check.planning.CheckRules;
+import io.clusterapi.provider.check.planning.Complaints;
 import io.clusterapi.provider.check.planning.Probe;
 import io.clusterapi.provider.check.planning.Query;
 import io.clusterapi.provider.check.planning.Question;
@@ -13,17 +14,26 @@ import io.clusterapi.provider.check.planning.Site;
 import io.clusterapi.provider.check.planning.Sketch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The questions of a check on MAAS. */
 public final class MaasCheck implements CheckRules {
   private static final int READY = 4;
 
-  /** All machines that the provider's user sees. */
-  public record Machines() implements Query<JsonNode> {}
+  /** All machines and VM hosts that the provider's user sees. */
+  public record Machines() implements Query<Stock> {}
 
-  public record HasImage(String name) implements Query<Boolean> {}
+  public record Stock(JsonNode machines, JsonNode vmHosts) {}
+
+  public record FindImage(String name) implements Query<FoundImage> {}
+
+  /**
+   * @param mixUp why MAAS might deploy another image
+   */
+  public record FoundImage(boolean exists, Optional<String> mixUp) {}
 
   @Override
   public Probe<?> credentials(Site cluster) {
@@ -47,13 +57,14 @@ public final class MaasCheck implements CheckRules {
     for (Sketch sketch : machines) {
       Site site = sketch.site();
       String image = host(sketch).image();
+      Question ofImage =
+          site.question(Subjects.IMAGE, "spec.image", "Upload the image, or name another");
       probes.add(
-          Probe.exists(
-              site.question(Subjects.IMAGE, "spec.image", "Upload the image, or name another"),
+          Probe.of(
+              ofImage,
               site.account(),
-              new HasImage(image),
-              "the image " + image,
-              "MAAS"));
+              new FindImage(image),
+              found -> judgeImage(ofImage, site, image, found)));
       Question question =
           site.question(
               Subjects.MACHINES, "spec", "Ask for fewer or smaller machines, or commission more");
@@ -67,12 +78,23 @@ public final class MaasCheck implements CheckRules {
     return probes;
   }
 
+  private static Finding judgeImage(Question question, Site site, String image, FoundImage found) {
+    if (!found.exists()) {
+      return question.failed("Wanted the image %s in MAAS, found none".formatted(image));
+    }
+    return found
+        .mixUp()
+        .map(mixUp -> Complaints.failed(question, site, mixUp))
+        .orElseGet(() -> question.passed("Found the image %s in MAAS".formatted(image)));
+  }
+
   private static Params.Host host(Sketch sketch) {
     return sketch.all(PartKinds.MACHINE, Params.Host.class).findFirst().orElseThrow();
   }
 
   /** Groups compete: each group that has no other candidates needs its machines from these too. */
-  private static Finding judge(Question question, Sketch own, List<Sketch> groups, JsonNode all) {
+  private static Finding judge(Question question, Sketch own, List<Sketch> groups, Stock stock) {
+    JsonNode all = stock.machines();
     Params.Host host = host(own);
     Set<String> fitting = candidates(host, all);
     long needed = 0;
@@ -84,12 +106,37 @@ public final class MaasCheck implements CheckRules {
     }
     String wanted =
         "%d ready machines with %d CPUs and %d MB".formatted(needed, host.cpu(), host.memory())
+            + (host.disk() == null ? "" : ", a root disk of %d GB".formatted(host.disk()))
             + (host.tags().isEmpty() ? "" : ", tags " + host.tags())
             + (host.pool().isEmpty() ? "" : ", pool " + host.pool())
             + (host.zone().isEmpty() ? "" : ", zone " + host.zone());
-    return fitting.size() >= needed
-        ? question.passed("Found " + wanted)
-        : question.failed("Wanted %s, found %d".formatted(wanted, fitting.size()));
+    if (fitting.size() >= needed) {
+      return question.passed("Found " + wanted);
+    }
+    String found = "Wanted %s, found %d".formatted(wanted, fitting.size());
+    return stock.vmHosts().valueStream().anyMatch(vmHost -> isInZone(vmHost, host))
+        ? question.unknown(
+            found + ". MAAS may compose the others on a VM host",
+            "Check that the VM hosts have room for them")
+        : question.failed(found);
+  }
+
+  private static boolean isInZone(JsonNode machine, Params.Host host) {
+    return host.zone().isEmpty() || host.zone().equals(machine.at("/zone/name").asText());
+  }
+
+  /** An allocation measures the block device that holds the root, also if on a partition. */
+  private static long rootDiskBytes(JsonNode machine) {
+    return machine
+        .path("blockdevice_set")
+        .valueStream()
+        .filter(
+            disk ->
+                Stream.concat(Stream.of(disk), disk.path("partitions").valueStream())
+                    .anyMatch(part -> part.at("/filesystem/mount_point").asText().equals("/")))
+        .mapToLong(disk -> disk.path("size").asLong())
+        .max()
+        .orElse(0);
   }
 
   private static Set<String> candidates(Params.Host host, JsonNode all) {
@@ -103,9 +150,9 @@ public final class MaasCheck implements CheckRules {
     return machine.path("status").asInt() == READY
         && machine.path("cpu_count").asInt() >= host.cpu()
         && machine.path("memory").asInt() >= host.memory()
-        && (host.disk() == null || machine.path("storage").asDouble() >= 1000.0 * host.disk())
+        && (host.disk() == null || rootDiskBytes(machine) >= 1e9 * host.disk())
         && (host.pool().isEmpty() || host.pool().equals(machine.at("/pool/name").asText()))
-        && (host.zone().isEmpty() || host.zone().equals(machine.at("/zone/name").asText()))
+        && isInZone(machine, host)
         && machine
             .path("tag_names")
             .valueStream()

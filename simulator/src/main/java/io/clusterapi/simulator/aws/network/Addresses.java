@@ -32,32 +32,63 @@ public final class Addresses {
   }
 
   public void addTo(Actions actions) {
+    Describing own =
+        Describing.of(
+            ResourceType.ELASTIC_IP,
+            "AllocationId",
+            "addressesSet",
+            Filters.of(
+                "allocation-id",
+                "allocationId",
+                "association-id",
+                "associationId",
+                "domain",
+                "domain",
+                "instance-id",
+                "instanceId",
+                "network-interface-id",
+                "networkInterfaceId",
+                "public-ip",
+                "publicIp",
+                "private-ip-address",
+                "privateIpAddress"));
     actions
         .write("AllocateAddress", this::allocate)
-        .read(
-            "DescribeAddresses",
-            Describing.of(
-                ResourceType.ELASTIC_IP,
-                "AllocationId",
-                "addressesSet",
-                Filters.of(
-                    "allocation-id",
-                    "allocationId",
-                    "association-id",
-                    "associationId",
-                    "domain",
-                    "domain",
-                    "instance-id",
-                    "instanceId",
-                    "network-interface-id",
-                    "networkInterfaceId",
-                    "public-ip",
-                    "publicIp",
-                    "private-ip-address",
-                    "privateIpAddress")))
+        .read("DescribeAddresses", call -> withManaged(call, own.apply(call)))
         .write("ReleaseAddress", this::release)
         .write("AssociateAddress", this::associateByCall)
         .write("DisassociateAddress", this::disassociateByCall);
+  }
+
+  /** A public Application Load Balancer has an address in each zone, outside the quota. */
+  private static ObjectNode withManaged(Call call, ObjectNode answer) {
+    if (call.parameters().hasGroup("Filter") || call.parameters().hasGroup("AllocationId")) {
+      return answer;
+    }
+    int number = 0;
+    for (Resource balancer : call.list(ResourceType.LOAD_BALANCER)) {
+      if (balancer.text("Type").equals("application")
+          && balancer.text("Scheme").equals("internet-facing")) {
+        for (int zone = 0; zone < balancer.shown().path("AvailabilityZones").size(); zone++) {
+          number++;
+          answer
+              .withArrayProperty("addressesSet")
+              .add(
+                  object(
+                      "publicIp",
+                      PUBLIC.address(PUBLIC.size() - 1 - number),
+                      "allocationId",
+                      "eipalloc-%017x".formatted(number),
+                      "domain",
+                      "vpc",
+                      "publicIpv4Pool",
+                      "amazon",
+                      "serviceManaged",
+                      "alb"));
+        }
+      }
+    }
+    return answer;
   }
 
   private ObjectNode allocate(Call call) {

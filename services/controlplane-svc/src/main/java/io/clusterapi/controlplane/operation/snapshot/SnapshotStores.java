@@ -15,10 +15,10 @@ import io.clusterapi.controlplane.storage.S3Refusal;
 import io.clusterapi.controlplane.storage.S3Requests;
 import io.clusterapi.controlplane.storage.S3Store;
 import io.clusterapi.controlplane.storage.SnapshotArchive;
-import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.credential.Credential;
 import io.clusterapi.loop.credential.Logins;
 import io.clusterapi.loop.credential.Origin;
+import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
@@ -162,7 +162,8 @@ public class SnapshotStores {
       }
     }
 
-    private <T> T useWithKey(Use<T> use, SnapshotArchive archive, CallNotes notes) throws IOException {
+    private <T> T useWithKey(Use<T> use, SnapshotArchive archive, CallNotes notes)
+        throws IOException {
       SnapshotStoreSpec.S3 s3 = spec.s3;
       // The region and the style of the address are signed too, so correcting them counts at once.
       Credential key =
@@ -181,7 +182,7 @@ public class SnapshotStores {
         Optional<String> answer = KeyRefused.find(e);
         if (answer.isPresent()) {
           S3Refusal.behind(e).ifPresent(notes::note);
-throw logins.refused(key, answer.get());
+          throw logins.refused(key, answer.get());
         }
         throw e;
       }

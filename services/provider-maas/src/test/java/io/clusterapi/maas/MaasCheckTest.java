@@ -1,0 +1,54 @@
+package io.clusterapi.maas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterapi.maas.cloud.MaasReader;
+import io.clusterapi.maas.planning.MaasCheck;
+import io.clusterapi.model.check.Subjects;
+import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
+import io.clusterapi.provider.check.CloudCheck;
+import io.clusterapi.provider.contract.CheckContract;
+import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.provider.contract.Surroundings;
+import io.clusterapi.simulator.maas.MaasCloud;
+import org.junit.jupiter.api.Test;
+
+class MaasCheckTest extends CheckContract<MaasFixture> {
+  private static final String KIND = "MaasMachineTemplate";
+  private static final String SPEC = KIND + " spec.template.spec";
+
+  MaasCheckTest() {
+    super(new MaasFixture(), "maas:List.*");
+  }
+
+  @Override
+  protected CloudCheck cloudCheck(Surroundings around) {
+    return new CloudCheck(new MaasCheck(), (snapshot, secrets) -> new MaasReader(fixture.client()));
+  }
+
+  /** Each simulated machine has a root disk of 214 GB and a data disk of 2 TB. */
+  @Test
+  void onlyTheRootDiskCounts() {
+    assertThat(check(KIND, "minDiskSize: 200")).isEmpty();
+    assertFailed(check(KIND, "minDiskSize: 500"), SPEC, "a root disk of 500 GB");
+  }
+
+  @Test
+  void aSeriesOfTwoSystemsFails() {
+    assertFailed(check(KIND, "image: rhel/8"), SPEC + ".image", "centos/8");
+  }
+
+  @Test
+  void tooFewMachinesOnlyWarnWhereAVmHostCanComposeMore() {
+    assertFailed(check(KIND, "minCPU: 32"), SPEC, "found 0");
+    fixture.send(cloud.simulator().uri(), MaasCloud.API_KEY, "POST", "pods/", "type=lxd");
+
+    assertUnknown(check(KIND, "minCPU: 32"), Subjects.MACHINES, "found 0", "VM host");
+
+    MaasMachineTemplate large = MaasFixture.template();
+    large.getSpec().template.spec.minCPU = 32;
+    ProviderRun run = provisioned(MaasFixture.cluster(), large);
+    run.provision("w-0", false, "");
+    run.until("the composed machine is provisioned", () -> run.provisioned("w-0"));
+  }
+}
