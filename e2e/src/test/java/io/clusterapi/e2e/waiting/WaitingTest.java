@@ -14,6 +14,7 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.RawApi;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.model.Kind;
@@ -50,7 +51,7 @@ class WaitingTest {
   private static final String UPGRADE = "upgrade cluster demo --yes --to " + NEW;
   private static final Duration SOON = Duration.ofSeconds(5);
 
-  /** The pre-flight asks the cloud and the cluster. */
+  /** The provider learns of a host's end only when it next asks the cloud. */
   private static final Duration NEXT_LOOK = Duration.ofSeconds(90);
 
   @TempDir static Path folder;
@@ -129,6 +130,59 @@ class WaitingTest {
     sees(Cause.GateClosed, SOON, true);
     patch("RolloutPolicy", "fleet", "{spec: {gates: null}}");
     awaitAnswer(Cause.None, SOON);
+  }
+
+  @Test
+  void eachFaultIsNamedWithTheCommandThatEndsIt() throws Exception {
+    cluster = new TestCluster(stack, "broken", "demo").apply(1, 1).awaitReady(1, 1);
+    awaitAnswer(Cause.None, SOON);
+    patch("Cluster", "demo", "{spec: {paused: true}}");
+    follow(sees(Cause.Paused, SOON, false), 0);
+
+    try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
+      clouds.rule("", "quota").put("resource", "instance").put("limit", 0);
+      clouds.begin();
+      cluster.scaleWorkers(2);
+      // AWS' provider keeps upstream's reason InstanceProvisionFailed, so the message tells.
+      assertThat(sees(Cause.CloudCallFails, SOON, false).path("detail").asText())
+          .contains("RunInstances");
+    }
+    cluster.awaitReady(1, 2);
+
+    ObjectNode worker = cluster.workerMachines().get(0);
+    patch(
+        "Machine",
+        worker.at("/metadata/name").asText(),
+        "{metadata: {annotations: {pre-drain.delete.hook.machine.cluster.x-k8s.io/db: mine}}}");
+    callAws("StopInstances", worker);
+    follow(sees(Cause.HostStopped, NEXT_LOOK, false), 0);
+    follow(sees(Cause.DeletionHook, SOON, false), 0);
+    awaitAnswer(Cause.None, Settings.patience());
+
+    addStore();
+    run(0, "snapshot take demo");
+    callAws("TerminateInstances", cluster.controlPlaneMachines().get(0));
+    JsonNode lost = sees(Cause.ControlPlaneLost, NEXT_LOOK, false);
+    assertThat(clusterctl(0, lost.at("/next/0/command").asText() + " --yes"))
+        .contains("Restored")
+        .doesNotContain("Exception", "Failed", "Problem:", "Trouble:");
+    awaitAnswer(Cause.None, Settings.patience());
+
+    assertThat(run(0, "rotate cluster demo --to trust").strip())
+        .doesNotContain("Problem:")
+        .endsWith(sees(Cause.RotationAtRest, NEXT_LOOK, false).at("/next/0/command").asText());
+
+    patch(
+        "Machine",
+        cluster.workerMachines().get(0).at("/metadata/name").asText(),
+        "{metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/db: mine}}}");
+    String deletion = run(1, "delete cluster demo --timeout=60");
+    assertThat(deletion.split("error:"))
+        .hasSize(2)
+        .allMatch(part -> part.contains("A hook holds the deletion of Machine"));
+    follow(ask(), 0);
+    cluster.awaitGone();
+    assertThat(ask()).isEmpty();
   }
 
   /** The page sends the objects of a past moment in the same way. */
@@ -264,6 +318,17 @@ class WaitingTest {
                 "{apiVersion: v1, kind: Secret, metadata: {namespace: %s, name: keys}, stringData: {keys: '%s'}}"
                     .formatted(cluster.namespace(), key)));
     declare("SnapshotStore", "disk", "{folder: {name: disk}, encryption: {secretName: keys}}");
+  }
+
+  private static void callAws(String action, JsonNode machine) throws Exception {
+    String[] zoneAndId =
+        machine.at("/spec/providerID").asText().replace("aws:///", "").split("/", 2);
+    try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
+      clouds.callAws(
+          zoneAndId[0].replaceFirst("[a-z]$", ""),
+          "ec2",
+          "Action=%s&Version=2016-11-15&InstanceId.1=%s".formatted(action, zoneAndId[1]));
+    }
   }
 
   private void declare(String kind, String name, String spec) {
