@@ -9,6 +9,7 @@ import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.clusterctl.tree.ClusterTree;
 import io.clusterapi.clusterctl.tree.Safeguards;
 import io.clusterapi.clusterctl.tree.TreeOptions;
+import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
@@ -16,6 +17,8 @@ import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.core.Cluster;
+import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.model.waiting.Waits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -123,6 +126,9 @@ final class ClusterFiles {
     archive.addLines(lines, path(scope, "describe.txt"));
     List<String> answer = new ArrayList<>();
     answer.add(objects.available() ? "It is available." : "It is not available.");
+    WaitSource source = reader.asWaitSource(objects.referenced());
+    gaps.read("What " + scope + " waits for", () -> Waits.find(objects.cluster(), source, now))
+        .ifPresent(wait -> answer.addAll(WaitText.of(wait)));
     safeguards.stream().filter(line -> !line.isEmpty()).forEach(answer::add);
     return answer;
   }
@@ -131,6 +137,10 @@ final class ClusterFiles {
   static List<String> findProblems(List<ObjectNode> objects) {
     List<String> problems = new ArrayList<>();
     for (ObjectNode object : objects) {
+      if (object.path("kind").asText().equals("UpgradeCheck")) {
+        // The lines about the pre-flight have its findings.
+        continue;
+      }
       boolean operation = object.path("apiVersion").asText().startsWith(Groups.OPERATIONS + "/");
       for (JsonNode condition : object.at("/status/conditions")) {
         String state = condition.path("type").asText() + "=" + condition.path("status").asText();

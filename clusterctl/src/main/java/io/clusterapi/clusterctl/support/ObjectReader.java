@@ -5,14 +5,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.waiting.ApiWaitSource;
 import io.clusterapi.model.Kind;
+import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.waiting.WaitSource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads objects in small pages. A refusal or an outage becomes a gap. */
 final class ObjectReader {
@@ -106,6 +111,30 @@ final class ObjectReader {
       status.retain("conditions");
     }
     return found;
+  }
+
+  /** The objects for a cluster's answer. It spares the services that do not answer. */
+  WaitSource asWaitSource(List<ObjectNode> known) {
+    WaitSource source = new ApiWaitSource(api, known, Set.of());
+    return new WaitSource() {
+      @Override
+      public Optional<ObjectNode> find(String group, String kind, String namespace, String name) {
+        requireOwner(group, kind);
+        return source.find(group, kind, namespace, name);
+      }
+
+      @Override
+      public Stream<ObjectNode> list(String group, String kind, String namespace, String selector) {
+        requireOwner(group, kind);
+        return source.list(group, kind, namespace, selector);
+      }
+    };
+  }
+
+  private void requireOwner(String group, String kind) {
+    if (Kinds.find(group, kind).filter(own -> away.contains(own.owner().service())).isPresent()) {
+      throw new WaitSource.Unreadable();
+    }
   }
 
   private void failed(Kind kind, Failure failure) {

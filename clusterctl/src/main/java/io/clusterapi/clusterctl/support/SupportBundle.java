@@ -39,6 +39,7 @@ public final class SupportBundle {
       Files
         services.yaml      each service's version, feature level, health and backlog
         settings.yaml      the capi.* settings that are set; the others have their defaults
+                           (a key from the environment has dots in place of its dashes)
         consumer-lag.yaml  records that wait in Kafka, by consumer group and topic
         failed-calls.yaml  failed cloud calls with their request IDs, since a service's keptSince
         operations.yaml    acts on the outside that have begun and not ended
