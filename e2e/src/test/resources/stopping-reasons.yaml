@@ -1,4 +1,4 @@
-# Each reason of the core services, and each obstacle of the Arbiter, under the Cause that tells
+# Each reason of a service, and each obstacle of the Arbiter, under the Cause that tells
 # it to the user. Those under None stop no cluster. A key is the path of an enum.
 libs/planning/src/main/java/io/clusterapi/planning/Obstacle.java:
   Deleting: [Deleting]
@@ -94,3 +94,44 @@ services/machine-svc/src/main/java/io/clusterapi/machine/planning/state/MachineR
     HealthCheckSucceeded, InspectingNode, RemediationAllowed, NotScalingUp, NotScalingDown,
     NotRollingOut, NotRemediating, NoReplicas, OwnerDeleting, InstanceStarted, InstanceEnded,
     Duplicate, Autoscaled, TemplateChanged, Counted, Created, Requested]
+libs/control-loop/src/main/java/io/clusterapi/loop/persistence/MoveReason.java:
+  Paused: [HeldAfterRestore]
+  None: [MovedIn, MovedAway]
+libs/control-loop/src/main/java/io/clusterapi/loop/runtime/round/LoopReason.java:
+  PlanningFails: [InternalError]
+  None: [OwnerGone, OwnerDeleting, Orphaned, OwnerVersionRenewed, DependantsDone, ConditionTurned,
+    FollowsWhatIsKnown, OperationSucceeded]
+libs/provider-kit/src/main/java/io/clusterapi/provider/lifecycle/LifecycleReason.java:
+  ProviderFault: [MachineFailed]
+  None: [AdoptedByCluster, AdoptedByPool, PoolDeleted, InstancesListed, TemplateOwned,
+    FinalizerAdded, RemainsAdopted, FinalizerRemoved, ClusterDeletesInfrastructure, ClusterDeleted,
+    MachineRequested, MachineReleased, TemplateCloned, CapacityKnown, InfrastructureProvisioned,
+    MachineProvisioned]
+libs/provider-kit/src/main/java/io/clusterapi/provider/part/PartReason.java:
+  CloudAtWork: [PartNeeded, PartChanged, PartDrifted, PartBroken]
+  None: [PartNotNeeded, OwnerDeleted]
+libs/resource-http/src/main/java/io/clusterapi/http/deletion/HoldReason.java:
+  None: [UsersChanged, Released]
+libs/resource-http/src/main/java/io/clusterapi/http/serving/ApiReason.java:
+  None: [Created, Updated, StatusUpdated, Applied, Scaled, DeletionRequested]
+services/bridge-svc/src/main/java/io/clusterapi/bridge/planning/BridgeReason.java:
+  Paused: [Paused]
+  ObjectMissing: [ObjectDoesNotExist, TemplateDoesNotExist]
+  ProviderFault: [KindNotInstalled, KindNotUsable, ControlledByOther]
+  CloudCallFails: [RefusedByHost]
+  HostPending: [WaitingForHost]
+  None: [Cloning, Adopting, Deleting]
+services/controlplane-svc/src/main/java/io/clusterapi/controlplane/planning/snapshot/SnapshotReason.java:
+  SnapshotBeforeUpgrade: [BeforeUpgrade]
+  None: [CheckingStore, StoreUsable, StoreUnusable, StoreUnavailable, StoreNotWritable,
+    CredentialsRefused, WaitingForSecret, WaitingForStore, WaitingForCluster, WaitingForRestore,
+    NotSupported, TakingSnapshot, ImportingSnapshot, Queued, TryFailed, SnapshotVerified,
+    ReadingSnapshot, SnapshotUnreadable, DeletingFiles, FilesKept, HoldsAlarm, WrongKey,
+    SnapshotDamaged, SnapshotNotFound, Scheduled, SnapshotExpired, WaitingForSnapshot, SnapshotLate,
+    SnapshotFailed]
+services/provider-aws/src/main/java/io/clusterapi/aws/lifecycle/NodeadmReason.java:
+  None: [BootstrapRequested, BootstrapDataRendered, BootstrapDiscarded]
+services/provider-vsphere/src/main/java/io/clusterapi/vsphere/lifecycle/SharedReason.java:
+  None: [ZoneChecked, IdentityChecked, DomainOwned, LastZoneGone]
+services/provider-vsphere/src/main/java/io/clusterapi/vsphere/planning/ipam/IpamReason.java:
+  None: [AddressClaimed, AddressAllocated, AddressReleased]

@@ -83,7 +83,8 @@ public final class Rollout implements Runnable {
         .println(
             target.label()
                 + (governed
-                    ? " is replaced when its stage and windows allow it. See: clusterctl rollout status"
+                    ? " is replaced when its stage and windows allow it. See: clusterctl rollout status -n "
+                        + target.namespace()
                     : " is being replaced."));
   }
 

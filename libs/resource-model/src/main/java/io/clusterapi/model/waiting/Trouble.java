@@ -33,6 +33,7 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
         "PublishedPortTaken");
     enter(
         Cause.ProviderFault,
+        "ControlledByOther",
         "EngineNotSupported",
         "HostNotTakenOver",
         "KindNotInstalled",
@@ -50,7 +51,7 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
         "NotFoundByBIOSUUID",
         Referenced.DELETED);
     enter(Cause.KindNotServed, Fault.KIND_NOT_SERVED);
-    enter(Cause.ObjectMissing, "WaitingForTemplate");
+    enter(Cause.ObjectMissing, "TemplateDoesNotExist", "WaitingForTemplate");
     enter(Cause.PlanningFails, "InternalError");
     enter(
         Cause.CloudCallFails,
@@ -61,6 +62,7 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
         "NotYetPossible",
         "OutcomeUnknown",
         "PoolNotReady",
+        "RefusedByHost",
         "Throttled",
         "VCenterUnreachable");
   }

@@ -25,7 +25,7 @@ class RolloutPolicyRulesTest {
     "rest,canary,stages[1].name",
     "500,501,stages[0].maxConcurrent",
     "10%,0%,stages[1].maxConcurrent",
-    "24h,1d,stages[0].soak",
+    "24h,1w,stages[0].soak",
     "2h,1s,progressDeadline",
     "Own,Available,gates[1].type",
     "matchLabels,none,stages[0].clusterSelector",

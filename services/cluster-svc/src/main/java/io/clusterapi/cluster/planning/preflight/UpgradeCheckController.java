@@ -209,7 +209,7 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
     int named = Math.min(MAX_NAMED, all.size());
     String rest =
         all.size() > named
-            ? "\nand %d more: see clusterctl upgrade check".formatted(all.size() - named)
+            ? "\nand %d more, in status.findings of the UpgradeCheck".formatted(all.size() - named)
             : "";
     return all.isEmpty()
         ? Optional.empty()
