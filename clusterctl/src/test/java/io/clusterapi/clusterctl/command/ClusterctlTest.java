@@ -31,7 +31,7 @@ class ClusterctlTest extends CommandTest {
     TestObjects.read("building.yaml").forEach(server::put);
 
     assertThat(run("describe", "cluster", "demo")).isEqualTo(3);
-    assertThat(out.toString()).isEqualTo(TestObjects.golden("tree.txt", out.toString()));
+    assertThat(out.toString()).isEqualTo(TestObjects.golden("describe.txt", out.toString()));
     assertThat(err.toString()).isEmpty();
   }
 

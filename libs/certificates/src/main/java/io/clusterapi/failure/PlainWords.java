@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,6 +17,10 @@ public final class PlainWords {
   private static final System.Logger LOG = System.getLogger(PlainWords.class.getName());
   private static final int LONGEST_CHAIN = 12;
   private static final int LONGEST_TEXT = 300;
+
+  private static final Pattern WANTED_NAME =
+      Pattern.compile(
+          "No (?:subject alternative )?(?:DNS )?names? matching (?:IP address )?([\\w.:-]{1,253}) found");
 
   /** The name of an exception's class, as a wrapper puts it before the message of its cause. */
   private static final Pattern JAVA_CLASS =
@@ -121,7 +126,19 @@ public final class PlainWords {
    * ProductFault}.
    */
   public static String of(Throwable failure) {
-    return known(failure).orElseGet(() -> ofUnknown(failure));
+    return known(failure)
+        .map(words -> words + wantedName(failure))
+        .orElseGet(() -> ofUnknown(failure));
+  }
+
+  /** The name that a server's certificate lacks. The user must add it, or correct the address. */
+  private static String wantedName(Throwable failure) {
+    return chain(failure).stream()
+        .map(one -> WANTED_NAME.matcher(String.valueOf(one.getMessage())))
+        .filter(Matcher::find)
+        .map(name -> " than " + name.group(1))
+        .findFirst()
+        .orElse("");
   }
 
   /** The cause in fixed words, which quote nothing; empty if it is none of the usual causes. */

@@ -110,7 +110,7 @@ class SeveralApiServersTest {
   void theCertificateMustHaveTheNameWhicheverAddressAnswers() {
     try (WorkloadConnection connection = connect("other.c1.test")) {
       assertThatThrownBy(() -> connection.nodes().list())
-          .hasMessageContaining("No subject alternative DNS name matching other.c1.test");
+          .hasMessageContaining("is for another name than other.c1.test");
     }
   }
 

@@ -147,7 +147,7 @@ class MaasCloudTest {
   void anUnknownImageDeploysNothing() {
     String id = allocate("a");
 
-    assertThat(maas.post("machines/" + id + "/?op=deploy", "distro_series", "noble").status())
+    assertThat(maas.post("machines/" + id + "/?op=deploy", "distro_series", "jammy").status())
         .isEqualTo(400);
     assertThat(status(id)).isEqualTo("Allocated");
   }

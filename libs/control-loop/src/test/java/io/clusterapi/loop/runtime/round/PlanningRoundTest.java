@@ -325,7 +325,9 @@ class PlanningRoundTest {
     assertThat(result.faults())
         .singleElement()
         .asString()
-        .contains("ConfigMap default/bad", "no idea");
+        .containsPattern("ConfigMap default/bad \\(fault ID \\p{XDigit}{8}\\)")
+        .as("the failure may quote a secret, so only the log has it")
+        .doesNotContain("no idea");
     assertThat(result.wakes().get(bad)).contains(cluster.now().plusSeconds(30));
     assertThat(cluster.get(ConfigMap.class, "good").getData()).containsEntry("planned", "yes");
   }
