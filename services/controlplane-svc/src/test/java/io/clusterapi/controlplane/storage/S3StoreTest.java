@@ -98,7 +98,7 @@ class S3StoreTest {
                     .setStatusCode(404)
                     .end("<Error><Code>NoSuchBucket</Code></Error>"));
     assertThatThrownBy(() -> store.open("a"))
-        .isExactlyInstanceOf(IOException.class)
+        .isExactlyInstanceOf(S3Refusal.class)
         .hasMessageContaining("NoSuchBucket");
   }
 
