@@ -112,6 +112,11 @@ Machine/m:
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: BootstrapFailed, message: "kubeadm join ended with 1"}]}}}}
 ---
+{cause: BootstrapFailed, says: "/var/log/pods", next: "clusterctl upgrade undo demo -n team --dry-run", objects: {
+  KubeadmControlPlane/cp: {status: {version: v1.33.4}},
+  Machine/m: {metadata: {labels: {cluster.x-k8s.io/control-plane: ""}}, spec: {version: v1.34.3}, status: {conditions: [{type: Ready, status: "False"}]}},
+  AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: BootstrapFailed, message: "kubeadm join ended with 1"}]}}}}
+---
 {cause: HostStopped, says: "is stopped", next: "kubectl delete machine m -n team", objects: {
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: InstanceStopped, message: "i-1", severity: "Error"}]}}}}

@@ -7,6 +7,7 @@ import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Rollout;
 import io.clusterapi.clusterctl.clusterupgrade.UpgradePlan.Stage;
 import io.clusterapi.clusterctl.progress.MachineGroup;
+import io.clusterapi.model.operations.EtcdSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 public final class UndoPlan {
   private final UpgradeFacts facts;
   private final ObjectNode snapshot;
+  private final List<ObjectNode> candidates;
   private final Stage stage;
 
   /**
@@ -29,6 +31,7 @@ public final class UndoPlan {
   public UndoPlan(
       UpgradeFacts facts, List<ObjectNode> snapshots, boolean begun, Map<String, String> images) {
     this.facts = facts;
+    this.candidates = snapshots;
     Refusals.checkUndo(facts);
     this.snapshot =
         begun && !snapshots.isEmpty() ? snapshots.get(0) : chooseSnapshot(facts, snapshots);
@@ -77,6 +80,24 @@ public final class UndoPlan {
 
   public ObjectNode snapshot() {
     return snapshot;
+  }
+
+  /** The snapshot from just before the upgrade, if the chosen one is newer. */
+  public Optional<ObjectNode> findEarlierSnapshot() {
+    return OperationObjects.findNewest(
+            candidates.stream()
+                .filter(one -> OperationObjects.isOf(one, facts.objects().cluster()))
+                .filter(one -> versionOf(one).equals(version()))
+                .filter(
+                    one ->
+                        one.at("/metadata/annotations")
+                            .path(EtcdSnapshot.BEFORE_UPGRADE)
+                            .asText()
+                            .equals(facts.declared()))
+                .toList())
+        .filter(
+            before ->
+                OperationObjects.takenAt(before).isBefore(OperationObjects.takenAt(snapshot)));
   }
 
   public String version() {

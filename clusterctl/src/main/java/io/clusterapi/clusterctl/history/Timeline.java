@@ -14,8 +14,9 @@ public final class Timeline {
 
   /**
    * @param withStatus whether to show the fields of a status that controllers changed
+   * @param howToSeeMore the remedy if the timeline has earlier entries
    */
-  public static List<String> render(JsonNode timeline, boolean withStatus) {
+  public static List<String> render(JsonNode timeline, boolean withStatus, String howToSeeMore) {
     List<String> lines = new ArrayList<>();
     JsonNode cluster = timeline.path("cluster");
     lines.add(
@@ -34,7 +35,7 @@ public final class Timeline {
       }
     }
     if (timeline.path("metadata").has("continue")) {
-      lines.add("There are earlier entries: raise --limit.");
+      lines.add("There are earlier entries: " + howToSeeMore);
     }
     lines.add("");
     JsonNode entries = timeline.path("entries");

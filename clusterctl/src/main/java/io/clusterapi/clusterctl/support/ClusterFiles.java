@@ -173,7 +173,15 @@ final class ClusterFiles {
     timeline.ifPresent(
         found -> {
           found.path("entries").forEach(entry -> uids.add(entry.at("/object/uid").asText()));
-          archive.addLines(Timeline.render(found, level.equals("status")), path(scope, file));
+          String more =
+              "clusterctl describe cluster %s -n %s --history --level %s --limit 2000"
+                  .formatted(scope.cluster(), scope.namespace(), level);
+          if (found.path("metadata").has("continue")) {
+            gaps.add(
+                "Earlier entries of " + file + " of " + scope,
+                "a bundle takes the newest " + HISTORY_ENTRIES);
+          }
+          archive.addLines(Timeline.render(found, level.equals("status"), more), path(scope, file));
         });
     return timeline.isPresent();
   }

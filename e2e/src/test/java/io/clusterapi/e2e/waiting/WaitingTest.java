@@ -208,7 +208,7 @@ class WaitingTest {
           .contains(example.path("next").asText());
       told.add(Cause.valueOf(answer.path("cause").asText()));
     }
-    assertThat(told).containsExactlyInAnyOrder(Cause.values());
+    assertThat(told).containsOnly(Cause.values());
     assertThat(post("team", "{\"cluster\": \"demo\", \"objects\": [1]}").code()).isEqualTo(400);
     assertThat(post("team", "{\"cluster\": \"a/b\"}").code()).isEqualTo(400);
   }

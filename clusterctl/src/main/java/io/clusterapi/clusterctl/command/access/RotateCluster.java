@@ -132,8 +132,8 @@ final class RotateCluster implements Runnable {
           "Cluster %s/%s has no rotation to undo.".formatted(client.namespace(), client.cluster()),
           "");
     }
-    (targets == null ? CredentialRotationSpec.TARGETS : targets)
-        .forEach(spec.putArray("targets")::add);
+    List<String> keys = targets == null ? CredentialRotationSpec.TARGETS : targets;
+    keys.forEach(spec.putArray("targets")::add);
     replacements.forEach(
         (target, secret) ->
             spec.withArrayProperty("replacements")
@@ -153,7 +153,8 @@ final class RotateCluster implements Runnable {
     terminal
         .out()
         .printf(
-            "Created %s %s/%s. It goes on without this command.%n", KIND, client.namespace(), name);
+            "Created %s %s/%s. It goes on without this command.%nIt replaces: %s%n",
+            KIND, client.namespace(), name, String.join(", ", keys));
     return name;
   }
 }

@@ -174,7 +174,8 @@ final class DescribeCluster implements Callable<Integer> {
     if (history.timeline) {
       ObjectNode timeline = history.readTimeline(client);
       if (output.isEmpty()) {
-        Timeline.render(timeline, history.showsStatus()).forEach(terminal.out()::println);
+        Timeline.render(timeline, history.showsStatus(), "raise --limit.")
+            .forEach(terminal.out()::println);
       } else {
         printData(timeline);
       }

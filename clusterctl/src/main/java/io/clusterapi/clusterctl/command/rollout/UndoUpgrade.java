@@ -136,6 +136,12 @@ public final class UndoUpgrade implements Runnable {
         "Cluster %s/%s goes back to %s and the snapshot %s.%n",
         client.namespace(), name, plan.version(), MovingObjects.name(plan.snapshot()));
     plan.lines().forEach(out::println);
+    plan.findEarlierSnapshot()
+        .ifPresent(
+            earlier ->
+                out.printf(
+                    "The upgrade had begun when that snapshot was taken. To go back further, add --snapshot %s.%n",
+                    MovingObjects.name(earlier)));
     out.printf(
         "All that etcd stored after %s is lost. The cluster's API is down meanwhile.%n",
         OperationObjects.takenAt(plan.snapshot()));
@@ -177,7 +183,14 @@ public final class UndoUpgrade implements Runnable {
     out.println("Make these edits in Git too:");
     plan.editsForGit(readFacts(client)).forEach(out::println);
     try {
-      client.await(RESTORE, restore, patience, step -> out.println("  " + step));
+      String last =
+          client
+              .await(RESTORE, restore, patience, step -> out.println("  " + step))
+              .at("/status/lastSnapshot")
+              .asText();
+      if (!last.isEmpty()) {
+        out.println("The snapshot " + last + " has the state from before the undo.");
+      }
     } catch (Failure failure) {
       throw new Failure(
           failure.text(),

@@ -67,6 +67,7 @@ class SafetySurveyTest {
       CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Switch, conditions: [{type: Stalled, status: 'True'}]}} | Unsafe | RotationStalled | 20m 1h yes - switch 331d - | clusterctl describe cluster shop -n retail
       Machine/m1 | status: {certificatesExpiryDate: '2027-01-24T09:00:00Z'} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rollout restart kcp/cp -n retail
       KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-01T00:00:00Z'}} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl rotate cluster shop -n retail --targets EtcdCA
+      Cluster/shop | status: {conditions: [{type: Available, status: 'False'}]} | Safe | NotAvailable | 20m 1h yes - - 331d - | clusterctl describe cluster shop -n retail
       Cluster/shop | spec: {paused: true} | Warning | Paused | 20m 1h yes - - 331d paused | clusterctl describe cluster shop -n retail
       Cluster/shop | metadata: {annotations: {operations.clusterapi.io/rollout-state: '{"change":{"id":"c"},"waiting":{"reason":"WaitingForWindow","message":"waits"}}'}} | Safe | ChangeHeld | 20m 1h yes - - 331d window | clusterctl describe cluster shop -n retail
       """)
@@ -89,6 +90,18 @@ class SafetySurveyTest {
 
     assertThat(cells()).isEqualTo("managed - yes - - managed -");
     assertThat(row().verdict()).isEqualTo(Verdict.Safe);
+  }
+
+  @Test
+  void aStoreThatNoRestoreCanUseIsUnsafe() {
+    fleet.put(
+        "SnapshotStore/main",
+        "status: {conditions: [{type: Ready, status: 'True'}, {type: Restorable, status: 'False', reason: DownloadsOff}]}");
+
+    assertThat(fleet.report().verdict()).isEqualTo(Verdict.Unsafe);
+    assertThat(fleet.report().safeguards())
+        .extracting(idle -> idle.finding().reason())
+        .containsExactly("DownloadsOff");
   }
 
   @Test

@@ -6,6 +6,9 @@ import java.util.List;
 
 /** Whether the store can be used. */
 public class SnapshotStoreStatus extends ProgressStatus {
+  /** The type of a condition that exists only while it is False. */
+  public static final String RESTORABLE = "Restorable";
+
   public static final int MOST_KEYS = 1000;
 
   @JsonPropertyDescription("The bucket or folder, as a short text.")

@@ -48,6 +48,7 @@ final class ClusterFacts {
   final String controlPlaneKind;
   final String controlPlaneName;
   final boolean initialized;
+  final boolean unavailable;
   final boolean deleting;
   final boolean paused;
   final boolean isProtected;
@@ -68,6 +69,9 @@ final class ClusterFacts {
     controlPlaneKind = cluster.at("/spec/controlPlaneRef/kind").asText();
     controlPlaneName = cluster.at("/spec/controlPlaneRef/name").asText();
     initialized = cluster.at("/status/initialization/controlPlaneInitialized").asBoolean();
+    unavailable =
+        initialized
+            && condition(cluster, "Available").path("status").asText().equals(Conditions.FALSE);
     deleting = ClusterGuards.isDeleting(cluster);
     paused =
         cluster.at("/spec/paused").asBoolean()

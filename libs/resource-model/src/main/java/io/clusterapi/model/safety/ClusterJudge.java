@@ -69,6 +69,10 @@ final class ClusterJudge {
       // Nothing can save a cluster that is being deleted, so other findings would only distract.
       cells.put(check, cluster.deleting && check != Check.deletion ? NOTHING : run(check));
     }
+    if (cluster.unavailable && !cluster.deleting) {
+      // The verdict is about safeguards, and a rollout may make a cluster unavailable for a moment.
+      find(Safe, "NotAvailable", "It is not available.", describe());
+    }
     findings.sort(Comparator.comparing(Finding::verdict));
     return new Row(
         cluster.namespace,

@@ -11,6 +11,7 @@ import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.operations.SnapshotStoreStatus;
 import io.clusterapi.model.safety.SafetyReport.Finding;
 import io.clusterapi.model.safety.SafetyReport.Idle;
 import java.util.Optional;
@@ -32,6 +33,21 @@ final class IdleSafeguards {
             ? judgeHealthCheck(safeguard)
             : judgeCoverage(kind, safeguard, amongClusters).or(() -> judgeEffect(kind, safeguard)))
         .map(finding -> new Idle(kind.kind(), namespace(safeguard), name(safeguard), finding));
+  }
+
+  /** A store that takes snapshots, but gives none back. */
+  static Optional<Idle> findUnrestorable(JsonNode store) {
+    return Optional.of(condition(store, SnapshotStoreStatus.RESTORABLE))
+        .filter(restorable -> restorable.path("status").asText().equals(Conditions.FALSE))
+        .map(
+            restorable ->
+                new Finding(
+                    Verdict.Unsafe,
+                    restorable.path("reason").asText(),
+                    restorable.path("message").asText() + ".",
+                    "kubectl describe snapshotstore %s -n %s"
+                        .formatted(name(store), namespace(store))))
+        .map(finding -> new Idle("SnapshotStore", namespace(store), name(store), finding));
   }
 
   private static Optional<Finding> judgeCoverage(

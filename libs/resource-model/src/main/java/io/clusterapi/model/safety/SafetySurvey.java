@@ -191,6 +191,9 @@ public final class SafetySurvey {
     if (Progress.among(Conditions.read(store)).isReady()) {
       usableStores.computeIfAbsent(namespace(store), any -> new HashSet<>()).add(name(store));
     }
+    if (!clustersBeside(store).isEmpty()) {
+      IdleSafeguards.findUnrestorable(store).ifPresent(idle::add);
+    }
   }
 
   private void addSchedule(JsonNode object) {

@@ -193,7 +193,7 @@ final class MachineWaits {
               .because(bootstrap);
     } else if (!infrastructure.isTrue()) {
       wait =
-          Wait.of(Cause.HostPending, WHO + " waits for its host")
+          Wait.of(Cause.HostPending, WHO + " waits for its host to start and boot")
               .because(host.flatMap(Waits::findStep).orElse(infrastructure));
     } else {
       wait =

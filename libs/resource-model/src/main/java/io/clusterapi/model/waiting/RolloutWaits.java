@@ -230,7 +230,7 @@ final class RolloutWaits {
   private Wait paused(String held) {
     return Wait.of(Cause.PolicyPaused, held + ", because " + policyTitle() + " is paused")
         .about(reference(POLICY, policyName()))
-        .then("To resume the rollout", onPolicy("resume", "policy/"));
+        .then("To resume the rollout", onPolicy("clusterctl rollout resume", "policy/"));
   }
 
   private Optional<Wait> findApproval(String held) {
@@ -255,7 +255,7 @@ final class RolloutWaits {
         : Optional.of(
             Wait.of(Cause.Turn, held + " until its turn in " + stageTitle())
                 .about(reference(POLICY, policyName()))
-                .then("See the stages", onPolicy("status", "")));
+                .then("See the stages", onPolicy("clusterctl rollout status", "")));
   }
 
   private Wait approval(String held) {
@@ -356,9 +356,9 @@ final class RolloutWaits {
         .isPresent();
   }
 
-  private String onPolicy(String verb, String prefix) {
-    return "clusterctl rollout %s %s -n %s"
-        .formatted(verb, Facts.word(prefix + policyName()), Facts.word(policyNamespace()));
+  private String onPolicy(String command, String prefix) {
+    return "%s %s -n %s"
+        .formatted(command, Facts.word(prefix + policyName()), Facts.word(policyNamespace()));
   }
 
   private String stageName() {

@@ -160,8 +160,11 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                           : "Correct the field that the message names",
                       facts.editSourceOf(subject));
           case BootstrapFailed ->
-              Wait.of(cause, "The bootstrap of " + who + " has failed")
-                  .then("Correct the step that failed, then delete the Machine", replace);
+              adviseOnBootstrap(
+                  Wait.of(cause, "The bootstrap of " + who + " has failed"),
+                  subject,
+                  replace,
+                  facts);
           case HostStopped ->
               Wait.of(cause, "The host of " + who + " is stopped")
                   .then("Start the host in the cloud, or delete the Machine", replace);
@@ -187,6 +190,25 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                   .then("Remove the cause that the object names", look);
         };
     return wait.about(subject).detail(condition.withReason()).since(condition.since());
+  }
+
+  /** kubeadm blames the kubelet when an API server cannot start. */
+  private static Wait adviseOnBootstrap(Wait wait, JsonNode subject, String replace, Facts facts) {
+    if (!MachineWaits.isControlPlane(subject)) {
+      return wait.then("Correct the step that failed, then delete the Machine", replace);
+    }
+    Wait advised =
+        wait.then(
+            "If kubeadm has timed out, read the API server's log in /var/log/pods on the host."
+                + " Correct the cause, then delete the Machine. Leave its host alone: it may be a member of etcd",
+            replace);
+    String running =
+        facts.controlPlane().map(plane -> plane.at("/status/version").asText()).orElse("");
+    return running.isEmpty() || running.equals(subject.at("/spec/version").asText())
+        ? advised
+        : advised.then(
+            "To give up the upgrade instead, look at this plan",
+            facts.clusterctl("upgrade undo") + " --dry-run");
   }
 
   Wait toWait(Facts facts) {

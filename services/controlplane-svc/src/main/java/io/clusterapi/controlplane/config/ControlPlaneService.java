@@ -35,14 +35,29 @@ import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Namespace;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.avro.specific.SpecificRecord;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** controlplane-svc: control planes, bootstrap configurations, Secrets and ConfigMaps. */
 @ApplicationScoped
 public class ControlPlaneService implements ServiceDefinition {
+  private final boolean servesFolders;
+
+  /** A service whose folder stores the nodes can reach. */
+  public ControlPlaneService() {
+    this.servesFolders = true;
+  }
+
+  @Inject
+  public ControlPlaneService(@ConfigProperty(name = "capi.restore.url") Optional<URI> restoreUrl) {
+    this.servesFolders = restoreUrl.isPresent();
+  }
 
   @Override
   public String name() {
@@ -64,7 +79,7 @@ public class ControlPlaneService implements ServiceDefinition {
     return List.of(
         new KubeadmControlPlaneController(),
         new KubeadmConfigController(),
-        new SnapshotStoreController(),
+        new SnapshotStoreController(servesFolders),
         new SnapshotScheduleController(),
         new EtcdSnapshotController(),
         new EtcdRestoreController(),

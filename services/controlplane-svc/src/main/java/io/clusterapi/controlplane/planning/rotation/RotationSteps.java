@@ -163,7 +163,7 @@ final class RotationSteps {
             ? RotationChecks.findUnsettled(scope)
             : Optional.of(
                 describe("new Nodes replace", old, scope)
-                    + ". Stand-alone Machines and OnDelete groups wait until you delete them");
+                    + ". That goes on by itself, except for stand-alone Machines and OnDelete groups");
     wait.ifPresentOrElse(scope::reportWaiting, () -> scope.goOnTo(Step.Cleanup));
   }
 

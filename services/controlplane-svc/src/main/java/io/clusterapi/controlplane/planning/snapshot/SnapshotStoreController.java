@@ -10,6 +10,7 @@ import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.SnapshotStore;
 import io.clusterapi.model.operations.SnapshotStoreSpec;
@@ -40,6 +41,15 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
    */
   record Memory(String checked, Instant retryAt, Instant answeredAt) {}
 
+  private final boolean servesFolders;
+
+  /**
+   * @param servesFolders whether nodes can download from a folder store
+   */
+  public SnapshotStoreController(boolean servesFolders) {
+    this.servesFolders = servesFolders;
+  }
+
   @Override
   public Class<SnapshotStore> type() {
     return SnapshotStore.class;
@@ -69,8 +79,26 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
         new PlanningScope<>(store, snapshot, Memory.class, new Memory("", null, null));
     store.getStatus().keyIDs = findKeyIds(scope).orElse(null);
     check(scope).writeTo(store.getStatus(), store, scope.now());
+    reportDownloads(store, scope.now());
     reach(scope);
     return scope.build();
+  }
+
+  /** Such a store takes snapshots, so it stays Ready. Only a restore would show its fault. */
+  private void reportDownloads(SnapshotStore store, Instant now) {
+    SnapshotStoreStatus status = store.getStatus();
+    status.conditions =
+        servesFolders || store.getSpec().s3 != null
+            ? Conditions.remove(status.conditions, SnapshotStoreStatus.RESTORABLE)
+            : Conditions.set(
+                status.conditions,
+                Conditions.of(
+                    SnapshotStoreStatus.RESTORABLE,
+                    false,
+                    "DownloadsOff",
+                    "No node can reach this folder, so every restore is refused. The operator must set capi.restore.url"),
+                store.getMetadata().getGeneration(),
+                now);
   }
 
   private static Progress check(PlanningScope<SnapshotStore, Memory> scope) {

@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.config.ControlPlaneService;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.loop.runtime.TestCluster;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.EtcdSnapshot;
@@ -14,6 +15,7 @@ import io.clusterapi.model.operations.SnapshotStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +35,18 @@ class SnapshotOutcomesTest {
     shared.reconcile();
     assertThat(Progress.of(shared.get(SnapshotStore.class, "main").getStatus()).isReady()).isTrue();
     assertThat(shared.reconcile().isIdle()).isTrue();
+  }
+
+  @Test
+  void aFolderThatNoNodeCanReachSaysSo() {
+    TestCluster shared = new TestCluster(new ControlPlaneService(Optional.empty()), "default", "");
+    shared.put(object(SnapshotStore.class, STORE));
+    shared.reconcile();
+
+    assertThat(
+            Conditions.message(
+                shared.get(SnapshotStore.class, "main").getStatus().conditions, "Restorable"))
+        .contains("capi.restore.url");
   }
 
   @Test
