@@ -41,6 +41,8 @@ class RemediesTest {
   private static final String NAMESPACE = "team";
   private static final String OPERATIONS = "operations.clusterapi.io/v1alpha1";
   private static final String DEMO = " demo -n " + NAMESPACE;
+  private static final String HOOK = "pre-drain.delete.hook.machine.cluster.x-k8s.io/test";
+  private static final int NOT_AVAILABLE = 3;
 
   private static Stack stack;
   private static TestCluster demo;
@@ -104,9 +106,14 @@ class RemediesTest {
 
     String refusal = catchThrowable(kept::delete).getMessage();
     annotate("Cluster", "kept", find("remove its annotation (\\S+)", refusal).group(1), null);
+    String machine = kept.controlPlaneMachines().get(0).at("/metadata/name").asText();
+    annotate("Machine", machine, HOOK, "held");
     kept.delete();
-    assertThat(follow(clusterctl(1, "delete cluster kept -n " + NAMESPACE + " --cancel")))
+    kept.await("its deletion", () -> availability(kept).contains("Deleting"));
+    String tooLate = clusterctl(1, "delete cluster kept -n " + NAMESPACE + " --cancel");
+    assertThat(clusterctl(NOT_AVAILABLE, String.join(" ", commandOf(tooLate).words())))
         .contains("kept");
+    annotate("Machine", machine, HOOK, null);
     kept.awaitGone();
   }
 
