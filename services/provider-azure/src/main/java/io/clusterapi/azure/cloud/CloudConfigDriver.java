@@ -146,11 +146,8 @@ final class CloudConfigDriver implements PartDriver {
             password ->
                 Multi.createFrom()
                     .iterable(parts)
-                    .select()
-                    .when(part -> hasOtherPassword(part, password))
-                    .map(
-                        part ->
-                            Sighting.drift(part.id(), Map.of(), "The identity has a new password"))
+                    .onItem()
+                    .transformToUniAndConcatenate(part -> look(part, password))
                     .collect()
                     .asList());
   }
@@ -159,6 +156,16 @@ final class CloudConfigDriver implements PartDriver {
   @Override
   public int intervalsPerObservation() {
     return 60;
+  }
+
+  /** Each part gets an answer, since a restored plane holds a cluster with an unchecked part. */
+  private Uni<Sighting> look(PartWatchRequest part, String password) {
+    return hasOtherPassword(part, password)
+        .map(
+            other ->
+                other
+                    ? Sighting.drift(part.id(), Map.of(), "The identity has a new password")
+                    : Sighting.of(part.id(), Sighting.Presence.READY, Map.of()));
   }
 
   private Uni<Boolean> hasOtherPassword(PartWatchRequest part, String password) {
