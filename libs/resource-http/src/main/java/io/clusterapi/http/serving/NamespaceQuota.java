@@ -1,6 +1,7 @@
 package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.KeyedQueue;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.loop.persistence.ResourceQuery;
 import io.clusterapi.loop.persistence.ResourceStore;
@@ -10,11 +11,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -32,7 +29,7 @@ public final class NamespaceQuota {
   private final long limit;
   private final List<Kind> kinds;
   private final ToLongFunction<List<ObjectNode>> usage;
-  private final Map<String, CompletableFuture<Void>> lastWrites = new ConcurrentHashMap<>();
+  private final KeyedQueue<String> writes = new KeyedQueue<>();
 
   /**
    * @param setting the key of the limit, for messages
@@ -54,32 +51,9 @@ public final class NamespaceQuota {
   /** Runs the write unless the object raises the namespace's use above the limit. */
   public <T> Uni<T> write(Kind kind, ObjectNode object, Supplier<Uni<T>> write) {
     String namespace = object.at("/metadata/namespace").asText();
-    return Uni.createFrom()
-        .deferred(
-            () -> {
-              CompletableFuture<Void> turn = new CompletableFuture<>();
-              CompletableFuture<Void> earlier =
-                  Objects.requireNonNullElseGet(
-                      lastWrites.put(namespace, turn),
-                      () -> CompletableFuture.completedFuture(null));
-              CompletableFuture<T> result =
-                  earlier.thenCompose(
-                      ignored ->
-                          listAll(namespace)
-                              .invoke(stored -> check(kind, object, stored))
-                              .chain(write::get)
-                              .subscribeAsCompletionStage());
-              // The namespace's next write waits for this write, even if its client disconnects.
-              return Uni.createFrom()
-                  .completionStage(
-                      result
-                          .whenComplete(
-                              (item, failure) -> {
-                                lastWrites.remove(namespace, turn);
-                                turn.complete(null);
-                              })
-                          .copy());
-            });
+    return writes.run(
+        namespace,
+        () -> listAll(namespace).invoke(stored -> check(kind, object, stored)).chain(write::get));
   }
 
   private Uni<List<ObjectNode>> listAll(String namespace) {

@@ -2,6 +2,7 @@ package io.clusterapi.http.serving;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.KeyedQueue;
 import io.clusterapi.http.apply.FieldOwnership;
 import io.clusterapi.http.apply.StrategicMergePatch;
 import io.clusterapi.http.protocol.ApiFailure;
@@ -29,11 +30,7 @@ import java.util.stream.Stream;
 
 /** Create, replace and patch of objects and of their status. */
 public final class Writing {
-  /**
-   * How often a patch that names no resource version is computed anew after losing a race. With 64
-   * writers on one object each round lets one through, so most succeed within these rounds and the
-   * rest get their 409 after well under a second.
-   */
+  /** How often a patch that names no resource version is computed anew after losing a race. */
   private static final int PATCH_ATTEMPTS = 20;
 
   static final String JSON_PATCH = "application/json-patch+json";
@@ -46,6 +43,7 @@ public final class Writing {
   private final ResourceStore store;
   private final ObjectRules rules;
   private final Clock clock;
+  private final KeyedQueue<List<String>> retries = new KeyedQueue<>();
 
   public Writing(ResourceStore store, ObjectRules rules, Clock clock) {
     this.store = store;
@@ -149,6 +147,7 @@ public final class Writing {
     }
     boolean force = call.flag("force");
     return attempt(
+        call,
         PATCH_ATTEMPTS,
         () ->
             store
@@ -188,6 +187,7 @@ public final class Writing {
   /** Runs a change until it wins, as often as allowed. */
   Uni<Answer> change(Call call, Change change, Note note, int attempts) {
     return attempt(
+        call,
         attempts,
         () ->
             store
@@ -197,11 +197,20 @@ public final class Writing {
                 .chain(found -> update(call, found, change.next(found.object()), note)));
   }
 
-  private Uni<Answer> attempt(int attempts, Supplier<Uni<Answer>> once) {
+  /** Only a write that has lost a race waits for others, so a lone write pays nothing. */
+  private Uni<Answer> attempt(Call call, int attempts, Supplier<Uni<Answer>> once) {
+    List<String> object = List.of(call.kind().resourceName(), call.namespace(), call.name());
     return Uni.createFrom()
         .deferred(once::get)
         .onFailure(failure -> attempts > 1 && lostRace(failure))
-        .recoverWithUni(() -> attempt(attempts - 1, once));
+        .recoverWithUni(() -> retries.run(object, () -> repeat(attempts - 1, once)));
+  }
+
+  private static Uni<Answer> repeat(int attempts, Supplier<Uni<Answer>> once) {
+    return Uni.createFrom()
+        .deferred(once::get)
+        .onFailure(failure -> attempts > 1 && lostRace(failure))
+        .recoverWithUni(() -> repeat(attempts - 1, once));
   }
 
   private static boolean lostRace(Throwable failure) {

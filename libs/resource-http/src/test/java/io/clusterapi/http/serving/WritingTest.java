@@ -21,9 +21,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of what clients send, as in Kubernetes. */
@@ -64,6 +68,40 @@ class WritingTest {
     assertThat(created.path("metadata").has("namespace")).isFalse();
     assertThat(applied.path("metadata").has("namespace")).isFalse();
     assertThat(replaced.path("metadata").has("namespace")).isFalse();
+  }
+
+  /** The gateway holds writes while a service restarts, and releases them together. */
+  @Test
+  void manyPatchesOfOneObjectAtOnceAreAllStored() {
+    create(CONFIG_MAPS, "one", configMap("1", ""));
+    Deque<Runnable> afterReading = new ArrayDeque<>();
+    ObjectRules slow =
+        new ModelRules() {
+          @Override
+          public Uni<ObjectNode> completed(
+              Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
+            return Uni.createFrom().item(object).emitOn(afterReading::add);
+          }
+        };
+    Writing racing = new Writing(store, slow, Clock.systemUTC());
+    List<CompletableFuture<Answer>> answers = new ArrayList<>();
+
+    for (int i = 0; i < 200; i++) {
+      answers.add(
+          racing
+              .patch(
+                  call(CONFIG_MAPS + "/a", "one", Writing.MERGE_PATCH),
+                  bytes("{\"data\":{\"k%d\":\"x\"}}".formatted(i)))
+              .subscribeAsCompletionStage());
+    }
+    int tries = 0;
+    for (; !afterReading.isEmpty(); tries++) {
+      afterReading.remove().run();
+    }
+
+    assertThat(answers).allSatisfy(answer -> assertThat(answer).isCompleted());
+    assertThat(answers.get(199).join().body().path("data")).hasSize(201);
+    assertThat(tries).isLessThan(2 * 200);
   }
 
   @Test

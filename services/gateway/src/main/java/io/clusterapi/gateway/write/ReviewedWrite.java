@@ -9,6 +9,7 @@ import io.clusterapi.gateway.api.WriteReview;
 import io.clusterapi.gateway.api.WriteReview.Change;
 import io.clusterapi.gateway.api.WriteReview.Operation;
 import io.clusterapi.gateway.routing.Forwarding;
+import io.clusterapi.http.KeyedQueue;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Bodies;
@@ -40,8 +41,14 @@ final class ReviewedWrite {
   private final Forwarding owner;
   private final List<WriteReview> reviews;
   private final ApiCall write;
+  private final KeyedQueue<List<String>> retries;
 
-  ReviewedWrite(Forwarding owner, List<WriteReview> reviews, ApiCall write) {
+  ReviewedWrite(
+      Forwarding owner,
+      List<WriteReview> reviews,
+      ApiCall write,
+      KeyedQueue<List<String>> retries) {
+    this.retries = retries;
     this.owner = owner;
     this.reviews = reviews;
     this.write = write;
@@ -80,10 +87,19 @@ final class ReviewedWrite {
               Future<Answer> stored =
                   result.code() == 201 ? create(result.body()) : update(result.body());
               // A conflict that the user's own preconditions cause ends at the next preview.
-              boolean retries = attempts > 1 && !write.method().equals("POST");
+              boolean mayRetry = attempts > 1 && !write.method().equals("POST");
               return stored.compose(
-                  answer -> retries && lostRace(answer) ? store(attempts - 1) : stored);
+                  answer -> mayRetry && lostRace(answer) ? retry(attempts) : stored);
             });
+  }
+
+  /** After its first lost race, a write waits for the object's other losers and keeps its turn. */
+  private Future<Answer> retry(int attempts) {
+    List<String> object =
+        List.of(write.kind().resourceName(), write.namespace(), write.path().name());
+    return attempts == ATTEMPTS
+        ? retries.runFuture(object, () -> store(attempts - 1))
+        : store(attempts - 1);
   }
 
   private boolean lostRace(Answer answer) {

@@ -6,6 +6,7 @@ import io.clusterapi.gateway.api.Host;
 import io.clusterapi.gateway.api.WriteReview;
 import io.clusterapi.gateway.routing.Forwarding;
 import io.clusterapi.gateway.routing.OwnerConnections;
+import io.clusterapi.http.KeyedQueue;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import jakarta.inject.Inject;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 public final class Writes {
   private final Forwarding forwarding;
   private final Host host;
+  private final KeyedQueue<List<String>> retries = new KeyedQueue<>();
 
   @Inject
   Writes(OwnerConnections connections, Host host) {
@@ -55,7 +57,7 @@ public final class Writes {
             prepared ->
                 reviews.isEmpty()
                     ? forwarding.send(write)
-                    : new ReviewedWrite(forwarding, reviews, write).run())
+                    : new ReviewedWrite(forwarding, reviews, write, retries).run())
         .recover(
             failure ->
                 failure instanceof ApiFailure refusal

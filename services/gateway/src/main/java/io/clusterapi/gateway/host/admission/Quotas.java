@@ -6,6 +6,7 @@ import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.ApiPaths;
 import io.clusterapi.gateway.api.WriteReview.Change;
 import io.clusterapi.gateway.host.client.HostApi;
+import io.clusterapi.http.KeyedQueue;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -23,6 +24,7 @@ final class Quotas {
   private static final int ATTEMPTS = 20;
 
   private final HostApi api;
+  private final KeyedQueue<String> charges = new KeyedQueue<>();
 
   Quotas(HostApi api) {
     this.api = api;
@@ -57,7 +59,10 @@ final class Quotas {
     }
     if (!change.call().isDryRun()) {
       for (String quota : quotas) {
-        result = result.compose(before -> charge(quota, change, ATTEMPTS));
+        result =
+            result.compose(
+                before ->
+                    charges.runFuture(path(quota, change), () -> charge(quota, change, ATTEMPTS)));
       }
     }
     return result.recover(
