@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -63,7 +64,11 @@ final class BuildCommand implements Callable<Integer> {
     ApiClient api = ApiClient.of(stack.kubeconfig());
     // A cluster waits for much of its time, so all are made and deleted side by side.
     List<Recipe> recipes = Component.infrastructures().stream().map(BuildCommand::recipe).toList();
-    List<Bundle> bundles = recipes.stream().map(recipe -> recipe.bundle(List.of())).toList();
+    // On vSphere the manifest names the API server's address. No other stack has this port now.
+    int port = stack.port(Component.GATEWAY);
+    Map<String, String> address =
+        Map.of("CONTROL_PLANE_ENDPOINT_IP", "127.78.%d.%d".formatted(port / 256, port % 256));
+    List<Bundle> bundles = recipes.stream().map(recipe -> recipe.bundle(List.of(address))).toList();
     bundles.forEach(bundle -> bundle.apply(api, line -> {}));
     try {
       for (Recipe recipe : recipes) {
