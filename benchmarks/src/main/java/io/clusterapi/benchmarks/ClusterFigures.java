@@ -82,9 +82,9 @@ record ClusterFigures(Samples figures, int count) {
         1.2);
   }
 
-  /** Records the memory of a cluster, as the difference to the empty stack. */
+  /** Records the memory of a cluster, as the difference to the stack before the batch. */
   void memory(Memory empty, Memory full) {
-    figures.add("memory without clusters", "MB", empty.usedBytes() / (1 << 20), 2560);
+    figures.add("memory before the clusters", "MB", empty.usedBytes() / (1 << 20), 2560);
     figures.add(
         "memory of a cluster, heaps as they grew",
         "kB",

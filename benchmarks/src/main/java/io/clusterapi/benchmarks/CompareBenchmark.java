@@ -1,7 +1,9 @@
 package io.clusterapi.benchmarks;
 
+import io.clusterapi.benchmarks.ClustersBenchmark.Keys;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
+import io.clusterapi.benchmarks.clusters.Fleet;
 import io.clusterapi.benchmarks.observation.Reading;
 import io.clusterapi.benchmarks.observation.StackProbe;
 import io.clusterapi.benchmarks.report.Plot;
@@ -47,7 +49,7 @@ final class CompareBenchmark extends Benchmark {
       names = "--fleet",
       paramLabel = "CLUSTERS",
       description =
-          "Add this many clusters with ECDSA keys and no workers, then measure rest and restarts.")
+          "Measure only a start and the rest, with this many clusters. The other build makes them, with ECDSA keys and no workers, in the folder of --state.")
   private int fleet;
 
   @Option(names = "--idle", description = "Measure only the start and the idle memory.")
@@ -76,13 +78,18 @@ final class CompareBenchmark extends Benchmark {
     if (idleOnly && fleet > 0) {
       throw new Failure("--idle makes no clusters, but --fleet asks for some.", "Leave one out.");
     }
+    if (fleet > 0 && choice.state().isEmpty()) {
+      throw new Failure("Both builds need the same fleet.", "Name its folder with --state.");
+    }
+    // The other build may not open the folder again after this build.
+    int times = fleet > 0 ? 1 : runs(3);
     Samples figures = new Samples();
     List<Plot> plots = new ArrayList<>();
-    for (int run = 0; run < runs(3); run++) {
+    for (int run = 0; run < times; run++) {
       plots.clear();
-      bench.say("Run %d of %d.".formatted(run + 1, runs(3)));
-      List<Cost> theirs = measure(other.toAbsolutePath(), "the other build", plots);
-      List<Cost> ours = measure(bench.project(), "this build", plots);
+      bench.say("Run %d of %d.".formatted(run + 1, times));
+      List<Cost> theirs = measure(other.toAbsolutePath(), "the other build", choice, plots);
+      List<Cost> ours = measure(bench.project(), "this build", choice, plots);
       for (int i = 0; i < ours.size(); i++) {
         Cost cost = ours.get(i);
         double before = theirs.get(i).value();
@@ -100,8 +107,7 @@ final class CompareBenchmark extends Benchmark {
             bench.environment(choice),
             figures.measurements(),
             plots,
-            List.of(
-                "Each build ran as its own ./capi up starts it, on an empty folder and the same Java.")));
+            List.of("Each build ran as its own ./capi up starts it, on the same Java.")));
   }
 
   /** Runs that measure different figures do not replace each other's results. */
@@ -110,9 +116,16 @@ final class CompareBenchmark extends Benchmark {
     return name() + scope + "-java" + Runtime.version().feature();
   }
 
-  private List<Cost> measure(Path checkout, String build, List<Plot> plots) throws Exception {
+  private List<Cost> measure(Path checkout, String build, StackChoice choice, List<Plot> plots)
+      throws Exception {
+    return fleet > 0
+        ? measureFleet(checkout, build, choice.state(), plots)
+        : measureFew(checkout, build, plots);
+  }
+
+  private List<Cost> measureFew(Path checkout, String build, List<Plot> plots) throws Exception {
     List<Cost> costs = new ArrayList<>();
-    try (LaunchedStack launched = new LaunchedStack(checkout, fleet)) {
+    try (LaunchedStack launched = new LaunchedStack(checkout, 0, Optional.empty())) {
       launched.build();
       costs.add(new Cost("start", "s", launched.start(), 0.5));
       try (BenchStack stack = launched.open();
@@ -130,22 +143,12 @@ final class CompareBenchmark extends Benchmark {
         costs.add(
             new Cost(
                 "CPU of a cluster in a fresh stack", "CPU-s", fresh.stackCpu() / CLUSTERS, 0.5));
-        costs.add(measureRest("CPU at rest", probe));
+        costs.add(new Cost("CPU at rest", "% of a core", sum(measureRest(probe)), 0.4));
 
         Reading warm = create(stack, probe, Shape.of("warm", CLUSTERS));
         costs.addAll(costsOfACluster(warm));
         plots.add(
             Plots.bars("CPU of a cluster in " + build, "CPU-s", Plots.each(warm.cpu(), CLUSTERS)));
-
-        if (fleet > 0) {
-          create(
-              stack,
-              probe,
-              new Shape(
-                  "aws", "benchmark", "fleet", fleet, 1, 0, Optional.of("ECDSA-P256"), 32, true));
-          costs.add(measureRest("CPU of the fleet at rest", probe));
-          costs.add(measureRestarts(launched, stack, probe));
-        }
       }
     }
     return costs;
@@ -169,26 +172,64 @@ final class CompareBenchmark extends Benchmark {
     }
   }
 
-  // Reads only the kernel's counters, since a full reading makes the services work.
-  private Cost measureRest(String name, StackProbe probe) throws InterruptedException {
-    rest();
-    double before = sum(probe.cpu());
-    rest();
-    return new Cost(name, "% of a core", (sum(probe.cpu()) - before) / rest * 100, 0.4);
+  /** Each build is measured after a start on the finished fleet, so both are equally warm. */
+  private List<Cost> measureFleet(
+      Path checkout, String build, Optional<Path> state, List<Plot> plots) throws Exception {
+    try (LaunchedStack launched = new LaunchedStack(checkout, fleet, state)) {
+      launched.build();
+      launched.start();
+      if (growFleet(launched)) {
+        launched.stop();
+        launched.start();
+      }
+      try (BenchStack stack = launched.open();
+          StackProbe probe = new StackProbe(stack)) {
+        RestartBenchmark.awaitAllCaughtUp(stack, probe, System.nanoTime());
+        Map<String, Double> cpu = measureRest(probe);
+        plots.add(Plots.bars("CPU at rest in " + build, "% of a core", cpu));
+        Map<String, Double> live = probe.memory().live();
+        plots.add(Plots.bars("live objects in " + build, "MB", Plots.each(live, MEGABYTE)));
+        live.keySet().retainAll(Component.services().stream().map(Component::id).toList());
+        double simulator = cpu.get(Component.SIMULATOR.id());
+        return List.of(
+            new Cost("CPU at rest without the simulator", "% of a core", sum(cpu) - simulator, 0.4),
+            new Cost("live objects of the services", "MB", sum(live) / MEGABYTE, 0.5));
+      }
+    }
   }
 
-  /** Kills each service in turn. The slowest to catch up counts. */
-  private static Cost measureRestarts(LaunchedStack launched, BenchStack stack, StackProbe probe)
-      throws Exception {
-    double slowest = 0;
-    for (Component service : RestartBenchmark.killed(stack)) {
-      probe.awaitQuiet(PATIENCE);
-      launched.kill(service);
-      long start = System.nanoTime();
-      launched.start();
-      slowest = Math.max(slowest, RestartBenchmark.awaitCaughtUp(probe, service, start));
+  /** Returns whether clusters were missing. */
+  private boolean growFleet(LaunchedStack launched) {
+    try (BenchStack stack = launched.open()) {
+      Fleet clusters =
+          new Fleet(
+              stack.api(),
+              count ->
+                  new Shape(
+                      "aws",
+                      Fleet.NAMESPACE,
+                      Fleet.PREFIX,
+                      count,
+                      1,
+                      0,
+                      Keys.ecdsa.algorithm(),
+                      16,
+                      false));
+      return !clusters.growTo(fleet, PATIENCE.multipliedBy(3)).ready().isEmpty();
     }
-    return new Cost("catching up after a kill", "s", slowest, 0.4);
+  }
+
+  /**
+   * The percent of a core that each process takes at rest. It reads only the kernel's counters,
+   * since a full reading makes the services work.
+   */
+  private Map<String, Double> measureRest(StackProbe probe) throws InterruptedException {
+    rest();
+    Map<String, Double> before = probe.cpu();
+    rest();
+    Map<String, Double> cpu = probe.cpu();
+    cpu.replaceAll((process, total) -> (total - before.get(process)) / rest * 100);
+    return cpu;
   }
 
   private void rest() throws InterruptedException {

@@ -1,11 +1,13 @@
 package io.clusterapi.benchmarks;
 
-import io.clusterapi.benchmarks.ClustersBenchmark.Keys;
 import io.clusterapi.benchmarks.RestartBenchmark.InPlace;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Creation;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
+import io.clusterapi.benchmarks.clusters.Fleet;
 import io.clusterapi.benchmarks.clusters.KeyPools;
+import io.clusterapi.benchmarks.http.ListLoad;
+import io.clusterapi.benchmarks.http.ListLoad.Form;
 import io.clusterapi.benchmarks.observation.Memory;
 import io.clusterapi.benchmarks.observation.Reading;
 import io.clusterapi.benchmarks.observation.StackProbe;
@@ -14,14 +16,17 @@ import io.clusterapi.benchmarks.report.Result;
 import io.clusterapi.benchmarks.report.Samples;
 import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.clusterctl.Failure;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -33,7 +38,7 @@ final class GrowthBenchmark extends Benchmark {
   private static final Duration QUIET = Duration.ofSeconds(30);
   private static final int IDLE_MILLIS = 5_000;
   private static final int WARM_UP = 16;
-  private static final int WRITERS = 16;
+  private static final int LISTS = 5;
 
   @Option(
       names = {"-N", "--clusters"},
@@ -45,7 +50,7 @@ final class GrowthBenchmark extends Benchmark {
   @Option(
       names = "--patience",
       defaultValue = "1800",
-      description = "Seconds a step may take (default: ${DEFAULT-VALUE}).")
+      description = "Seconds that 500 clusters may take (default: ${DEFAULT-VALUE}).")
   private int patience = 1800;
 
   @Option(
@@ -61,20 +66,10 @@ final class GrowthBenchmark extends Benchmark {
       paramLabel = "SECONDS",
       defaultValue = "0",
       description =
-          "How long the stack is watched at rest at the end of each run (default: ${DEFAULT-VALUE}).")
+          "How long the stack is watched at rest at the end of each run, before its Clusters are listed (default: ${DEFAULT-VALUE}).")
   private int rest;
 
-  @Option(
-      names = "--workers",
-      defaultValue = "1",
-      description = "Workers of each cluster (default: ${DEFAULT-VALUE}).")
-  private int workers = 1;
-
-  @Option(
-      names = "--keys",
-      defaultValue = "rsa",
-      description = "rsa (RSA-2048) or ecdsa (ECDSA-P256) (default: ${DEFAULT-VALUE}).")
-  private Keys keys = Keys.rsa;
+  @Mixin private ClusterOptions each = new ClusterOptions();
 
   @Option(
       names = "--infrastructure",
@@ -102,8 +97,8 @@ final class GrowthBenchmark extends Benchmark {
   Map<String, String> parameters() {
     Map<String, String> parameters = new LinkedHashMap<>();
     parameters.put("clusters", listed(counts));
-    parameters.put("machines", "1+" + workers);
-    parameters.put("keys", keys.toString());
+    parameters.put("machines", "1+" + each.workers);
+    parameters.put("keys", each.keys.toString());
     parameters.put("infrastructure", infrastructure);
     return parameters;
   }
@@ -128,6 +123,7 @@ final class GrowthBenchmark extends Benchmark {
         if (rest > 0) {
           bench.show(
               IdleBenchmark.once(rest).measure(bench, choice, probe, clusters.all()), choice);
+          bench.show(list(bench, choice, stack, clusters.all()), choice);
         }
         if (restarts > 0) {
           restart(bench, choice, stack, probe, clusters, restarted);
@@ -165,54 +161,82 @@ final class GrowthBenchmark extends Benchmark {
       Map<Integer, Samples> figures)
       throws InterruptedException {
     Instant lastBegin = Instant.now().plus(Duration.ofMinutes(minutes));
-    try (ClusterBatch warmUp = new ClusterBatch(stack.api(), shape("warm-up", WARM_UP))) {
-      warmUp.create(Duration.ofSeconds(patience));
-      warmUp.delete(Duration.ofSeconds(patience));
-      warmUp.deleteRest();
+    Fleet fleet = new Fleet(stack.api(), count -> shape(Fleet.PREFIX, count));
+    int earlier = fleet.size();
+    if (earlier == 0) {
+      warmUp(stack);
+    } else {
+      bench.say("  %d clusters are in place.".formatted(earlier));
+      RestartBenchmark.awaitAllCaughtUp(stack, probe, System.nanoTime());
     }
     probe.awaitQuiet(QUIET);
     Reading atRest = probe.read();
     Thread.sleep(IDLE_MILLIS);
     Reading idle = probe.read().since(atRest);
-    Memory empty = probe.memory();
+    Memory first = probe.memory();
 
     Reading before = probe.read();
     Creation creation = new Creation(List.of(), List.of());
-    InPlace there = new InPlace(0, "", 0);
-    for (int count : steps) {
-      there = new InPlace(count, "to-" + count, count - there.all());
-      try (ClusterBatch batch =
-          new ClusterBatch(
-              stack.api(), shape(there.prefix(), there.scalable()), count - there.scalable())) {
-        creation = creation.then(batch.create(Duration.ofSeconds(patience)));
-      }
+    for (int count : steps.stream().filter(step -> step > earlier).toList()) {
+      creation = creation.then(fleet.growTo(count, Duration.ofSeconds(patience)));
       probe.awaitQuiet(QUIET);
       Reading made = probe.read().since(before);
-      ClusterFigures of = new ClusterFigures(figures.get(count), count);
-      of.creation(creation, made, idle, count >= 100);
-      of.memory(empty, probe.memory());
+      int added = count - earlier;
+      ClusterFigures of = new ClusterFigures(figures.get(count), added);
+      of.creation(creation, made, idle, added >= 100);
+      Memory full = probe.memory();
+      of.memory(first, full);
       bench.say(
           "  %d ready after %.1f s, %.2f CPU-s a cluster"
-              .formatted(count, creation.seconds(), made.stackCpu() / count));
-      bench.show(
-          result(bench, choice, count, figures.get(count), of.plots(creation, made)), choice);
+              .formatted(count, creation.seconds(), made.stackCpu() / added));
+      List<Plot> plots = new ArrayList<>(of.plots(creation, made));
+      plots.addAll(of.classes(first, full));
+      bench.show(result(bench, choice, earlier, count, figures.get(count), plots), choice);
       if (Instant.now().isAfter(lastBegin)) {
         break;
       }
     }
-    return there;
+    return new InPlace(fleet.size(), Fleet.PREFIX, fleet.size());
+  }
+
+  private void warmUp(BenchStack stack) {
+    try (ClusterBatch warmUp = new ClusterBatch(stack.api(), shape("warm-up", WARM_UP))) {
+      warmUp.create(Duration.ofSeconds(patience));
+      warmUp.delete(Duration.ofSeconds(patience));
+      warmUp.deleteRest();
+    }
+  }
+
+  private Result list(Bench bench, StackChoice choice, BenchStack stack, int count)
+      throws IOException, InterruptedException {
+    Samples figures = new Samples();
+    ListLoad load = new ListLoad(stack);
+    for (Form form : List.of(Form.STORED, Form.TABLE)) {
+      for (int i = 0; i < LISTS; i++) {
+        figures.add("list " + form.words(), "ms", load.list(Fleet.NAMESPACE, form));
+      }
+    }
+    return new Result(
+        "growth-list-%04d".formatted(count),
+        name(),
+        "Lists of all Clusters through the gateway and TLS, one after another.",
+        Map.of("clusters", Integer.toString(count)),
+        bench.environment(choice),
+        figures.measurements(),
+        List.of(),
+        List.of());
   }
 
   private Shape shape(String prefix, int count) {
-    return new Shape(
-        infrastructure, "benchmark", prefix, count, 1, workers, keys.algorithm(), WRITERS, false);
+    return each.shape(infrastructure, Fleet.NAMESPACE, prefix, count);
   }
 
   private Result result(
-      Bench bench, StackChoice choice, int count, Samples figures, List<Plot> plots) {
+      Bench bench, StackChoice choice, int earlier, int count, Samples figures, List<Plot> plots) {
     Map<String, String> parameters = new LinkedHashMap<>(parameters());
     parameters.put("clusters", Integer.toString(count));
     parameters.put("steps", listed(counts));
+    parameters.put("in place before", Integer.toString(earlier));
     return new Result(
         "growth-%04d".formatted(count),
         name(),

@@ -27,6 +27,10 @@ import picocli.CommandLine.Option;
 final class RestartBenchmark extends Benchmark {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
   private static final Duration QUIET = Duration.ofSeconds(60);
+
+  /** A look at the offsets and metrics costs CPU, which the restarted service needs. */
+  private static final Duration POLL = Duration.ofMillis(500);
+
   private static final String NAMESPACE = "benchmark";
   private static final String PREFIX = "kept";
 
@@ -107,7 +111,7 @@ final class RestartBenchmark extends Benchmark {
     for (int round = 0; round < rounds; round++) {
       for (Component service : killed(stack)) {
         probe.awaitQuiet(QUIET);
-        double caughtUp = once(stack, probe, service, clusters, ++turn, figures);
+        double caughtUp = once(bench, stack, probe, service, clusters, ++turn, figures);
         last.put(service.id(), caughtUp);
         bench.say("  %s: caught up after %.1f s".formatted(service.id(), caughtUp));
       }
@@ -129,12 +133,13 @@ final class RestartBenchmark extends Benchmark {
             "The times until ready and until caught up count from the start of the new process."));
   }
 
-  static List<Component> killed(BenchStack stack) {
+  private static List<Component> killed(BenchStack stack) {
     return Component.services().stream().filter(each -> stack.components().contains(each)).toList();
   }
 
   /** Restarts a service once, and returns the seconds until it has caught up. */
   private static double once(
+      Bench bench,
       BenchStack stack,
       StackProbe probe,
       Component service,
@@ -154,8 +159,10 @@ final class RestartBenchmark extends Benchmark {
     figures.add(service.id() + ": from readiness to a new worker", "s", addWorker(api, workers));
     if (writes.isPresent()) {
       WriteLoad.Outcome outcome = writes.get().finish();
-      figures.add(service.id() + ": writes", "", outcome.seconds().size() + outcome.failed());
-      figures.add(service.id() + ": failed writes", "", outcome.failed(), 0);
+      int failed = outcome.failures().size();
+      outcome.failures().stream().distinct().forEach(failure -> bench.say("  " + failure));
+      figures.add(service.id() + ": writes", "", outcome.seconds().size() + failed);
+      figures.add(service.id() + ": failed writes", "", failed, 0);
       outcome.seconds().stream()
           .max(Double::compare)
           .ifPresent(slowest -> figures.add(service.id() + ": slowest write", "s", slowest));
@@ -163,7 +170,8 @@ final class RestartBenchmark extends Benchmark {
     double caughtUp = awaitCaughtUp(probe, service, start);
     figures.add(service.id() + ": caught up", "s", caughtUp);
     if (service == Component.CLUSTER) {
-      awaitLinks(probe, start, figures);
+      awaitLinks(probe, start);
+      figures.add("cluster-svc: every cluster looked at again", "s", since(start));
     }
     return caughtUp;
   }
@@ -188,8 +196,17 @@ final class RestartBenchmark extends Benchmark {
     return workers.scale(api, workers.read(api) + 1, PATIENCE);
   }
 
+  /** Waits until all services have caught up, and cluster-svc has seen every cluster. */
+  static void awaitAllCaughtUp(BenchStack stack, StackProbe probe, long start)
+      throws InterruptedException {
+    for (Component service : killed(stack)) {
+      awaitCaughtUp(probe, service, start);
+    }
+    awaitLinks(probe, start);
+  }
+
   /** Returns the seconds from the start until the service has caught up. */
-  static double awaitCaughtUp(StackProbe probe, Component service, long start)
+  private static double awaitCaughtUp(StackProbe probe, Component service, long start)
       throws InterruptedException {
     await(
         start,
@@ -199,13 +216,11 @@ final class RestartBenchmark extends Benchmark {
   }
 
   // Waits until cluster-svc has probed every cluster again. Settled clusters are probed late.
-  private static void awaitLinks(StackProbe probe, long start, Samples figures)
-      throws InterruptedException {
+  private static void awaitLinks(StackProbe probe, long start) throws InterruptedException {
     await(
         start,
         () -> probe.metric(Component.CLUSTER, "capi_links_waiting") == 0,
         "cluster-svc has not looked at all clusters again.");
-    figures.add("cluster-svc: every cluster looked at again", "s", since(start));
   }
 
   private static void await(long start, BooleanSupplier reached, String otherwise)
@@ -214,7 +229,7 @@ final class RestartBenchmark extends Benchmark {
       if (since(start) > PATIENCE.toSeconds()) {
         throw new Failure(otherwise, "");
       }
-      Thread.sleep(100);
+      Thread.sleep(POLL.toMillis());
     }
   }
 

@@ -5,6 +5,7 @@ import io.clusterapi.local.Component;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.utils.AppInfoParser;
@@ -19,6 +20,13 @@ final class StackChoice {
       names = "--on-running",
       description = "Measure the stack that runs instead of one of the benchmark's own.")
   private boolean onRunning;
+
+  @Option(
+      names = "--state",
+      paramLabel = "FOLDER",
+      description =
+          "Keep the stack's data in this folder. growth and compare --fleet go on with the clusters that it has.")
+  private Path state;
 
   @Option(
       names = "--heap",
@@ -71,6 +79,11 @@ final class StackChoice {
   /** The suffix of the result's name for a run with all providers. */
   String suffix() {
     return allProviders ? "-all-providers" : "";
+  }
+
+  /** The folder that keeps the data after the run. */
+  Optional<Path> state() {
+    return Optional.ofNullable(state).map(Path::toAbsolutePath);
   }
 
   boolean onRunning() {
@@ -141,6 +154,7 @@ final class StackChoice {
             rateLimits,
             services,
             simulator),
-        replicas);
+        replicas,
+        state());
   }
 }

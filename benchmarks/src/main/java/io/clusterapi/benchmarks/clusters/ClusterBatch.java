@@ -33,6 +33,7 @@ public final class ClusterBatch implements AutoCloseable {
 
   private final ApiClient api;
   private final Shape shape;
+  private final int earlier;
   private final List<Bundle> bundles = new ArrayList<>();
   private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
   private final double[] appliedAt;
@@ -118,11 +119,13 @@ public final class ClusterBatch implements AutoCloseable {
   }
 
   /**
-   * @param earlier how many clusters of other batches exist; they have the first addresses
+   * @param earlier how many clusters of other batches exist; they have the first numbers and
+   *     addresses
    */
   public ClusterBatch(ApiClient api, Shape shape, int earlier) {
     this.api = api;
     this.shape = shape;
+    this.earlier = earlier;
     this.appliedAt = new double[shape.count()];
     this.readyAt = new double[shape.count()];
     for (int i = 0; i < shape.count(); i++) {
@@ -135,7 +138,7 @@ public final class ClusterBatch implements AutoCloseable {
   }
 
   private String name(int number) {
-    return shape.name(number);
+    return shape.name(earlier + number);
   }
 
   private Bundle bundle(int number, int address) {

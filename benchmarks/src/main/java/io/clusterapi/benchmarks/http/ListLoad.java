@@ -11,8 +11,9 @@ import java.util.List;
 
 /** Creates paused Clusters one after another, and lists them. */
 public final class ListLoad implements AutoCloseable {
-  private static final String CLUSTERS =
-      "/apis/cluster.x-k8s.io/v1beta2/namespaces/benchmark-list/clusters";
+  private static final String PATH = "/apis/cluster.x-k8s.io/%s/namespaces/%s/clusters";
+  private static final String NAMESPACE = "benchmark-list";
+  private static final String CLUSTERS = PATH.formatted("v1beta2", NAMESPACE);
 
   private final HttpApi api;
 
@@ -63,12 +64,17 @@ public final class ListLoad implements AutoCloseable {
 
   /** Lists all and returns how many milliseconds it took until the last byte was there. */
   public double list(Form form) throws IOException, InterruptedException {
+    return list(NAMESPACE, form);
+  }
+
+  /** The same for the Clusters of any namespace. */
+  public double list(String namespace, Form form) throws IOException, InterruptedException {
     String path =
-        (form == Form.CONVERTED ? CLUSTERS.replace("v1beta2", "v1beta1") : CLUSTERS) + form.query;
+        PATH.formatted(form == Form.CONVERTED ? "v1beta1" : "v1beta2", namespace) + form.query;
     HttpRequest request =
         api.request(path).setHeader("Accept", form.accept).timeout(HttpApi.PATIENCE).build();
     long start = System.nanoTime();
-    HttpResponse<byte[]> answer = api.client().send(request, BodyHandlers.ofByteArray());
+    HttpResponse<Void> answer = api.client().send(request, BodyHandlers.discarding());
     double took = (System.nanoTime() - start) / 1e6;
     if (answer.statusCode() != 200) {
       throw new Failure(path + " answered " + answer.statusCode(), "");

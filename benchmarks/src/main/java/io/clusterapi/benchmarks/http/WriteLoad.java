@@ -4,9 +4,7 @@ import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.clusterctl.Failure;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -20,14 +18,17 @@ public final class WriteLoad {
   private final HttpApi api;
   private final String path;
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-  private final List<CompletableFuture<OptionalDouble>> writes = new CopyOnWriteArrayList<>();
+  private final List<CompletableFuture<Void>> writes = new CopyOnWriteArrayList<>();
+  private final List<Double> seconds = new CopyOnWriteArrayList<>();
+  private final List<String> failures = new CopyOnWriteArrayList<>();
 
   /**
    * The outcome of all writes.
    *
    * @param seconds the time of each accepted write
+   * @param failures the message of each other write
    */
-  public record Outcome(List<Double> seconds, int failed) {}
+  public record Outcome(List<Double> seconds, List<String> failures) {}
 
   /** Begins to write to the object with this path. */
   public WriteLoad(BenchStack stack, String path) {
@@ -38,20 +39,20 @@ public final class WriteLoad {
   }
 
   private void begin() {
-    writes.add(CompletableFuture.supplyAsync(this::write, work -> new Thread(work).start()));
+    writes.add(CompletableFuture.runAsync(this::write, work -> new Thread(work).start()));
   }
 
-  private OptionalDouble write() {
+  private void write() {
     long began = System.nanoTime();
     try {
       api.send(
           "PATCH", path, "{\"metadata\":{\"annotations\":{\"written\":\"%d\"}}}".formatted(began));
-      return OptionalDouble.of((System.nanoTime() - began) / 1e9);
+      seconds.add((System.nanoTime() - began) / 1e9);
     } catch (Failure | IOException refused) {
-      return OptionalDouble.empty();
+      failures.add(refused.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return OptionalDouble.empty();
+      failures.add("interrupted");
     }
   }
 
@@ -59,8 +60,7 @@ public final class WriteLoad {
   public Outcome finish() throws InterruptedException {
     timer.shutdown();
     timer.awaitTermination(1, TimeUnit.MINUTES);
-    List<Double> seconds = new ArrayList<>();
-    writes.forEach(write -> write.join().ifPresent(seconds::add));
-    return new Outcome(seconds, writes.size() - seconds.size());
+    writes.forEach(CompletableFuture::join);
+    return new Outcome(List.copyOf(seconds), List.copyOf(failures));
   }
 }

@@ -30,10 +30,12 @@ public final class BenchStack implements AutoCloseable {
   private final Path project;
   private final StateFolder state;
   private final Optional<LocalStack> own;
+  private final boolean temporary;
   private final ApiClient api;
   private final Thread atExit = new Thread(this::end, "end-stack");
 
-  private BenchStack(Path project, StateFolder state, Optional<LocalStack> own) {
+  private BenchStack(Path project, StateFolder state, Optional<LocalStack> own, boolean temporary) {
+    this.temporary = temporary;
     this.project = project;
     this.state = state;
     this.own = own;
@@ -80,13 +82,14 @@ public final class BenchStack implements AutoCloseable {
     }
   }
 
-  /** Starts a stack with its data below {@code benchmarks/target}. */
-  public static BenchStack start(Path project, Wish wish, int replicas) {
-    return start(
-        project,
-        project.resolve("benchmarks/target/stack-" + ProcessHandle.current().pid()),
-        wish,
-        replicas);
+  /**
+   * Starts a stack with its data below {@code benchmarks/target}.
+   *
+   * @param kept another folder, whose data is used and stays
+   */
+  public static BenchStack start(Path project, Wish wish, int replicas, Optional<Path> kept) {
+    Path temporary = project.resolve("benchmarks/target/stack-" + ProcessHandle.current().pid());
+    return start(project, kept.orElse(temporary), wish, replicas, kept.isEmpty());
   }
 
   /**
@@ -95,12 +98,15 @@ public final class BenchStack implements AutoCloseable {
    * @param folder the data folder; emptied first, and deleted at the end
    */
   public static BenchStack start(Path project, Path folder, Wish wish) {
-    return start(project, folder, wish, 1);
+    return start(project, folder, wish, 1, true);
   }
 
-  private static BenchStack start(Path project, Path folder, Wish wish, int replicas) {
+  private static BenchStack start(
+      Path project, Path folder, Wish wish, int replicas, boolean temporary) {
     Path state = folder.toAbsolutePath();
-    deleteTree(state);
+    if (temporary) {
+      deleteTree(state);
+    }
     Options free = Options.onFreePorts(project, state);
     Set<Component> components = new TreeSet<>(free.components());
     components.removeIf(
@@ -128,7 +134,8 @@ public final class BenchStack implements AutoCloseable {
     for (String infrastructure : wish.infrastructures()) {
       options = options.withInfrastructure(infrastructure);
     }
-    return new BenchStack(project, options.state(), Optional.of(LocalStack.start(options)));
+    return new BenchStack(
+        project, options.state(), Optional.of(LocalStack.start(options)), temporary);
   }
 
   /** The stack that runs in the project's folder. */
@@ -140,7 +147,7 @@ public final class BenchStack implements AutoCloseable {
     if (!new StackRecords(state).running().containsKey(Component.GATEWAY)) {
       throw new Failure("The stack does not run.", "Start it: ./capi up --detach");
     }
-    return new BenchStack(project, state, Optional.empty());
+    return new BenchStack(project, state, Optional.empty(), false);
   }
 
   /** The project's folder. */
@@ -232,7 +239,9 @@ public final class BenchStack implements AutoCloseable {
     own.ifPresent(
         stack -> {
           stack.close();
-          deleteTree(state.root());
+          if (temporary) {
+            deleteTree(state.root());
+          }
         });
   }
 

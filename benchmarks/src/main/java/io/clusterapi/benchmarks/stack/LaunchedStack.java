@@ -4,7 +4,6 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.embedded.Ports;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LocalSettings;
-import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.StateFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The stack of any checkout, started by that checkout's own {@code ./capi}. So it runs with the
@@ -21,19 +21,22 @@ import java.util.Map;
 public final class LaunchedStack implements AutoCloseable {
   private final Path checkout;
   private final Path folder;
+  private final StateFolder state;
   private final Map<String, String> environment = new HashMap<>();
 
   /**
    * @param fleet the further clusters for which the heaps need room
+   * @param kept a folder whose data is used and stays
    */
-  public LaunchedStack(Path checkout, int fleet) throws IOException {
+  public LaunchedStack(Path checkout, int fleet, Optional<Path> kept) throws IOException {
     if (!Files.isExecutable(checkout.resolve("capi"))) {
       throw new Failure(
           "%s has no script named capi.".formatted(checkout), "Name a checkout of this project.");
     }
     this.checkout = checkout;
     this.folder = Files.createTempDirectory("capi-bench-");
-    environment.put(LocalSettings.variable("capi.local.state"), state().root().toString());
+    this.state = new StateFolder(kept.orElse(folder.resolve("state")));
+    environment.put(LocalSettings.variable("capi.local.state"), state.root().toString());
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     if (fleet > 0) {
       environment.put(LocalSettings.variable("capi.local.heap"), Integer.toString(192 + fleet));
@@ -58,21 +61,14 @@ public final class LaunchedStack implements AutoCloseable {
     return (System.nanoTime() - began) / 1e9;
   }
 
-  /** Kills a component with SIGKILL. {@link #start} brings it back. */
-  public void kill(Component component) {
-    ProcessHandle process =
-        new StackRecords(state()).running().get(component).identity().running().orElseThrow();
-    process.destroyForcibly();
-    process.onExit().join();
+  /** Stops the stack. Its data stays. */
+  public void stop() throws IOException, InterruptedException {
+    run("down");
   }
 
   /** Returns the started stack. */
   public BenchStack open() {
-    return BenchStack.running(checkout, state());
-  }
-
-  private StateFolder state() {
-    return new StateFolder(folder.resolve("state"));
+    return BenchStack.running(checkout, state);
   }
 
   private void run(String... arguments) throws IOException, InterruptedException {
@@ -90,7 +86,7 @@ public final class LaunchedStack implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      run("down");
+      stop();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return;
