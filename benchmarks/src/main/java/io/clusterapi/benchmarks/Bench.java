@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -63,7 +64,7 @@ public final class Bench implements Runnable {
         new WatchBenchmark(),
         new ListBenchmark(),
         new FleetBenchmark(),
-        new RestartBenchmark(),
+        new RestartBenchmark(Set.of()),
         new ReplicasBenchmark(),
         new IdleBenchmark(),
         new CompareBenchmark(),

@@ -16,6 +16,7 @@ import io.clusterapi.benchmarks.report.Result;
 import io.clusterapi.benchmarks.report.Samples;
 import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.local.Component;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,6 +62,13 @@ final class GrowthBenchmark extends Benchmark {
       description =
           "How often each service is killed at the end of each run, with all clusters in place (default: ${DEFAULT-VALUE}).")
   private int restarts;
+
+  @Option(
+      names = "--kill",
+      split = ",",
+      paramLabel = "SERVICE",
+      description = "Kill only these services in those rounds (default: all).")
+  private Set<String> killed = new TreeSet<>();
 
   @Option(
       names = "--rest",
@@ -105,6 +114,12 @@ final class GrowthBenchmark extends Benchmark {
 
   @Override
   List<Result> measure(Bench bench, StackChoice choice) throws Exception {
+    List<String> services = Component.services().stream().map(Component::id).toList();
+    if (!services.containsAll(killed)) {
+      throw new Failure(
+          "Found --kill %s.".formatted(listed(List.copyOf(killed))),
+          "Choose from " + listed(services));
+    }
     List<Integer> steps = counts.stream().sorted().distinct().toList();
     Map<Integer, Samples> figures = new TreeMap<>();
     steps.forEach(step -> figures.put(step, new Samples()));
@@ -144,7 +159,8 @@ final class GrowthBenchmark extends Benchmark {
       throws InterruptedException {
     try {
       bench.show(
-          new RestartBenchmark().measure(bench, choice, stack, probe, clusters, restarts, figures),
+          new RestartBenchmark(killed)
+              .measure(bench, choice, stack, probe, clusters, restarts, figures),
           choice);
     } catch (Failure e) {
       bench.say("Restarts were not measured: " + e.text());

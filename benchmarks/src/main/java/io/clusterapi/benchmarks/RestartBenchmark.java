@@ -54,6 +54,15 @@ final class RestartBenchmark extends Benchmark {
       description = "Clusters in place (default: ${DEFAULT-VALUE}).")
   private int count = 100;
 
+  private final Set<String> only;
+
+  /**
+   * @param only the services that are killed; empty for all
+   */
+  RestartBenchmark(Set<String> only) {
+    this.only = only;
+  }
+
   @Override
   String name() {
     return "restart";
@@ -109,7 +118,10 @@ final class RestartBenchmark extends Benchmark {
     bench.say("Restarts with %d clusters in place.".formatted(clusters.all()));
     int turn = 0;
     for (int round = 0; round < rounds; round++) {
-      for (Component service : killed(stack)) {
+      for (Component service : services(stack)) {
+        if (!only.isEmpty() && !only.contains(service.id())) {
+          continue;
+        }
         probe.awaitQuiet(QUIET);
         double caughtUp = once(bench, stack, probe, service, clusters, ++turn, figures);
         last.put(service.id(), caughtUp);
@@ -133,7 +145,7 @@ final class RestartBenchmark extends Benchmark {
             "The times until ready and until caught up count from the start of the new process."));
   }
 
-  private static List<Component> killed(BenchStack stack) {
+  private static List<Component> services(BenchStack stack) {
     return Component.services().stream().filter(each -> stack.components().contains(each)).toList();
   }
 
@@ -199,7 +211,7 @@ final class RestartBenchmark extends Benchmark {
   /** Waits until all services have caught up, and cluster-svc has seen every cluster. */
   static void awaitAllCaughtUp(BenchStack stack, StackProbe probe, long start)
       throws InterruptedException {
-    for (Component service : killed(stack)) {
+    for (Component service : services(stack)) {
       awaitCaughtUp(probe, service, start);
     }
     awaitLinks(probe, start);
