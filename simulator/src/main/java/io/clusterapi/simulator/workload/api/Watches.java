@@ -46,7 +46,6 @@ final class Watches {
     if (!"websocket".equalsIgnoreCase(call.http().getHeader("Upgrade"))) {
       HttpServerResponse response = call.http().response();
       response.setChunked(true).putHeader("Content-Type", "application/json");
-      response.setWriteQueueMaxSize(MAX_QUEUED_BYTES);
       response.writeHead();
       Stream stream = new Stream(call, selection, overHttp(response));
       response.closeHandler(closed -> stream.stop());
@@ -67,15 +66,20 @@ final class Watches {
 
   private static Sink overHttp(HttpServerResponse response) {
     return new Sink() {
+      // Over HTTP/2, Vert.x calls its queue full at the stream's window, which a few Nodes fill.
+      private long queuedBytes;
+
       @Override
       public void send(Buffer event) {
         if (response.ended() || response.closed()) {
           return;
         }
-        if (response.writeQueueFull()) {
+        if (queuedBytes > MAX_QUEUED_BYTES) {
           response.reset();
         } else {
-          response.write(event.appendByte((byte) '\n'));
+          int bytes = event.appendByte((byte) '\n').length();
+          queuedBytes += bytes;
+          response.write(event).onComplete(sent -> queuedBytes -= bytes);
         }
       }
 
