@@ -84,7 +84,7 @@ record ClusterFigures(Samples figures, int count) {
 
   /** Records the memory of a cluster, as the difference to the stack before the batch. */
   void memory(Memory empty, Memory full) {
-    figures.add("memory before the clusters", "MB", empty.usedBytes() / (1 << 20), 2560);
+    figures.add("memory without clusters", "MB", empty.usedBytes() / (1 << 20), 2560);
     figures.add(
         "memory of a cluster, heaps as they grew",
         "kB",

@@ -14,6 +14,7 @@ import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.benchmarks.stack.LaunchedStack;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class CompareBenchmark extends Benchmark {
       names = "--fleet",
       paramLabel = "CLUSTERS",
       description =
-          "Measure only a start and the rest, with this many clusters. The other build makes them, with ECDSA keys and no workers, in the folder of --state.")
+          "Measure only CPU and live objects at rest, with this many clusters. The other build makes them, with ECDSA keys and no workers.")
   private int fleet;
 
   @Option(names = "--idle", description = "Measure only the start and the idle memory.")
@@ -78,18 +79,26 @@ final class CompareBenchmark extends Benchmark {
     if (idleOnly && fleet > 0) {
       throw new Failure("--idle makes no clusters, but --fleet asks for some.", "Leave one out.");
     }
-    if (fleet > 0 && choice.state().isEmpty()) {
-      throw new Failure("Both builds need the same fleet.", "Name its folder with --state.");
+    if (choice.state().isPresent() && (fleet == 0 || runs(1) > 1)) {
+      // The other build may not be able to open the folder after this build.
+      throw new Failure("compare takes --state only for one run with --fleet.", "Leave it out.");
     }
-    // The other build may not open the folder again after this build.
-    int times = fleet > 0 ? 1 : runs(3);
+    int times = choice.state().isPresent() ? 1 : runs(3);
     Samples figures = new Samples();
     List<Plot> plots = new ArrayList<>();
     for (int run = 0; run < times; run++) {
       plots.clear();
       bench.say("Run %d of %d.".formatted(run + 1, times));
-      List<Cost> theirs = measure(other.toAbsolutePath(), "the other build", choice, plots);
-      List<Cost> ours = measure(bench.project(), "this build", choice, plots);
+      Path temporary = Files.createTempDirectory("capi-fleet-");
+      Path state = choice.state().orElse(temporary);
+      List<Cost> theirs;
+      List<Cost> ours;
+      try {
+        theirs = measure(other.toAbsolutePath(), "the other build", state, plots);
+        ours = measure(bench.project(), "this build", state, plots);
+      } finally {
+        BenchStack.deleteTree(temporary);
+      }
       for (int i = 0; i < ours.size(); i++) {
         Cost cost = ours.get(i);
         double before = theirs.get(i).value();
@@ -116,10 +125,10 @@ final class CompareBenchmark extends Benchmark {
     return name() + scope + "-java" + Runtime.version().feature();
   }
 
-  private List<Cost> measure(Path checkout, String build, StackChoice choice, List<Plot> plots)
+  private List<Cost> measure(Path checkout, String build, Path state, List<Plot> plots)
       throws Exception {
     return fleet > 0
-        ? measureFleet(checkout, build, choice.state(), plots)
+        ? measureFleet(checkout, build, state, plots)
         : measureFew(checkout, build, plots);
   }
 
@@ -173,9 +182,9 @@ final class CompareBenchmark extends Benchmark {
   }
 
   /** Each build is measured after a start on the finished fleet, so both are equally warm. */
-  private List<Cost> measureFleet(
-      Path checkout, String build, Optional<Path> state, List<Plot> plots) throws Exception {
-    try (LaunchedStack launched = new LaunchedStack(checkout, fleet, state)) {
+  private List<Cost> measureFleet(Path checkout, String build, Path state, List<Plot> plots)
+      throws Exception {
+    try (LaunchedStack launched = new LaunchedStack(checkout, fleet, Optional.of(state))) {
       launched.build();
       launched.start();
       if (growFleet(launched)) {

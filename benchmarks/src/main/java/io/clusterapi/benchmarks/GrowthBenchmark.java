@@ -124,7 +124,7 @@ final class GrowthBenchmark extends Benchmark {
     Map<Integer, Samples> figures = new TreeMap<>();
     steps.forEach(step -> figures.put(step, new Samples()));
     Samples restarted = new Samples();
-    int times = runs(5);
+    int times = runs(choice.state().isPresent() ? 1 : 5);
     for (int run = 1; run <= times; run++) {
       try (BenchStack stack =
               choice.open(

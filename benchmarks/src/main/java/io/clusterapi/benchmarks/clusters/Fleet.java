@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Clusters that stay, and only get more. A fleet goes on from those of an earlier run. */
+/** A growing set of clusters. It includes the clusters that an earlier run has left. */
 public final class Fleet {
   public static final String NAMESPACE = "benchmark";
   public static final String PREFIX = "fleet";
 
-  /** So many are applied at once. The benchmark keeps their manifests in its memory. */
+  /** The clusters that are applied at once. The benchmark keeps their manifests in its memory. */
   private static final int BATCH = 500;
 
   private final ApiClient api;

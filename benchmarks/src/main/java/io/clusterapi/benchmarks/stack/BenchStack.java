@@ -245,7 +245,8 @@ public final class BenchStack implements AutoCloseable {
         });
   }
 
-  static void deleteTree(Path folder) {
+  /** Deletes a folder with all its files. */
+  public static void deleteTree(Path folder) {
     if (!Files.exists(folder)) {
       return;
     }
