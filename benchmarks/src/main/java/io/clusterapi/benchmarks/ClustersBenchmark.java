@@ -222,7 +222,7 @@ final class ClustersBenchmark extends Benchmark {
         bench.show(
             each == Also.idle
                 ? new IdleBenchmark().measure(bench, choice, probe, count)
-                : new RestartBenchmark()
+                : new RestartBenchmark(Set.of())
                     .measure(
                         bench,
                         choice,
