@@ -1,51 +1,27 @@
 package io.clusterapi.controlplane.planning;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.controlplane.pki.CertificatePurpose;
 import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
-import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.pki.KeyAlgorithm;
 import io.clusterapi.controlplane.pki.KeySource;
-import io.clusterapi.controlplane.planning.bootstrap.TokenUpkeep;
-import io.clusterapi.controlplane.planning.certificates.Certificates;
-import io.clusterapi.controlplane.planning.certificates.KubeconfigUpkeep;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
-import io.clusterapi.controlplane.planning.machines.CertificateExpiry;
-import io.clusterapi.controlplane.planning.machines.EtcdMembers;
-import io.clusterapi.controlplane.planning.members.Defragmentation;
 import io.clusterapi.controlplane.planning.members.EtcdCheck;
-import io.clusterapi.controlplane.planning.members.EtcdLeadership;
-import io.clusterapi.controlplane.planning.members.InPlaceUpdates;
 import io.clusterapi.controlplane.planning.state.EtcdQuorum;
-import io.clusterapi.controlplane.planning.state.RestoreMemory;
-import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.events.AnnotateMachine;
 import io.clusterapi.events.ClusterDesired;
-import io.clusterapi.events.ClusterObserved;
-import io.clusterapi.events.ComponentHealth;
-import io.clusterapi.events.Condition;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.Endpoint;
-import io.clusterapi.events.FailureDomain;
 import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
-import io.clusterapi.events.Meta;
 import io.clusterapi.events.NodeObserved;
 import io.clusterapi.events.Reference;
-import io.clusterapi.events.ReplicaCounts;
-import io.clusterapi.events.WorkersObserved;
-import io.clusterapi.events.WorkloadObserved;
-import io.clusterapi.loop.plan.InPlaceUpdater;
 import io.clusterapi.loop.plan.OperationIntent;
-import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
@@ -72,7 +48,7 @@ import java.util.function.Consumer;
 
 /** The neighbours of controlplane-svc, played: machine-svc, hosts, the workload cluster, etcd. */
 public final class FakeCluster {
-  private static final SecureRandom RANDOM = new SecureRandom();
+  static final SecureRandom RANDOM = new SecureRandom();
   public static final KeySource KEYS = algorithm -> KeyAlgorithm.ECDSA_P256.generate(RANDOM);
   public static final ClusterCertificates CERTIFICATES =
       ClusterCertificates.none()
@@ -169,9 +145,11 @@ public final class FakeCluster {
 
   boolean kubeadmConfig;
   public DeletionStage stage = DeletionStage.NONE;
+  private final FakeOperations operations = new FakeOperations(this);
+  private final FakeReports reports = new FakeReports(this);
   private int taken;
-  private String topologyVersion = "";
-  private List<String> upgradePlan = List.of();
+  String topologyVersion = "";
+  List<String> upgradePlan = List.of();
 
   public FakeCluster(int replicas) {
     KubeadmControlPlane controlPlane = new KubeadmControlPlane();
@@ -188,14 +166,14 @@ public final class FakeCluster {
     spec.machineTemplate.spec.infrastructureRef.name = "cp";
     controlPlane.setSpec(spec);
     table.create(controlPlane);
-    publishCluster();
+    reports.publishCluster();
   }
 
   public KubeadmControlPlane controlPlane() {
     return (KubeadmControlPlane) table.objects().get("KubeadmControlPlane/cp");
   }
 
-  public void change(java.util.function.Consumer<KubeadmControlPlaneSpec> change) {
+  public void change(Consumer<KubeadmControlPlaneSpec> change) {
     KubeadmControlPlane next = Mapper.copy(controlPlane(), KubeadmControlPlane.class);
     change.accept(next.getSpec());
     table.update(next);
@@ -203,7 +181,7 @@ public final class FakeCluster {
 
   public void delete(DeletionStage next) {
     stage = next;
-    publishCluster();
+    reports.publishCluster();
   }
 
   public void play() {
@@ -233,7 +211,7 @@ public final class FakeCluster {
     actors.put("plan", table::settle);
     actors.put("command", this::takeCommand);
     actors.put("machine", this::advanceMachine);
-    actors.put("operation", this::runOperation);
+    actors.put("operation", operations::runNext);
     actors.put("check", this::checkEtcd);
     actors.put("time", this::passTime);
     return actors;
@@ -259,7 +237,7 @@ public final class FakeCluster {
     String uid = Metadata.uid(controlPlane());
     if (table.now.isBefore(
             EtcdCheck.nextPlace(uid, Instant.ofEpochMilli(check.known().observedAt())))
-        || check.isConfirmedBy(etcd(parse(check.request())))
+        || check.isConfirmedBy(operations.etcd(FakeOperations.parse(check.request())))
         || check.outdated().equals(noticed)) {
       return false;
     }
@@ -343,7 +321,7 @@ public final class FakeCluster {
     return alive.size() >= EtcdQuorum.votes(members.size());
   }
 
-  private Set<String> alive() {
+  Set<String> alive() {
     Set<String> alive = new TreeSet<>(members);
     alive.removeAll(dead);
     return alive;
@@ -384,7 +362,7 @@ public final class FakeCluster {
     certificates.put(machine.name(), table.now.plus(Duration.ofDays(365)));
     done.add("join " + machine.name());
     publishMachines();
-    publishWorkload();
+    reports.publishWorkload();
   }
 
   private boolean etcdStays() {
@@ -415,131 +393,8 @@ public final class FakeCluster {
     publishMachines();
   }
 
-  private boolean runOperation() {
-    for (OperationState operation : List.copyOf(table.operations().values())) {
-      if (operation.inFlight() && !stalled.contains(operation.type()) && isPossible(operation)) {
-        run(operation.intent());
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** The operation looks itself whether a member may go, and tries again later if not. */
-  private boolean isPossible(OperationState operation) {
-    if (!operation.type().equals(EtcdMembers.REMOVE)) {
-      return true;
-    }
-    String gone = request(operation.intent()).path("member").asText();
-    return !members.contains(gone) || survivesRemovalOf(gone);
-  }
-
-  private boolean survivesRemovalOf(String member) {
-    Set<String> alive = alive();
-    alive.remove(member);
-    return hasQuorum()
-        && learners.isEmpty()
-        && alive.size() >= EtcdQuorum.votes(members.size() - 1);
-  }
-
-  private static JsonNode request(OperationIntent intent) {
-    return parse(intent.request());
-  }
-
-  private static JsonNode parse(String request) {
-    try {
-      return Mapper.json().readTree(request);
-    } catch (java.io.IOException e) {
-      throw new AssertionError(e);
-    }
-  }
-
   public void run(OperationIntent intent) {
-    JsonNode request = request(intent);
-    done.add(intent.type());
-    switch (intent.type()) {
-      case Certificates.GENERATE -> table.succeed(intent, "{}", certificates(request));
-      case KubeconfigUpkeep.ISSUE -> table.succeed(intent, "{}", List.of(kubeconfig(request)));
-      case EtcdMembers.OBSERVE -> table.succeed(intent, etcd(request), List.of());
-      case InPlaceUpdates.ASK + ":updater" ->
-          table.succeed(intent, new InPlaceUpdater.Verdict(obstacle).toJson(), List.of());
-      case EtcdLeadership.MOVE -> {
-        leader = request.path("target").asText();
-        table.succeed(intent, "{}", List.of());
-      }
-      case EtcdMembers.REMOVE -> {
-        String gone = request.path("member").asText();
-        if (leader.equals(gone) && !handsOver) {
-          throw new AssertionError("the leader is removed");
-        }
-        members.remove(gone);
-        elect();
-        learners.remove(request.path("memberId").asText());
-        table.succeed(intent, "{}", List.of());
-      }
-      case Restores.COPY ->
-          table.succeed(
-              intent,
-              Mapper.valueToTree(new RestoreMemory.Copy(table.now.toEpochMilli(), 500, "system"))
-                  .toString(),
-              List.of(
-                  ClusterSecrets.ofValue(
-                      scope(request), Restores.copyName(intent.ownerUid()), "url\nkey\nhash")));
-      case Defragmentation.DEFRAGMENT -> {
-        fragmented.remove(request.path("member").asText());
-        defragmented.add(request.path("member").asText());
-        full &= !request.has("quota");
-        table.succeed(intent, "{}", List.of());
-      }
-      case TokenUpkeep.CREATE ->
-          table.succeed(intent, "{\"authority\":\"" + authority().trustId() + "\"}", List.of());
-      case TokenUpkeep.DELETE -> {
-        revoked.add(request.at("/owner/name").asText());
-        table.succeed(intent, "{}", List.of());
-      }
-      case CertificateExpiry.READ -> {
-        Instant end = certificates.get(request.path("node").asText());
-        table.succeed(intent, "{\"end\":\"" + end + "\"}", List.of());
-      }
-      default ->
-          handlers
-              .getOrDefault(intent.type(), any -> table.succeed(intent, "{}", List.of()))
-              .accept(intent);
-    }
-  }
-
-  private void elect() {
-    if (!alive().contains(leader)) {
-      leader = alive().stream().findFirst().orElse("");
-    }
-  }
-
-  private String etcd(JsonNode request) {
-    elect();
-    ObjectNode result = Mapper.json().createObjectNode();
-    result.put(
-        "quorate",
-        members.stream().filter(member -> !dead.contains(member)).count()
-            >= EtcdQuorum.votes(members.size()));
-    result.put("leader", leader);
-    if (request.has("unusedPercent")) {
-      fragmented.forEach(result.putArray("fragmented")::add);
-    }
-    ArrayNode list = result.putArray("members");
-    for (String member : members) {
-      ObjectNode entry = list.addObject().put("id", member).put("name", member);
-      entry.put("learner", false);
-      if (full) {
-        entry.putArray("alarms").add("NOSPACE");
-      }
-      if (request.path("each").asBoolean()) {
-        entry.put("answers", !dead.contains(member));
-      }
-    }
-    for (String learner : learners) {
-      list.addObject().put("id", learner).put("name", "").put("learner", true);
-    }
-    return result.toString();
+    operations.run(intent);
   }
 
   public static ClusterSecrets.Scope scope(JsonNode request) {
@@ -553,43 +408,10 @@ public final class FakeCluster {
     return new ClusterSecrets.Scope("default", "c1", reference);
   }
 
-  private List<Secret> certificates(JsonNode request) {
-    List<Secret> made = new ArrayList<>();
-    CERTIFICATES
-        .byPurpose()
-        .forEach(
-            (purpose, credentials) ->
-                made.add(ClusterSecrets.certificate(scope(request), purpose, credentials)));
-    return made;
-  }
-
-  private Credentials authority() {
-    return Certificates.read("c1", table)
-        .get(CertificatePurpose.CLUSTER_CA)
-        .orElse(CERTIFICATES.get(CertificatePurpose.CLUSTER_CA).orElseThrow());
-  }
-
-  private Secret kubeconfig(JsonNode request) {
-
-    return ClusterSecrets.kubeconfig(
-        scope(request),
-        io.clusterapi.controlplane.pki.AdminKubeconfig.create(
-            "c1",
-            request.path("server").asText(),
-            request.path("serverName").asText(),
-            authority(),
-            KeyAlgorithm.ECDSA_P256,
-            KEYS,
-            table.now,
-            RANDOM));
-  }
-
-  // ---- what the neighbours publish
-
   public void setTopology(String version, String... plan) {
     topologyVersion = version;
     upgradePlan = List.of(plan);
-    publishCluster();
+    reports.publishCluster();
   }
 
   /** Makes the infrastructure a DevCluster, whose state has not arrived yet. */
@@ -611,165 +433,18 @@ public final class FakeCluster {
         "DevCluster",
         "c1",
         InfraClusterObserved.newBuilder()
-            .setMeta(meta("DevCluster", "c1", "infrastructure-uid", deletedAt))
+            .setMeta(FakeReports.meta("DevCluster", "c1", "infrastructure-uid", deletedAt))
             .setProvider("docker")
             .setProvisioned(true)
             .setPublishedEndpoint(Endpoint.newBuilder().setHost("127.0.0.1").setPort(port).build())
             .build());
   }
 
-  private void publishCluster() {
-    Instant deletedAt = stage == DeletionStage.NONE ? null : table.now;
-    table.see(
-        "Cluster",
-        "c1",
-        ClusterDesired.newBuilder()
-            .setMeta(meta("Cluster", "c1", "cluster-uid", deletedAt))
-            .setTopologyVersion(topologyVersion)
-            .setControlPlaneRef(
-                Reference.newBuilder()
-                    .setApiGroup("controlplane.cluster.x-k8s.io")
-                    .setKind("KubeadmControlPlane")
-                    .setName("cp")
-                    .build())
-            .build());
-    table.see(
-        "Cluster",
-        "c1",
-        ClusterObserved.newBuilder()
-            .setMeta(meta("Cluster", "c1", "cluster-uid", deletedAt))
-            .setInfrastructureProvisioned(true)
-            .setControlPlaneEndpoint(Endpoint.newBuilder().setHost("h").setPort(6443).build())
-            .setFailureDomains(List.of(domain("a"), domain("b"), domain("c")))
-            .setDeletionStage(stage)
-            .setControlPlaneUpgradePlan(upgradePlan)
-            .build());
-    publishWorkers();
-  }
-
-  private static FailureDomain domain(String name) {
-    return FailureDomain.newBuilder().setName(name).setControlPlane(true).build();
-  }
-
-  private void publishWorkers() {
-    table.see(
-        "Cluster",
-        "c1",
-        WorkersObserved.newBuilder()
-            .setMeta(meta("Cluster", "c1", "cluster-uid", null))
-            .setSeenStage(stage)
-            .setWorkers(ReplicaCounts.newBuilder().build())
-            .setRemainingControlPlane(
-                machines.keySet().stream().map(name -> "Machine/" + name).toList())
-            .build());
-  }
-
-  private void publishWorkload() {
-    table.see(
-        "Cluster",
-        "c1",
-        WorkloadObserved.newBuilder()
-            .setMeta(meta("Cluster", "c1", "cluster-uid", null))
-            .setConnected(kubeadmConfig)
-            .setKubeadmConfigPresent(kubeadmConfig)
-            .setLastProbeSuccess(table.now)
-            .build());
-  }
-
   public void publishMachines() {
-    for (FakeMachine machine : machines.values()) {
-      Meta meta = meta("Machine", machine.name(), machine.uid, machine.deletedAt);
-      meta.setCreatedAt(machine.createdAt);
-      meta.setAnnotations(Map.copyOf(machine.annotations));
-      meta.setLabels(machine.asked.getLabels());
-      meta.setOwners(List.of(machine.asked.getOwner()));
-      table.see(
-          "Machine",
-          machine.name(),
-          MachineDesired.newBuilder()
-              .setMeta(meta)
-              .setControlPlane(true)
-              .setVersion(machine.asked.getVersion())
-              .setFailureDomain(machine.asked.getFailureDomain())
-              .setBootstrapRef(machine.asked.getBootstrapRef())
-              .build());
-      table.see(
-          "Machine",
-          machine.name(),
-          MachineObserved.newBuilder()
-              .setMeta(meta)
-              .setControlPlane(true)
-              .setNodeName(machine.joined ? machine.name() : "")
-              .setVersion(machine.asked.getVersion())
-              .setConditions(conditions(machine.name()))
-              .setWaitingForPreTerminateHook(
-                  machine.deletedAt != null && machine.annotations.containsKey(Labels.KCP_HOOK))
-              .build());
-      if (machine.joined) {
-        publishNode(
-            machine.name(),
-            dead.contains(machine.name()) ? ConditionStatus.FALSE : ConditionStatus.TRUE);
-      }
-    }
-    publishWorkers();
-  }
-
-  private List<Condition> conditions(String machine) {
-    if (vanished.contains(machine)) {
-      return List.of(failed("InfrastructureReady", "Vanished"));
-    }
-    return sick.contains(machine)
-        ? List.of(
-            failed("HealthCheckSucceeded", "UnhealthyNode"),
-            failed("OwnerRemediated", "WaitingForRemediation"))
-        : List.of();
-  }
-
-  private static Condition failed(String type, String reason) {
-    return Condition.newBuilder()
-        .setType(type)
-        .setStatus(ConditionStatus.FALSE)
-        .setReason(reason)
-        .setLastTransitionTime(Instant.EPOCH)
-        .build();
+    reports.publishMachines();
   }
 
   public void publishNode(String name, ConditionStatus etcd) {
-    List<ComponentHealth> components = new ArrayList<>();
-    for (String component :
-        List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd")) {
-      components.add(
-          ComponentHealth.newBuilder()
-              .setComponent(component)
-              .setStatus(component.equals("etcd") ? etcd : ConditionStatus.TRUE)
-              .setReason("Running")
-              .build());
-    }
-    table.see(
-        "Node",
-        name,
-        NodeObserved.newBuilder()
-            .setMeta(
-                Meta.newBuilder(meta("Node", name, "node-" + name, null))
-                    .setLabels(Map.of("node-role.kubernetes.io/control-plane", ""))
-                    .build())
-            .setTaints(List.of("node-role.kubernetes.io/control-plane=:NoSchedule"))
-            .setReady(ConditionStatus.TRUE)
-            .setComponents(components)
-            .build());
-  }
-
-  private static Meta meta(String kind, String name, String uid, Instant deletedAt) {
-    return Meta.newBuilder()
-        .setApiVersion("cluster.x-k8s.io/v1beta2")
-        .setKind(kind)
-        .setNamespace("default")
-        .setName(name)
-        .setUid(uid)
-        .setCluster("c1")
-        .setResourceVersion(1)
-        .setCreatedAt(Instant.EPOCH)
-        .setDeletedAt(deletedAt)
-        .build();
+    reports.publishNode(name, etcd);
   }
 }
