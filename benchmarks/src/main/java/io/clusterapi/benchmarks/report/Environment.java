@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,7 +15,8 @@ import java.util.TreeMap;
  * The machine and software of a measurement.
  *
  * @param date when the run began
- * @param commit of the sources, with {@code +} when they were changed; empty outside a checkout
+ * @param commit the last one that changed the services, with {@code +} when they were edited since;
+ *     empty outside a checkout
  * @param cores the number of cores
  * @param loadBefore the machine's load average over a minute when the run began
  * @param loadAfter the same when it ended
@@ -59,17 +62,18 @@ public record Environment(
     return Math.rint(load * 100) / 100;
   }
 
-  private static String commit(Path project) {
-    String commit = git(project, "rev-parse", "--short=10", "HEAD");
-    String changed =
-        git(project, "status", "--porcelain", "--untracked-files=no", "--", "libs", "services");
+  /** A commit of tests, results or a benchmark makes no other build of the services. */
+  static String commit(Path project) {
+    String commit = askGit(project, "log", "-1", "--format=%h", "--abbrev=10");
+    String changed = askGit(project, "status", "--porcelain", "--untracked-files=no");
     return changed.isEmpty() ? commit : commit + "+";
   }
 
-  private static String git(Path project, String... arguments) {
-    String[] command = new String[arguments.length + 1];
-    command[0] = "git";
-    System.arraycopy(arguments, 0, command, 1, arguments.length);
+  /** Runs a command of Git on the sources of the services. */
+  private static String askGit(Path project, String... arguments) {
+    List<String> command = new ArrayList<>(List.of("git"));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of("--", "pom.xml", "schemas", "libs", "services", ":!*/src/test/*"));
     try {
       Process process =
           new ProcessBuilder(command)
