@@ -16,6 +16,9 @@ final class StackChoice {
   /** Every JVM of the stack inherits these options, and they win over its command line. */
   private static final String OVERRIDES = System.getenv("_JAVA_OPTIONS");
 
+  /** A stack on free ports has addresses for about this many load balancers. */
+  private static final int SMALL_BLOCK = 4000;
+
   @Option(
       names = "--on-running",
       description = "Measure the stack that runs instead of one of the benchmark's own.")
@@ -117,7 +120,11 @@ final class StackChoice {
    */
   BenchStack open(
       Path project, Set<String> infrastructures, int clusters, Map<String, String> more) {
-    return openWithHeap(project, infrastructures, heapFor(clusters), more);
+    Map<String, String> all = new HashMap<>(more);
+    if (clusters > SMALL_BLOCK) {
+      all.put("capi.simulator.load-balancer.addresses", "127.64.0.0/10");
+    }
+    return openWithHeap(project, infrastructures, heapFor(clusters), all);
   }
 
   /** Opens a stack with the given heap, unless the user has chosen a heap. */
