@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 
 /**
  * Gives each load balancer a loopback address of its own: of the default block 127.64.0.1,
- * 127.64.0.2 and so on through 127.127.255.254, never one twice before all 4 million were used.
- * Simulators that run side by side need blocks of their own. Where a system answers on 127.0.0.1
- * only, all load balancers share that one and differ by port.
+ * 127.64.0.2 and so on through 127.127.255.254, and then again those that are free. Simulators that
+ * run side by side need blocks of their own. Where a system answers on 127.0.0.1 only, all load
+ * balancers share that one and differ by port.
  */
 public final class LoopbackAddresses {
   /** The block used when none is set. */
@@ -69,6 +69,9 @@ public final class LoopbackAddresses {
     return count == 0;
   }
 
+  /**
+   * @throws IllegalStateException if all addresses of the block are in use
+   */
   public String next(Transaction transaction) {
     if (shared()) {
       return "127.0.0.1";
@@ -77,15 +80,22 @@ public final class LoopbackAddresses {
         transaction
             .find(SCOPE, TYPE, ID)
             .orElseGet(() -> transaction.create(SCOPE, TYPE, ID, node(0), node(0)));
-    int next = sequence.shown().path("last").asInt();
-    int lowByte;
-    do {
-      next = next + 1 >= count ? 1 : next + 1;
-      lowByte = first + next & 0xff;
-    } while (lowByte == 0 || lowByte == 255);
-    int chosen = next;
-    transaction.put(sequence.with(shown -> shown.put("last", chosen)));
-    int address = first + chosen;
+    int last = sequence.shown().path("last").asInt();
+    for (int step = 1; step <= count; step++) {
+      int offset = (last + step) % count;
+      int lowByte = (first + offset) & 0xff;
+      String address = format(first + offset);
+      if (offset > 0 && lowByte != 0 && lowByte != 255 && !transaction.isMentioned(address)) {
+        transaction.put(sequence.with(shown -> shown.put("last", offset)));
+        return address;
+      }
+    }
+    throw new IllegalStateException(
+        "Load balancers use all addresses of the block at %s. Set capi.simulator.load-balancer.addresses to a larger block."
+            .formatted(format(first)));
+  }
+
+  private static String format(int address) {
     return (address >>> 24)
         + "."
         + (address >>> 16 & 0xff)

@@ -42,6 +42,11 @@ public final class Transaction implements View {
     return world.partition(scope, type).countMentioning(text);
   }
 
+  /** Whether a resource of any cloud has this ID or address in its documents. */
+  boolean isMentioned(String id) {
+    return world.mentions(id);
+  }
+
   /** Adds a resource that must not exist yet. */
   public Resource create(Scope scope, String type, String id, ObjectNode shown, ObjectNode hidden) {
     ResourceKey key = new ResourceKey(scope, type, id);

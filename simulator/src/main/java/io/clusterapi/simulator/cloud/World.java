@@ -241,6 +241,10 @@ public final class World implements AutoCloseable {
     return partitions.getOrDefault(new PartitionKey(scope, type), empty);
   }
 
+  boolean mentions(String id) {
+    return partitions.values().stream().anyMatch(partition -> partition.countMentioning(id) > 0);
+  }
+
   Optional<Resource> current(ResourceKey key) {
     return Optional.ofNullable(partition(key.scope(), key.type()).get(key.id()));
   }

@@ -235,6 +235,35 @@ class WorldTest {
   }
 
   @Test
+  void aSmallBlockGivesOnlyTheAddressesThatAreFreeAgain() {
+    try (Ledger ledger = Ledger.open(folder.resolve("ledger.jsonl"), clock);
+        World world = World.open(folder, ledger, clock)) {
+      LoopbackAddresses addresses = LoopbackAddresses.of("127.64.0.0/28");
+      Scope scope = new Scope("cloud", "", "");
+      List<Resource> balancers = new ArrayList<>();
+      for (int i = 0; i < 15; i++) {
+        String id = "balancer-" + i;
+        balancers.add(
+            world.write(
+                change ->
+                    change.create(
+                        scope, "balancer", id, object("host", addresses.next(change)), object())));
+      }
+      assertThatThrownBy(() -> world.write(addresses::next))
+          .hasMessageContaining("capi.simulator.load-balancer.addresses");
+
+      Resource deleted = balancers.get(6);
+      String next =
+          world.write(
+              change -> {
+                change.delete(deleted.key());
+                return addresses.next(change);
+              });
+      assertThat(next).isEqualTo(deleted.text("host"));
+    }
+  }
+
+  @Test
   void addressesOfLoadBalancersAreNotGivenTwice() {
     try (Ledger ledger = Ledger.open(folder.resolve("ledger.jsonl"), clock);
         World world = World.open(folder, ledger, clock)) {
