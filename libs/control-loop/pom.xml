@@ -51,5 +51,9 @@
         <resource><directory>src/main/tracing</directory></resource>
       </resources></build>
     </profile>
+    <!-- The benchmarks plan with this module's TestCluster, which the profile "programs" leaves out. -->
+    <profile><id>benchmarks</id>
+      <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <executions><execution><id>default-testCompile</id><phase>test-compile</phase></execution></executions></plugin></plugins></build></profile>
   </profiles>
 </project>
