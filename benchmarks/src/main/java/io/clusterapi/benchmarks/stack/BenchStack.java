@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,8 +27,6 @@ import java.util.stream.Stream;
 
 /** The stack that a benchmark measures: a temporary stack, or the user's running stack. */
 public final class BenchStack implements AutoCloseable {
-  private static final Duration KEPT_START = Duration.ofMinutes(10);
-
   private final Path project;
   private final StateFolder state;
   private final Optional<LocalStack> own;
@@ -128,8 +125,7 @@ public final class BenchStack implements AutoCloseable {
             free.ports(),
             components,
             true,
-            // The simulator and the services read all clusters of a kept folder as they start.
-            temporary ? free.startWithin() : KEPT_START,
+            free.startWithin(),
             wish.heapMegabytes(),
             services,
             simulator,
