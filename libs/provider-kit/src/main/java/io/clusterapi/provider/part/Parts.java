@@ -118,6 +118,14 @@ public record Parts(
         .isPresent();
   }
 
+  /** A field of the parameters with which a part exists, or is being made. */
+  public Optional<String> findParameter(String key, String field) {
+    return part(key)
+        .filter(part -> part.exists() && !part.parameters().isEmpty())
+        .map(part -> texts(part.parameters(), field).get(0))
+        .filter(value -> !value.isEmpty());
+  }
+
   private static List<String> texts(String parameters, String... fields) {
     try {
       JsonNode tree = Mapper.json().readTree(parameters);

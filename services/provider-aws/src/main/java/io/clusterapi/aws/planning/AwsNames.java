@@ -42,10 +42,11 @@ public final class AwsNames {
 
   /**
    * Name of the target group. Its suffix is not random as upstream's is, since a plan repeated
-   * after a crash must give the same name.
+   * after a crash must give the same name. Only the suffix tells the groups of an account apart, so
+   * it fills the 32 characters that AWS allows.
    */
   public static String targetGroup(String clusterUid, String key) {
-    return "apiserver-target-" + ChildNames.suffix(5, clusterUid, key);
+    return "apiserver-target-" + ChildNames.suffix(15, clusterUid, key);
   }
 
   static String additionalTargetGroup(String clusterUid, String key) {

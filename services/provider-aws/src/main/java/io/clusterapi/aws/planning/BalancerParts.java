@@ -76,15 +76,16 @@ final class BalancerParts {
   boolean awaitsRemoval(Parts known) {
     return which == Balancer.SECONDARY
         && (known.isMadeOtherwise(network(List.of(), ""), "name")
-            || known.isMadeOtherwise(targetGroup(), "ipv6"));
+            || known.isMadeOtherwise(targetGroup(known), "ipv6"));
   }
 
   /** The parts that depend on the VPC only. */
-  List<PartSpec> inVpc() {
+  List<PartSpec> inVpc(Parts known) {
     return classic()
         ? List.of()
         : Stream.concat(
-                Stream.of(targetGroup()), which.listeners(object).stream().map(this::targetGroup))
+                Stream.of(targetGroup(known)),
+                which.listeners(object).stream().map(this::targetGroup))
             .toList();
   }
 
@@ -131,14 +132,22 @@ final class BalancerParts {
         .watched();
   }
 
-  private PartSpec targetGroup() {
+  /** AWS cannot rename a group, and releases up to 0.4 chose shorter names. */
+  private String nameTargetGroup(Parts known) {
+    String key = which.key(KEY_TARGET_GROUP);
+    return known
+        .findParameter(key, "name")
+        .orElseGet(() -> AwsNames.targetGroup(object.getMetadata().getUid(), key));
+  }
+
+  private PartSpec targetGroup(Parts known) {
     String protocol = checkProtocol();
     HealthCheck check = declared.healthCheck == null ? new HealthCheck() : declared.healthCheck;
     return PartSpec.of(
             which.key(KEY_TARGET_GROUP),
             PartKinds.TARGET_GROUP,
             new Params.TargetGroup(
-                AwsNames.targetGroup(object.getMetadata().getUid(), which.key(KEY_TARGET_GROUP)),
+                nameTargetGroup(known),
                 serverPort,
                 protocol,
                 WITH_PATH.contains(protocol) ? "/readyz" : "",

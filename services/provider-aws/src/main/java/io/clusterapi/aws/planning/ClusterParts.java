@@ -110,7 +110,7 @@ public final class ClusterParts {
                 new Params.InternetGateway(tags.of(KEY_GATEWAY, "common", cluster + "-igw")))
             .dependsOn(KEY_VPC)
             .watched());
-    balancers.forEach(balancer -> specs.addAll(balancer.inVpc()));
+    balancers.forEach(balancer -> specs.addAll(balancer.inVpc(known)));
     for (String role : roles) {
       securityGroup(role);
     }
@@ -135,7 +135,7 @@ public final class ClusterParts {
 
   private DesiredParts inExistingNetwork() {
     specs.add(ExistingNetwork.vpc(object));
-    balancers.forEach(balancer -> specs.addAll(balancer.inVpc()));
+    balancers.forEach(balancer -> specs.addAll(balancer.inVpc(known)));
     for (String role : roles) {
       securityGroup(role);
     }

@@ -24,7 +24,7 @@ class AwsNamesTest {
     assertThat(AwsNames.targetGroup("uid-1", "target-group"))
         .isEqualTo(AwsNames.targetGroup("uid-1", "target-group"))
         .isNotEqualTo(AwsNames.targetGroup("uid-2", "target-group"))
-        .matches("apiserver-target-[a-z0-9]{5}");
+        .matches("apiserver-target-[a-z0-9]{15}");
   }
 
   @Test
