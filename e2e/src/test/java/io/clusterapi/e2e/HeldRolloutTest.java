@@ -117,6 +117,7 @@ class HeldRolloutTest extends HeldClustersCase {
     assertThat(generations()).isEqualTo(generations);
 
     breakAndRevertAfterTheWindow();
+    holdAnotherBootstrapConfigurationOfAPool();
     holdAnEditThatFollowsANewWindowAndPrunesItsTemplate();
 
     both.forEach(TestCluster::delete);
@@ -178,6 +179,47 @@ class HeldRolloutTest extends HeldClustersCase {
         () -> state(shop).change() == null && topology.machineNames().equals(before));
   }
 
+  private void holdAnotherBootstrapConfigurationOfAPool() {
+    ClassCluster objects = new ClassCluster(stack, plain);
+    String pool = name(objects.all("MachinePool").get(0));
+    JsonNode launchTemplate =
+        objects.all("AWSMachinePool").get(0).at("/status/launchTemplateVersion");
+    ObjectNode next =
+        objects.all("KubeadmConfig").stream()
+            .filter(config -> name(config).equals(pool))
+            .findFirst()
+            .orElseThrow();
+    next.withArray("/spec/preKubeadmCommands").add("echo next");
+    stack
+        .api()
+        .apply(
+            object(
+                next.path("apiVersion").asText(),
+                "KubeadmConfig",
+                "next",
+                next.get("spec").toString()));
+    List<String> before = objects.machineNames();
+    stack
+        .api()
+        .patch(
+            TestCluster.CORE,
+            "MachinePool",
+            NAMESPACE,
+            pool,
+            yaml("spec: {replicas: 3, template: {spec: {bootstrap: {configRef: {name: next}}}}}"));
+    await(plain, "another instance", () -> isHeld(plain, "nights") && runs(plain, 6, NEW));
+    awaitRest();
+    List<String> held = objects.machineNames();
+    assertThat(held).containsAll(before);
+    assertThat(objects.all("AWSMachinePool").get(0).at("/status/launchTemplateVersion"))
+        .isEqualTo(launchTemplate);
+
+    window(Instant.now());
+    await(
+        plain, "the end of its change", () -> state(plain).change() == null && runs(plain, 6, NEW));
+    assertThat(objects.machineNames()).filteredOn(held::contains).hasSize(3);
+  }
+
   private void holdAnEditThatFollowsANewWindowAndPrunesItsTemplate() throws IOException {
     stack.api().delete(OPERATIONS, "MaintenanceWindow", NAMESPACE, "nights");
     await(plain, "the end of its holds", () -> state(plain) == null);
@@ -216,7 +258,7 @@ class HeldRolloutTest extends HeldClustersCase {
     manifests(NEW, 2).stream()
         .filter(object -> object.path("kind").asText().equals("AWSMachineTemplate"))
         .forEach(stack.api()::apply);
-    await(plain, "another worker", () -> runs(plain, 6, NEW));
+    await(plain, "another worker", () -> runs(plain, 7, NEW));
   }
 
   private void window(Instant opening) {

@@ -2,7 +2,6 @@ package io.clusterapi.loop.plan;
 
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutAnnotations;
@@ -269,15 +268,12 @@ public final class RolloutGate {
    * The owner's condition RollingOut, which also asks for the templates that a GitOps tool may
    * prune.
    *
-   * @param former the templates that new Machines get during a hold, and that the spec no longer
-   *     names
+   * @param former kind and name of the templates that new Machines get during a hold, and that the
+   *     spec no longer names
    */
-  public Condition show(Condition rollingOut, Stream<ContractVersionedObjectReference> former) {
+  public Condition show(Condition rollingOut, Stream<String> former) {
     Condition shown = show(rollingOut);
-    List<String> names =
-        isHeld() && isStopped()
-            ? former.map(template -> template.kind + " " + template.name).distinct().toList()
-            : List.of();
+    List<String> names = isHeld() && isStopped() ? former.distinct().toList() : List.of();
     if (!names.isEmpty()) {
       shown.setMessage(
           shown.getMessage()

@@ -25,5 +25,11 @@ public final class PoolBootstrap {
   /** The fingerprint of the declared spec. */
   public static final String SPEC = "capi.clusterapi.io/bootstrap-spec";
 
+  /**
+   * The annotation of {@code PoolInstancesDesired} that names the running instances' source of data
+   * as {@code Kind/name}, while a hold keeps another source back. Its join token must stay valid.
+   */
+  public static final String FORMER = "capi.clusterapi.io/bootstrap-former";
+
   private PoolBootstrap() {}
 }

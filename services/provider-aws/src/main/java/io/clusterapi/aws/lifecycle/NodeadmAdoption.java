@@ -8,6 +8,7 @@ import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
+import io.clusterapi.loop.plan.PoolConfigs;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.planning.Note;
@@ -27,7 +28,7 @@ public final class NodeadmAdoption implements ClusterPlanner {
     return (change instanceof NodeadmConfig config && !isOfMachine(config))
         || change instanceof ClusterDesired
         || (change instanceof MachineDesired machine && isNodeadm(machine.getBootstrapRef()))
-        || (change instanceof PoolInstancesDesired pool && isNodeadm(pool.getBootstrapRef()));
+        || (change instanceof PoolInstancesDesired pool && !names(pool).isEmpty());
   }
 
   private static boolean isOfMachine(NodeadmConfig config) {
@@ -40,6 +41,11 @@ public final class NodeadmAdoption implements ClusterPlanner {
     return reference != null && reference.getKind().equals(NodeadmController.KIND);
   }
 
+  /** The names of the NodeadmConfigs that the pool uses. */
+  static List<String> names(PoolInstancesDesired pool) {
+    return PoolConfigs.namesOfKind(NodeadmController.KIND, pool);
+  }
+
   @Override
   public List<Effect> plan(ClusterSnapshot snapshot) {
     Optional<ClusterDesired> cluster =
@@ -48,9 +54,9 @@ public final class NodeadmAdoption implements ClusterPlanner {
       return List.of();
     }
     Map<String, Meta> users = new TreeMap<>();
-    snapshot.views(PoolInstancesDesired.class).stream()
-        .filter(pool -> isNodeadm(pool.getBootstrapRef()))
-        .forEach(pool -> users.putIfAbsent(pool.getBootstrapRef().getName(), pool.getMeta()));
+    for (PoolInstancesDesired pool : snapshot.views(PoolInstancesDesired.class)) {
+      names(pool).forEach(name -> users.putIfAbsent(name, pool.getMeta()));
+    }
     snapshot.views(MachineDesired.class).stream()
         .filter(machine -> isNodeadm(machine.getBootstrapRef()))
         .forEach(

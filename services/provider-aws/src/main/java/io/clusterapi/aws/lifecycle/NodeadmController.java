@@ -62,7 +62,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
       return refersTo(machine.getBootstrapRef(), config);
     }
     if (change instanceof PoolInstancesDesired pool) {
-      return refersTo(pool.getBootstrapRef(), config);
+      return refersTo(pool, config);
     }
     return change instanceof ClusterDesired
         || change instanceof AWSManagedControlPlane
@@ -72,6 +72,10 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
   @Override
   public Object partRead(Object other) {
     return ClusterEssentials.of(other);
+  }
+
+  private static boolean refersTo(PoolInstancesDesired pool, NodeadmConfig config) {
+    return NodeadmAdoption.names(pool).contains(config.getMetadata().getName());
   }
 
   static boolean refersTo(Reference reference, NodeadmConfig config) {
@@ -87,7 +91,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     Optional<PoolInstancesDesired> pool =
         Marks.owner(config, POOL)
             .flatMap(owner -> snapshot.view(PoolInstancesDesired.class, POOL, owner.getName()))
-            .filter(request -> refersTo(request.getBootstrapRef(), config));
+            .filter(request -> refersTo(request, config));
     if (Marks.paused(config, snapshot.view(ClusterDesired.class))) {
       return scope.build();
     }

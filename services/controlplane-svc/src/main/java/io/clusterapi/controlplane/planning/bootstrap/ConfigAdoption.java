@@ -48,7 +48,10 @@ public final class ConfigAdoption implements ClusterPlanner {
       adopt(machine.getBootstrapRef(), machine.getMeta(), snapshot).ifPresent(effects::add);
     }
     for (PoolInstancesDesired pool : snapshot.views(PoolInstancesDesired.class)) {
-      adopt(pool.getBootstrapRef(), pool.getMeta(), snapshot).ifPresent(effects::add);
+      for (String name : PoolConfig.names(pool)) {
+        adopt(name, pool.getMeta().getKind(), pool.getMeta().getName(), snapshot)
+            .ifPresent(effects::add);
+      }
     }
     return effects;
   }

@@ -137,7 +137,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
       return nameOf(machine.getBootstrapRef());
     }
     if (change instanceof PoolInstancesDesired pool) {
-      return nameOf(pool.getBootstrapRef());
+      return PoolConfig.names(pool);
     }
     if (change instanceof MachineObserved machine) {
       return List.of(machine.getMeta().getName());

@@ -12,10 +12,10 @@ import io.clusterapi.controlplane.planning.cluster.Metadata;
 import io.clusterapi.controlplane.planning.cluster.Requests;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.PoolInstancesDesired;
-import io.clusterapi.events.Reference;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Operation;
+import io.clusterapi.loop.plan.PoolConfigs;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,11 +49,13 @@ final class PoolConfig {
     return Metadata.controller(config).filter(owner -> owner.getKind().equals(POOL)).isPresent();
   }
 
+  /** The names of the KubeadmConfigs that the pool uses. */
+  static List<String> names(PoolInstancesDesired pool) {
+    return PoolConfigs.namesOfKind("KubeadmConfig", pool);
+  }
+
   static boolean refersTo(PoolInstancesDesired pool, KubeadmConfig config) {
-    Reference reference = pool.getBootstrapRef();
-    return reference != null
-        && reference.getKind().equals("KubeadmConfig")
-        && reference.getName().equals(Metadata.name(config));
+    return names(pool).contains(Metadata.name(config));
   }
 
   /**

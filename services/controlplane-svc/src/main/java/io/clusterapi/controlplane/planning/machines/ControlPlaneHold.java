@@ -131,7 +131,8 @@ public final class ControlPlaneHold {
           .show(
               rollingOut,
               Stream.of(scope.permitted().getSpec().machineTemplate.spec.infrastructureRef)
-                  .filter(template -> !template.name.equals(declared)));
+                  .filter(template -> !template.name.equals(declared))
+                  .map(template -> template.kind + " " + template.name));
     }
     String message = OVERRIDE + String.join(", ", expiring);
     if (!Conditions.message(scope.object().getStatus().conditions, "RollingOut")

@@ -234,6 +234,21 @@ class PoolConfigTest {
         .doesNotContain(PoolBootstrap.KEPT_SPEC);
   }
 
+  @Test
+  void aFormerConfigurationGetsNewTokensWhileItsSuccessorIsHeld() {
+    String first = token;
+    String revision = revision();
+    request.setBootstrapRef(
+        Reference.newBuilder(request.getBootstrapRef()).setName("next").build());
+    release(Map.of(PoolSettings.RELEASED, "", PoolBootstrap.FORMER, "KubeadmConfig/mp"));
+
+    cluster.advance(PoolConfig.RENEWAL);
+    settle();
+
+    assertThat(data()).contains(token).doesNotContain(first);
+    assertThat(revision()).isEqualTo(revision);
+  }
+
   private void release(Map<String, String> annotations) {
     cluster.publish(
         request

@@ -118,16 +118,15 @@ final class DeploymentHold {
   }
 
   /** The templates that only its sets name. A topology keeps its own. */
-  static Stream<ContractVersionedObjectReference> formerTemplates(
-      MachineDeployment deployment, List<MachineSet> sets) {
+  static Stream<String> formerTemplates(MachineDeployment deployment, List<MachineSet> sets) {
     return sets.stream()
         .filter(set -> !Objects.labels(set).containsKey(Labels.TOPOLOGY_OWNED))
         .flatMap(set -> templates(set.getSpec().template.spec))
         .filter(
             old ->
                 templates(deployment.getSpec().template.spec)
-                    .noneMatch(
-                        named -> named.kind.equals(old.kind) && named.name.equals(old.name)));
+                    .noneMatch(named -> named.kind.equals(old.kind) && named.name.equals(old.name)))
+        .map(old -> old.kind + " " + old.name);
   }
 
   private static Stream<ContractVersionedObjectReference> templates(MachineSpec machine) {

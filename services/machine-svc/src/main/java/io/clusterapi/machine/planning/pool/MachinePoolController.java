@@ -56,8 +56,11 @@ public final class MachinePoolController implements Controller<MachinePool> {
       return report.getMeta().getName().equals(template.infrastructureRef.name);
     }
     if (change instanceof BootstrapObserved bootstrap) {
-      return template.bootstrap.configRef != null
-          && bootstrap.getMeta().getName().equals(template.bootstrap.configRef.name);
+      // The pool also owns a configuration that it named before a held edit.
+      return (template.bootstrap.configRef != null
+              && bootstrap.getMeta().getName().equals(template.bootstrap.configRef.name))
+          || bootstrap.getMeta().getOwners().stream()
+              .anyMatch(owner -> owner.getUid().equals(pool.getMetadata().getUid()));
     }
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
@@ -104,11 +107,15 @@ public final class MachinePoolController implements Controller<MachinePool> {
    */
   private static List<String> maintain(List<Machine> machines, PoolScope scope) {
     RotatedWorkers.follow(scope.object(), scope.snapshot());
-    Optional<MachineSet> held = new PoolHold(scope, machines).findHeldVersion();
+    PoolHold before = new PoolHold(scope, machines);
+    Optional<MachineSet> held = before.findHeldVersion();
     List<String> failing =
         PreflightChecks.failing(
             held.orElseGet(() -> PoolMachines.asSet(scope.object())), scope.snapshot());
-    updateLaunch(failing.isEmpty() && held.isEmpty(), scope);
+    updateLaunch(
+        failing.isEmpty() && held.isEmpty(),
+        before.findHeldSource().or(scope::declaredSource),
+        scope);
     followGroup(scope);
     List<Machine> listed = PoolMachines.followInstances(machines, scope);
     PoolHold hold = new PoolHold(scope, machines);
@@ -124,16 +131,19 @@ public final class MachinePoolController implements Controller<MachinePool> {
    * cloud starts instances of the previous version. The first launch also waits for the provider's
    * report, so a pool without a report has nothing in the cloud.
    */
-  private static void updateLaunch(boolean mayStart, PoolScope scope) {
+  private static void updateLaunch(
+      boolean mayStart, Optional<BootstrapSource> source, PoolScope scope) {
     if (mayStart || scope.memory().version() == null) {
       String declared = scope.template().version;
       scope.remember(scope.memory().withVersion(declared == null ? "" : declared));
     }
     Optional<PoolMemory.Launch> launch =
-        currentLaunch(scope).map(found -> addRestart(found, scope));
+        source.flatMap(found -> currentLaunch(found, scope)).map(found -> addRestart(found, scope));
 
     if (scope.memory().launch() != null || (mayStart && scope.report().isPresent())) {
-      launch.ifPresent(ready -> scope.remember(scope.memory().withLaunch(ready)));
+      launch.ifPresent(
+          ready ->
+              scope.remember(scope.memory().withLaunch(ready).withSource(source.orElseThrow())));
     }
   }
 
@@ -145,15 +155,14 @@ public final class MachinePoolController implements Controller<MachinePool> {
     return new PoolMemory.Launch(launch.version(), launch.dataSecretName(), revision);
   }
 
-  private static Optional<PoolMemory.Launch> currentLaunch(PoolScope scope) {
+  private static Optional<PoolMemory.Launch> currentLaunch(
+      BootstrapSource source, PoolScope scope) {
     String version = scope.memory().version();
-    MachineSpec.Bootstrap declared = scope.template().bootstrap;
-    if (declared.configRef == null) {
-      return Optional.ofNullable(declared.dataSecretName)
-          .map(secret -> new PoolMemory.Launch(version, secret, secret));
+    if (source.namesSecret()) {
+      return Optional.of(new PoolMemory.Launch(version, source.name(), source.name()));
     }
     return scope
-        .bootstrap()
+        .bootstrap(source)
         .filter(BootstrapObserved::getDataSecretCreated)
         .filter(
             data ->

@@ -85,7 +85,7 @@ final class PoolConditions {
             status.observedGeneration,
             scope.now());
     set(scope, available(scope, replicas));
-    set(scope, new PoolHold(scope, machines).gate().show(RollingOut.ofMachines(counted.sources())));
+    set(scope, new PoolHold(scope, machines).show(RollingOut.ofMachines(counted.sources())));
     for (Condition scaling :
         SetConditions.scaling(PoolScope.replicas(pool), replicas.total(), deleting)) {
       set(scope, deleting ? scaling : withObstacles(scaling, blocked, scope));

@@ -16,6 +16,7 @@ import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.ReplacingFields;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,6 +70,17 @@ final class PoolHold {
     return Optional.of(PoolMachines.asSet(running));
   }
 
+  /** The source of the running instances' data, while the hold keeps the declared source back. */
+  Optional<BootstrapSource> findHeldSource() {
+    return findFormerSource().filter(any -> governed && (!isReleased() || isRenderingDue()));
+  }
+
+  /** The condition RollingOut. */
+  Condition show(Condition rollingOut) {
+    return gate.show(
+        rollingOut, findHeldSource().stream().map(source -> source.kind() + " " + source.name()));
+  }
+
   /** The report stays as it is until the provider has said which instances an edit outdates. */
   void writeReport() {
     PoolMemory.Launch launch = scope.memory().launch();
@@ -82,20 +95,31 @@ final class PoolHold {
     }
   }
 
-  /**
-   * The annotations of the request. A cloud that replaces the instances itself gets new settings
-   * only inside a window.
-   */
+  /** The annotations of the request. */
   Map<String, String> requestAnnotations() {
     if (!governed) {
       return Map.of();
     }
-    boolean released =
-        isOutdated()
-            && (scope.report().filter(PoolInstancesObserved::getCloudReplaces).isPresent()
-                ? !gate.isHeld()
-                : gate.isAdmitted());
-    return Map.of(PoolSettings.RELEASED, released ? String.join(",", declaredSettings()) : "");
+    Map<String, String> annotations = new TreeMap<>();
+    annotations.put(
+        PoolSettings.RELEASED, isReleased() ? String.join(",", declaredSettings()) : "");
+    findHeldSource()
+        .ifPresent(
+            source -> annotations.put(PoolBootstrap.FORMER, source.kind() + "/" + source.name()));
+    return annotations;
+  }
+
+  /** A cloud that replaces the instances itself gets new settings only inside a window. */
+  private boolean isReleased() {
+    return isOutdated()
+        && (scope.report().filter(PoolInstancesObserved::getCloudReplaces).isPresent()
+            ? !gate.isHeld()
+            : gate.isAdmitted());
+  }
+
+  private Optional<BootstrapSource> findFormerSource() {
+    return Optional.ofNullable(scope.memory().source())
+        .filter(running -> !scope.declaredSource().equals(Optional.of(running)));
   }
 
   private List<String> declaredSettings() {
@@ -168,8 +192,14 @@ final class PoolHold {
   private boolean affectsAll() {
     return isUpgradeDue()
         || settings.filter(PoolSettings::waits).isPresent()
-        || (bootstrap(PoolBootstrap.RENDERED).isPresent()
-            && !bootstrap(PoolBootstrap.RENDERED).equals(bootstrap(PoolBootstrap.SPEC)));
+        || findFormerSource().isPresent()
+        || isRenderingDue();
+  }
+
+  /** Whether the data of the declared configuration is of an earlier spec. */
+  private boolean isRenderingDue() {
+    return bootstrap(PoolBootstrap.RENDERED).isPresent()
+        && !bootstrap(PoolBootstrap.RENDERED).equals(bootstrap(PoolBootstrap.SPEC));
   }
 
   private boolean isUpgradeDue() {

@@ -15,6 +15,7 @@ import java.util.Map;
  *     providerID
  * @param handedDown the keys that the Machines have from the template
  * @param bootstrap null while the bootstrap configuration reports no digest
+ * @param source the source of the launch's data; null until a launch is taken from it
  */
 @RecordBuilder
 public record PoolMemory(
@@ -23,10 +24,11 @@ public record PoolMemory(
     int capacity,
     Map<String, Long> missingSince,
     TemplateKeys handedDown,
-    Bootstrap bootstrap)
+    Bootstrap bootstrap,
+    BootstrapSource source)
     implements PoolMemoryBuilder.With {
   static final PoolMemory NOTHING =
-      new PoolMemory(null, null, 0, Map.of(), TemplateKeys.NONE, null);
+      new PoolMemory(null, null, 0, Map.of(), TemplateKeys.NONE, null, null);
 
   /** The fields of the event {@code PoolLaunch}. */
   public record Launch(String version, String dataSecretName, String bootstrapRevision) {}

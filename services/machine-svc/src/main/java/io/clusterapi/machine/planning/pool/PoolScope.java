@@ -28,10 +28,7 @@ public final class PoolScope extends PlanningScope<MachinePool, PoolMemory> {
         snapshot
             .view(PoolInstancesObserved.class, infrastructure.kind, infrastructure.name)
             .filter(found -> isOwnerOf(found.getMeta()));
-    bootstrap =
-        Optional.ofNullable(template().bootstrap.configRef)
-            .flatMap(config -> snapshot.view(BootstrapObserved.class, config.kind, config.name))
-            .filter(found -> isOwnerOf(found.getMeta()));
+    bootstrap = declaredSource().flatMap(this::bootstrap);
   }
 
   // Two pools may name one object by mistake. The second must leave it alone.
@@ -60,6 +57,16 @@ public final class PoolScope extends PlanningScope<MachinePool, PoolMemory> {
   /** The state of the bootstrap configuration; empty until it belongs to this pool. */
   Optional<BootstrapObserved> bootstrap() {
     return bootstrap;
+  }
+
+  Optional<BootstrapObserved> bootstrap(BootstrapSource config) {
+    return snapshot()
+        .view(BootstrapObserved.class, config.kind(), config.name())
+        .filter(found -> isOwnerOf(found.getMeta()));
+  }
+
+  Optional<BootstrapSource> declaredSource() {
+    return BootstrapSource.of(template().bootstrap);
   }
 
   /** Whether an autoscaler sets the size in the cloud. */

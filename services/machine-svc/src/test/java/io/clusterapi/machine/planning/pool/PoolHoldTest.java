@@ -6,6 +6,7 @@ import io.clusterapi.events.PoolInstance;
 import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Groups;
+import io.clusterapi.model.bootstrap.PoolBootstrap;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.RolloutReport;
@@ -64,6 +65,33 @@ class PoolHoldTest {
     assertThat(versions()).hasSize(3).containsOnly("v1.34.0");
     assertThat(report()).isEqualTo(edit);
     assertThat(cloud.request().getMeta().getAnnotations()).containsEntry(PoolSettings.RELEASED, "");
+  }
+
+  @Test
+  void aHeldSecretReachesNoInstanceUntilItsPermit() {
+    cloud.edit(
+        pool -> {
+          pool.getSpec().template.spec.bootstrap.configRef = null;
+          pool.getSpec().template.spec.bootstrap.dataSecretName = "mine";
+          pool.getSpec().replicas = 4;
+        });
+    cloud.render("renewed", "first");
+    cloud.settle();
+
+    assertThat(cloud.started).isEqualTo(4);
+    assertThat(cloud.request().getLaunch().getDataSecretName()).isEqualTo("renewed");
+    assertThat(cloud.request().getMeta().getAnnotations())
+        .containsEntry(PoolBootstrap.FORMER, "KubeadmConfig/mp");
+    assertThat(cloud.condition("RollingOut").getMessage()).contains("still need KubeadmConfig mp");
+    String target = report().target();
+
+    tell(Permits.open(cloud.pool()));
+
+    assertThat(cloud.started).isEqualTo(8);
+    assertThat(cloud.request().getLaunch().getDataSecretName()).isEqualTo("mine");
+    assertThat(cloud.request().getMeta().getAnnotations()).doesNotContainKey(PoolBootstrap.FORMER);
+    assertThat(report().target()).isEqualTo(target);
+    assertThat(report().state()).isEqualTo(State.Done);
   }
 
   @Test
