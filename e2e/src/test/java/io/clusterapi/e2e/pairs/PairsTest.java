@@ -7,32 +7,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every ordered pair of actions on one cluster. The second begins while the first runs. The seed
- * chooses that moment, a class or none, a pool, a hold and crashes. {@code capi.simulation.triples}
- * adds random runs of three actions, and {@code capi.simulation.only} is a pattern for the actions,
- * such as {@code ROTATE,.*}.
+ * chooses that moment, a class or none, a pool, a hold and crashes. {@code capi.simulation.only} is
+ * a pattern for the pairs, such as {@code ROTATE,.*}. {@code capi.simulation.triples} asks for runs
+ * of three actions instead, each with a seed of its own.
  */
 @Tag("ci")
 @Tag("simulated")
 class PairsTest {
-  static Stream<List<Action>> stories() {
-    List<Action> all = List.of(Action.values());
-    Random random = Settings.random("triples");
-    Stream<List<Action>> pairs =
-        all.stream().flatMap(first -> all.stream().map(second -> List.of(first, second)));
-    Stream<List<Action>> triples =
-        IntStream.range(0, Integer.getInteger("capi.simulation.triples", 0))
-            .mapToObj(run -> random.ints(3, 0, all.size()).mapToObj(all::get).toList());
+  private static final List<Action> ALL = List.of(Action.values());
+
+  static Stream<Arguments> stories() {
+    int triples = Integer.getInteger("capi.simulation.triples", 0);
+    return triples == 0
+        ? pairs().map(pair -> Arguments.of(pair, Settings.seed()))
+        : LongStream.range(0, triples)
+            .map(run -> Settings.seed() + run)
+            .mapToObj(seed -> Arguments.of(chooseThree(seed), seed));
+  }
+
+  private static Stream<List<Action>> pairs() {
     String only = System.getProperty("capi.simulation.only");
-    return Stream.concat(pairs.filter(pair -> only != null || hasItsTurn(pair)), triples)
-        .filter(actions -> only == null || name(actions).matches(only));
+    return ALL.stream()
+        .flatMap(first -> ALL.stream().map(second -> List.of(first, second)))
+        .filter(pair -> only == null ? hasItsTurn(pair) : name(pair).matches(only));
+  }
+
+  private static List<Action> chooseThree(long seed) {
+    return new SplittableRandom(seed).ints(3, 0, ALL.size()).mapToObj(ALL::get).toList();
   }
 
   /** CI has time for a quarter of the pairs. Each action comes twice first, and twice second. */
@@ -41,14 +51,13 @@ class PairsTest {
     return Settings.thorough() || (pair.get(0).ordinal() + pair.get(1).ordinal() + turn) % 4 == 0;
   }
 
-  @ParameterizedTest(name = "{0}")
+  @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("stories")
-  void allActionsEndAndTheInvariantsHold(List<Action> actions) throws Throwable {
-    Random random =
-        new Random(new SplittableRandom(Settings.seed() + name(actions).hashCode()).nextLong());
+  void allActionsEndAndTheInvariantsHold(List<Action> actions, long seed) throws Throwable {
+    Random random = new Random(new SplittableRandom(seed + name(actions).hashCode()).nextLong());
     Site.Shape shape = Site.Shape.choose(random);
     System.out.println(name(actions) + " on " + shape);
-    try (SimulatedRun simulation = new SimulatedRun(name(actions), Settings.seed())) {
+    try (SimulatedRun simulation = new SimulatedRun(name(actions), seed)) {
       simulation.inside(
           () -> {
             Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
