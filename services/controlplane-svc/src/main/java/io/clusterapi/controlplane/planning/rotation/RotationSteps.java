@@ -20,6 +20,7 @@ import io.clusterapi.model.bootstrap.ClusterConfiguration;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.planning.Note;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -129,17 +130,29 @@ final class RotationSteps {
     if (wait.isPresent()) {
       scope.reportWaiting(wait.get());
     } else if (needsNewWorkers(scope)) {
-      long newest =
-          scope.workerNodes().stream()
-              .mapToLong(node -> node.getCreatedAt().toEpochMilli())
-              .max()
-              .orElse(-1);
-      scope.remember(
-          scope.memory().withNewestOldNode(newest).withWorkersSince(scope.now().toString()));
-      scope.goOnTo(Step.Workers);
+      outdateWorkers(scope);
     } else {
       scope.goOnTo(Step.Cleanup);
     }
+  }
+
+  /** A Node's age has whole seconds, so a new Node must not share its second with an old one. */
+  private static void outdateWorkers(RotationScope scope) {
+    Instant newest =
+        scope.workerNodes().stream()
+            .map(Meta::getCreatedAt)
+            .max(Instant::compareTo)
+            .orElse(Instant.ofEpochMilli(-1));
+    if (newest.getEpochSecond() == scope.now().getEpochSecond()) {
+      scope.wakeAt(newest.plusSeconds(1));
+      return;
+    }
+    scope.remember(
+        scope
+            .memory()
+            .withNewestOldNode(newest.toEpochMilli())
+            .withWorkersSince(scope.now().toString()));
+    scope.goOnTo(Step.Workers);
   }
 
   /** Kubelets and Pods read the cluster's authority once. Some Pods also read their token once. */

@@ -33,9 +33,12 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +125,22 @@ class RotationTest {
     table.retract(NodeObserved.class, "Node", "lonely");
     play(0);
     assertThat(describe("r")).isEqualTo("Switch Reconciling Switch");
+  }
+
+  @Test
+  void workersBecomeDueOnlyAfterTheSecondOfTheNewestNode() {
+    Map<Set<String>, Long> joined = new HashMap<>();
+    create("r", spec -> {});
+    cluster.play(
+        0,
+        () ->
+            showWorker(
+                "young",
+                joined.computeIfAbsent(
+                    Set.copyOf(cluster.machines.keySet()), changed -> table.now.getEpochSecond())));
+
+    String due = Metadata.annotations(cluster.controlPlane()).get(CredentialRotation.WORKERS_AFTER);
+    assertThat(Instant.parse(due).getEpochSecond()).isGreaterThan(Collections.max(joined.values()));
   }
 
   @Test
