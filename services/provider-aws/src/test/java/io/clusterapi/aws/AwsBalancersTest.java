@@ -206,15 +206,14 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
 
     ProviderRun run = run(AwsFixture.oneZone());
     run.create();
-    AWSCluster stored = run.object(AWSCluster.class, AwsFixture.NAME);
-    stored.getSpec().controlPlaneLoadBalancer.loadBalancerType = "classic";
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().controlPlaneLoadBalancer.loadBalancerType = "classic");
     run.restart();
     untilSaid(run, "cannot become classic");
-    run.object(AWSCluster.class, AwsFixture.NAME)
-            .getSpec()
-            .controlPlaneLoadBalancer
-            .loadBalancerType =
-        "nlb";
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().controlPlaneLoadBalancer.loadBalancerType = "nlb");
     run.delete();
   }
 

@@ -278,7 +278,9 @@ class AwsIdentitiesTest {
     AWSClusterStaticIdentity identity = keys("team", everywhere());
     ProviderRun run = run(cluster("AWSClusterStaticIdentity", "team"), identity);
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
-    run.object(AWSClusterStaticIdentity.class, "team").getSpec().allowedNamespaces = null;
+    run.edit(
+        run.object(AWSClusterStaticIdentity.class, "team"),
+        next -> next.getSpec().allowedNamespaces = null);
     run.provision("cp-0", true, "");
     run.until(
         "the machine says so",

@@ -32,10 +32,7 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
     ProviderRun run = run(AwsIpv6Fixture.dualStack(), AwsFixture.template());
     ClusterDesired declared = run.snapshot().view(ClusterDesired.class).orElseThrow();
     run.snapshot()
-        .view(
-            "Cluster",
-            AwsFixture.NAME,
-            ClusterDesired.newBuilder(declared).setPodCidrs(List.of("fd01::/48")).build());
+        .publish(ClusterDesired.newBuilder(declared).setPodCidrs(List.of("fd01::/48")).build());
     run.create();
 
     NetworkSpec network = run.object(AWSCluster.class, AwsFixture.NAME).getSpec().network;
@@ -95,8 +92,9 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
     ProviderRun run = provisioned(AwsFixture.oneZone(), template);
     run.provision("w-0", false, "");
     untilSaid(run, "spec.assignPrimaryIPv6", "without spec.network.vpc.ipv6");
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().network.vpc.ipv6 =
-        new NetworkSpec.IPv6();
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().network.vpc.ipv6 = new NetworkSpec.IPv6());
     run.restart();
     untilSaid(run, "spec.network.vpc.ipv6: the cluster was made without IPv6");
     assertThat(made("instance") + made("egress-only-internet-gateway")).isZero();

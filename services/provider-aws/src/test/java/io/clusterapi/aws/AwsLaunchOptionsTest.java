@@ -144,7 +144,7 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
     untilSaid(run, "Invalid IAM Instance Profile name");
     run.during(Duration.ofSeconds(30));
     assertThat(run.object(AWSMachine.class, "w-0").getStatus().failureReason).isNull();
-    assertThat(run.snapshot().operations.values()).as("it is asked for again").isNotEmpty();
+    assertThat(run.snapshot().operations().values()).as("it is asked for again").isNotEmpty();
     run.delete();
   }
 
@@ -160,7 +160,9 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
     untilSaid(run, "InvalidKeyPair.NotFound");
     run.until("its bootstrap data is gone", () -> count("secret") == 0);
 
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().sshKeyName = "default";
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().sshKeyName = "default");
     run.restart();
     run.until("it runs", () -> run.provisioned("w-0"));
     assertThat(instance(run).keyName()).isEqualTo("default");

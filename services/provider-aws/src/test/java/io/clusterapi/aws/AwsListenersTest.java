@@ -109,9 +109,7 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
   static void tellBindPort(ProviderRun run, Integer port) {
     Meta cluster = run.snapshot().view(ClusterDesired.class).orElseThrow().getMeta();
     run.snapshot()
-        .view(
-            "KubeadmControlPlane",
-            "plane",
+        .publish(
             ControlPlaneDesired.newBuilder()
                 .setMeta(
                     Meta.newBuilder(cluster)
@@ -181,7 +179,8 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
             .join()
             .subnet()
             .subnetId();
-    stored(run).getSpec().controlPlaneLoadBalancer.subnets = List.of(api, other);
+    run.edit(
+        stored(run), next -> next.getSpec().controlPlaneLoadBalancer.subnets = List.of(api, other));
     run.restart();
     run.during(Duration.ofSeconds(30));
 
@@ -206,12 +205,15 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
   }
 
   private static void declare(ProviderRun run, String listeners) {
-    stored(run).getSpec().controlPlaneLoadBalancer =
-        cluster(
-                "controlPlaneLoadBalancer: {loadBalancerType: nlb, additionalListeners: %s}"
-                    .formatted(listeners))
-            .getSpec()
-            .controlPlaneLoadBalancer;
+    run.edit(
+        stored(run),
+        next ->
+            next.getSpec().controlPlaneLoadBalancer =
+                cluster(
+                        "controlPlaneLoadBalancer: {loadBalancerType: nlb, additionalListeners: %s}"
+                            .formatted(listeners))
+                    .getSpec()
+                    .controlPlaneLoadBalancer);
     run.restart();
   }
 

@@ -101,14 +101,17 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
   void aSecurityGroupInUseCannotBeReplaced() {
     ProviderRun run = run(AwsFixture.oneZone());
     run.create();
-    AWSCluster stored = run.object(AWSCluster.class, AwsFixture.NAME);
-    stored.getSpec().network.securityGroupOverrides = Map.of("node", "sg-0123");
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().network.securityGroupOverrides = Map.of("node", "sg-0123"));
     run.restart();
     run.during(Duration.ofMinutes(1));
     assertThat(isOpen(run, 10250)).as("the kubelets can be reached").isTrue();
     assertThat(run.complaints())
         .anyMatch(text -> text.contains("spec.network.securityGroupOverrides.node"));
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().network.securityGroupOverrides = null;
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().network.securityGroupOverrides = null);
     run.delete();
   }
 
@@ -167,7 +170,9 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
         });
     assertThat(instances(run)).isEqualTo(3);
 
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().bastion.enabled = false;
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().bastion.enabled = false);
     run.restart();
     run.until("the bastion is gone", () -> instances(run) == 2);
     run.until(
@@ -262,7 +267,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
     declare(run, List.of());
     run.tick();
     faults();
-    run.until("the update has ended", () -> run.snapshot().operations.isEmpty());
+    run.until("the update has ended", () -> run.snapshot().operations().isEmpty());
 
     assertThat(isOpen(run, 443)).isFalse();
   }
@@ -280,7 +285,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
     int before = operationsBegun(run);
     run.until(
         "an update has ended",
-        () -> operationsBegun(run) > before && run.snapshot().operations.isEmpty());
+        () -> operationsBegun(run) > before && run.snapshot().operations().isEmpty());
   }
 
   private static int operationsBegun(ProviderRun run) {
@@ -302,8 +307,9 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
   }
 
   private static void declare(ProviderRun run, List<IngressRule> rules) {
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().network.additionalNodeIngressRules =
-        rules;
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().network.additionalNodeIngressRules = rules);
     run.restart();
   }
 

@@ -58,7 +58,9 @@ class AwsPermissionsTest extends OnSimulator<AwsFixture> {
     faults(
         denied("elasticloadbalancing:ModifyListener"),
         denied("elasticloadbalancing:ModifyTargetGroup"));
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().additionalTags = Map.of("cost", "7");
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().additionalTags = Map.of("cost", "7"));
     run.restart();
     List<String> arns =
         Stream.of("load-balancer", "target-group", "listener")

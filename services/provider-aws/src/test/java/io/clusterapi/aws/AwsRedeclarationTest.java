@@ -3,6 +3,7 @@ package io.clusterapi.aws;
 import static io.clusterapi.provider.contract.RedeclarationCases.removeByForce;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.events.MachineObserved;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -55,7 +56,7 @@ class AwsRedeclarationTest extends OnSimulator<AwsFixture> {
     run.until("the bootstrap data is gone", () -> count("secret") == 0);
     run.during(Duration.ofSeconds(5));
     removeByForce(run, run.machineObject("cp-0"));
-    run.snapshot().views.remove("MachineObserved/Machine/cp-0");
+    run.snapshot().lose(MachineObserved.class, "Machine", "cp-0");
 
     run.provision("cp-0", true, "");
     run.until("it has its instance", () -> run.provisioned("cp-0"));

@@ -42,8 +42,9 @@ class AwsRetaggingTest extends OnSimulator<AwsFixture> {
         .join();
     faults(once("ec2:DeleteTags", Fault.Kind.FAIL_AFTER));
 
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().additionalTags =
-        Map.of("stage", "two", "cost", "7");
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().additionalTags = Map.of("stage", "two", "cost", "7"));
     run.restart();
     run.during(Duration.ofMinutes(1));
 

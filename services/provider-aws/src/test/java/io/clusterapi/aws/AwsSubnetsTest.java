@@ -99,7 +99,7 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
 
     String second = subnet("second-a", "10.0.32.0/20", "a", "isPublic: false");
     declare(run, second, NODES_B, NODES_A.replace("role:", "team:"), EDGE_B, EDGE_A);
-    network(run).vpc.secondaryCidrBlocks = null;
+    run.edit(stored(run), next -> next.getSpec().network.vpc.secondaryCidrBlocks = null);
     run.until("zone b is ready", () -> stored(run).getStatus().failureDomains.size() == 2);
     run.until("nothing is wrong", () -> run.complaints().isEmpty());
 
@@ -124,7 +124,7 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
                 .cidrBlockAssociationSet())
         .hasSize(1);
 
-    network(run).subnets = null;
+    run.edit(stored(run), next -> next.getSpec().network.subnets = null);
     run.restart();
     run.during(Duration.ofSeconds(30));
     assertThat(network(run).subnets).as("a dropped list returns").hasSize(5);
@@ -210,7 +210,9 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
 
   /** Replaces the list as kubectl does, without the values that the provider has filled in. */
   private static void declare(ProviderRun run, String... subnets) {
-    network(run).subnets = cluster("", subnets).getSpec().network.subnets;
+    run.edit(
+        stored(run),
+        next -> next.getSpec().network.subnets = cluster("", subnets).getSpec().network.subnets);
     run.restart();
   }
 

@@ -38,7 +38,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AwsFixture> {
     assertThat(count("subnet")).isEqualTo(6);
     assertThat(count("natgateway")).isEqualTo(3);
     run.tick(); // Looks up the capacity of the template.
-    assertThat(run.snapshot().operations).isEmpty();
+    assertThat(run.snapshot().operations()).isEmpty();
   }
 
   @Test
@@ -65,7 +65,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AwsFixture> {
     run.delete();
     assertThat(live()).isEmpty();
     assertThat(made("instance")).isEqualTo(2);
-    assertThat(run.snapshot().all(AWSMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(AWSMachineTemplate.class)).isEmpty();
   }
 
   @Test

@@ -199,7 +199,8 @@ class EksFixture extends AwsFixture {
   static void settle(ProviderRun run) {
     run.tick();
     run.until(
-        "all is applied", () -> run.complaints().isEmpty() && run.snapshot().operations.isEmpty());
+        "all is applied",
+        () -> run.complaints().isEmpty() && run.snapshot().operations().isEmpty());
   }
 
   static AWSManagedControlPlane plane(ProviderRun run) {
@@ -210,7 +211,7 @@ class EksFixture extends AwsFixture {
     AWSManagedControlPlaneSpec spec = controlPlane("demo", more).getSpec();
     spec.network = plane(run).getSpec().network;
     spec.version = version;
-    plane(run).setSpec(spec);
+    run.edit(plane(run), next -> next.setSpec(spec));
     run.restart();
   }
 

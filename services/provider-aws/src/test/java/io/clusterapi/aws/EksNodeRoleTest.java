@@ -53,8 +53,9 @@ class EksNodeRoleTest extends OnSimulator<NodeGroupFixture> {
             request.setCapacity(1).setLaunch(PoolLaunch.newBuilder().setVersion(VERSION).build()));
     group.untilRunning(1);
     group.change(request -> request.setDiscarded(true));
-    run.until("the group is gone", () -> run.snapshot().all(AWSManagedMachinePool.class).isEmpty());
-    run.until("no call is left", () -> run.snapshot().operations.isEmpty());
+    run.until(
+        "the group is gone", () -> run.snapshot().list(AWSManagedMachinePool.class).isEmpty());
+    run.until("no call is left", () -> run.snapshot().operations().isEmpty());
   }
 
   private static String mappings(KubernetesClient api) {

@@ -11,6 +11,7 @@ import io.clusterapi.model.infrastructure.aws.AWSManagedControlPlaneTemplate;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfig;
 import io.clusterapi.model.infrastructure.aws.NodeadmConfigTemplate;
 import io.clusterapi.provider.contract.OptionalFieldsContract;
+import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.part.PartRequest;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.HashMap;
@@ -51,6 +52,7 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
   }
 
   private static NodeadmConfig ofMachine(NodeadmConfig config) {
+    Marks.label(config, Marks.CLUSTER_NAME, "demo");
     config
         .getMetadata()
         .setOwnerReferences(

@@ -42,7 +42,8 @@ class EksTagsTest extends OnSimulator<NodeGroupFixture> {
             EksFixture.controlPlane(
                 "demo", SPEC.formatted("{stage: one, old: a, older: b}", EksFixture.ADMIN)),
             NodeGroupFixture.profile("pods"));
-    run.snapshot().add(AwsFixture.pool("pool"));
+    // The role of its instances gets an access entry.
+    new PoolRun(run, AwsFixture.pool("pool"));
     PoolRun group = new PoolRun(run, NodeGroupFixture.nodeGroup("group", ""));
     group.change(
         request ->

@@ -98,16 +98,18 @@ class EksTest extends OnEks {
           .doesNotContain(EksFixture.ADMIN);
     }
 
-    run.object(NodeadmConfig.class, "pool").getSpec().preNodeadmCommands = List.of("echo again");
+    run.edit(
+        run.object(NodeadmConfig.class, "pool"),
+        next -> next.getSpec().preNodeadmCommands = List.of("echo again"));
     run.restart();
     run.until("a new Secret replaces the old one", () -> secret(run, data).isEmpty());
-    String next = dataSecret(run);
-    assertThat(secret(run, next).orElseThrow()).contains("echo again", "172.20.0.0/16");
+    String renewed = dataSecret(run);
+    assertThat(secret(run, renewed).orElseThrow()).contains("echo again", "172.20.0.0/16");
     pool.delete();
-    run.until("its data is gone", () -> run.snapshot().all(NodeadmConfig.class).isEmpty());
+    run.until("its data is gone", () -> run.snapshot().list(NodeadmConfig.class).isEmpty());
     run.delete();
     assertThat(
-            Stream.of(next, "demo-kubeconfig", "demo-user-kubeconfig")
+            Stream.of(renewed, "demo-kubeconfig", "demo-user-kubeconfig")
                 .flatMap(name -> secret(run, name).stream()))
         .isEmpty();
   }
@@ -222,9 +224,7 @@ class EksTest extends OnEks {
     ClusterDesired cluster = run.snapshot().view(ClusterDesired.class).orElseThrow();
 
     run.snapshot()
-        .view(
-            "Cluster",
-            "demo",
+        .publish(
             ClusterDesired.newBuilder(cluster)
                 .setInfrastructureRef(cluster.getControlPlaneRef())
                 .build());
@@ -256,9 +256,7 @@ class EksTest extends OnEks {
         run(EksFixture.controlPlane("demo", declared), managed, AwsFixture.template());
     ClusterDesired cluster = run.snapshot().view(ClusterDesired.class).orElseThrow();
     run.snapshot()
-        .view(
-            "Cluster",
-            "demo",
+        .publish(
             ClusterDesired.newBuilder(cluster)
                 .setInfrastructureRef(
                     new Reference(Groups.INFRASTRUCTURE, "AWSManagedCluster", "demo"))

@@ -96,7 +96,7 @@ class EksUpdatesTest extends OnEks {
       run.until("the next token is written", () -> secret(run, "demo-kubeconfig").isPresent());
       assertThat(Duration.between(before, run.now())).isLessThan(Duration.ofMinutes(6));
     }
-    assertThat(run.snapshot().memories.toString() + Mapper.toTree(plane(run)))
+    assertThat(run.snapshot().memories().toString() + Mapper.toTree(plane(run)))
         .doesNotContain("k8s-aws-v1");
   }
 
@@ -105,14 +105,13 @@ class EksUpdatesTest extends OnEks {
     AWSManagedControlPlane old = EksFixture.controlPlane("demo", "");
     old.getSpec().version = "1.34";
     ProviderRun run = provisioned(old, AwsFixture.template());
-    run.snapshot().view("Cluster", "demo", Permits.record(run.snapshot(), ClusterRollout.IDLE));
+    run.snapshot().publish(Permits.record(run.snapshot(), ClusterRollout.IDLE));
     edit(run, "", "v1.35.3");
     run.during(Duration.ofMinutes(1));
     assertThat(cloud.simulator().faults().calls()).doesNotContainKey("eks:UpdateClusterVersion");
     assertThat(Permits.report(plane(run)).heldAt()).isEqualTo("v1.34.0");
 
-    run.snapshot()
-        .view("Cluster", "demo", Permits.record(run.snapshot(), Permits.open(plane(run))));
+    run.snapshot().publish(Permits.record(run.snapshot(), Permits.open(plane(run))));
     run.until("it is upgraded", () -> !Permits.report(plane(run)).pending());
     assertThat(plane(run).getStatus().version).isEqualTo("v1.35.3");
   }

@@ -313,8 +313,9 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
                 .contents()
                 .isEmpty());
 
-    run.object(AWSCluster.class, AwsFixture.NAME).getSpec().s3Bucket.nodesIAMInstanceProfiles =
-        List.of("others");
+    run.edit(
+        run.object(AWSCluster.class, AwsFixture.NAME),
+        next -> next.getSpec().s3Bucket.nodesIAMInstanceProfiles = List.of("others"));
     run.restart();
     run.until(
         "the policy has changed",
@@ -374,7 +375,8 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     assertThat(fixture.describe(run, "workers").labels()).isEqualTo(Map.of("new", "b"));
     assertThat(fixture.describe(run, "workers").taints()).isEmpty();
 
-    run.object(AWSManagedControlPlane.class, "demo").setSpec(withAuditLog(run));
+    run.edit(
+        run.object(AWSManagedControlPlane.class, "demo"), next -> next.setSpec(withAuditLog(run)));
     run.restart();
     run.until(
         "the log is on",

@@ -180,7 +180,7 @@ class NodeGroupTest extends PoolContract<NodeGroupFixture> {
         .matches(owner -> owner.getKind().equals("Cluster"));
     run.delete();
     assertThat(made("eks-fargate-profile")).isEqualTo(2);
-    assertThat(run.snapshot().all(AWSFargateProfile.class)).isEmpty();
+    assertThat(run.snapshot().list(AWSFargateProfile.class)).isEmpty();
   }
 
   private static PoolLaunch launch(String version) {

@@ -16,13 +16,16 @@ record SecondBalancer(ProviderRun run, AwsClients clients) {
    * @param yaml null removes the load balancer
    */
   void declare(String yaml) {
-    cluster().getSpec().secondaryControlPlaneLoadBalancer =
+    AWSCluster declared =
         EksFixture.admit(
-                AWSCluster.class,
-                AwsFixture.NAME,
-                "{region: eu-central-1, secondaryControlPlaneLoadBalancer: %s}".formatted(yaml))
-            .getSpec()
-            .secondaryControlPlaneLoadBalancer;
+            AWSCluster.class,
+            AwsFixture.NAME,
+            "{region: eu-central-1, secondaryControlPlaneLoadBalancer: %s}".formatted(yaml));
+    run.edit(
+        cluster(),
+        next ->
+            next.getSpec().secondaryControlPlaneLoadBalancer =
+                declared.getSpec().secondaryControlPlaneLoadBalancer);
     run.restart();
     run.during(Duration.ofSeconds(30));
   }

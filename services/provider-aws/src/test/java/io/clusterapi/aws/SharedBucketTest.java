@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -81,10 +82,9 @@ class SharedBucketTest extends OnSimulator<AwsIgnitionFixture> {
     String uid = run.clusterObject().getMetadata().getUid();
     put(MARKS + uid);
     put(MARKS + SECOND);
-    run.snapshot()
-        .memories
-        .compute(
-            uid, (any, parts) -> parts.replaceAll(",?\\\\?\"prefix\\\\?\":\\\\?\"[^\"]*\"", ""));
+    String old =
+        run.snapshot().memories().get(uid).replaceAll(",?\\\\?\"prefix\\\\?\":\\\\?\"[^\"]*\"", "");
+    run.snapshot().store(new Effect.Remember(run.clusterObject(), Mapper.json().readTree(old)));
     assertThat(run.clusterParts().get(PART).toString()).doesNotContain("prefix");
     assertThatThrownBy(() -> configure(run, "third", "uid-of-third", Verb.ENSURE))
         .hasMessageContaining("names no namespace");

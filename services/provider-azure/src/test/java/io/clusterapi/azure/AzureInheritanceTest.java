@@ -150,8 +150,11 @@ class AzureInheritanceTest extends InheritanceContract<AzureFixture> {
     spec.withObject("/networkSpec/apiServerLB/frontendIPs/0/publicIP").put("dnsName", host);
     spec.putObject("controlPlaneEndpoint").put("host", host).put("port", 6443);
     cluster.set("status", json("{'ready':true}"));
-    run.object(AzureMachineTemplate.class, "demo").getSpec().template.spec.networkInterfaces =
-        Collections.nCopies(interfaces, new NetworkInterface());
+    run.edit(
+        run.object(AzureMachineTemplate.class, "demo"),
+        next ->
+            next.getSpec().template.spec.networkInterfaces =
+                Collections.nCopies(interfaces, new NetworkInterface()));
   }
 
   private static JsonNode readLayout() {

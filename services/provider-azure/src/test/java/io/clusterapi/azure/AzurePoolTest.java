@@ -74,12 +74,12 @@ class AzurePoolTest extends PoolContract<AzureFixture> {
 
     assertThat(scaleSet().at(PROFILE + "/storageProfile/osDisk/diskSizeGB").asInt()).isEqualTo(64);
     assertThat(scaleSet().at(address + "/loadBalancerBackendAddressPools")).isEqualTo(pools);
-    assertThat(run.snapshot().all(AzureMachinePoolMachine.class))
+    assertThat(run.snapshot().list(AzureMachinePoolMachine.class))
         .noneMatch(view -> view.getStatus().latestModelApplied)
         .extracting(view -> view.getSpec().providerID)
         .containsExactlyInAnyOrderElementsOf(pool.ids());
     pool.delete();
-    assertThat(run.snapshot().all(AzureMachinePoolMachine.class)).isEmpty();
+    assertThat(run.snapshot().list(AzureMachinePoolMachine.class)).isEmpty();
     run.until(
         "its azure.json is gone",
         () -> !fixture.secrets().all.containsKey("default/workers-azure-json"));

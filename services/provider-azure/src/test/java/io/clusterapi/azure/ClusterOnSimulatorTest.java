@@ -14,8 +14,8 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
-import io.clusterapi.provider.contract.FakeSnapshot;
 import io.clusterapi.provider.contract.OnSimulator;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOwner;
@@ -80,7 +80,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
     assertThat(there("publicIPAddresses")).isEqualTo(2);
     assertThat(there("loadBalancers")).isEqualTo(1);
     run.tick(); // Looks up the capacity of the template.
-    assertThat(run.snapshot().operations).isEmpty();
+    assertThat(run.snapshot().operations()).isEmpty();
   }
 
   @Test
@@ -117,7 +117,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
                 .readTree(new String(Base64.getDecoder().decode(json), StandardCharsets.UTF_8));
     assertThat(config.path("aadClientSecret").asText()).isEqualTo("simulated-password");
     assertThat(config.path("routeTableName").asText()).isEqualTo("demo-node-routetable");
-    assertThat(run.snapshot().memories.toString()).doesNotContain("simulated-password");
+    assertThat(run.snapshot().memories().toString()).doesNotContain("simulated-password");
 
     run.machines().forEach(run::deprovision);
     run.until("the machines are gone", () -> run.machines().isEmpty());
@@ -128,7 +128,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
 
     run.delete();
     assertThat(live()).isEmpty();
-    assertThat(run.snapshot().all(AzureMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(AzureMachineTemplate.class)).isEmpty();
     assertThat(fixture.secrets().all).isEmpty();
   }
 
@@ -141,7 +141,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
       template.getMetadata().setName(name);
       run.snapshot().add(template);
     }
-    run.snapshot().view("Machine", "w-0", machineOf("workers"));
+    run.snapshot().publish(machineOf("workers"));
     run.until(
         "it is there for the bootstrap data of the first machine",
         () -> fixture.secrets().all.containsKey("default/workers-azure-json"));
@@ -157,7 +157,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
     theirs.setMetadata(
         new ObjectMetaBuilder().addToLabels("cluster.x-k8s.io/cluster-name", "other").build());
     fixture.secrets().all.put("default/demo-azure-json", theirs);
-    run.snapshot().view("Machine", "w-0", machineOf("demo"));
+    run.snapshot().publish(machineOf("demo"));
     run.until(
         "it is refused",
         () ->
@@ -260,7 +260,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
     run.until("it runs", () -> run.provisioned("cp-0"));
     assertThat(there("availabilitySets")).isEqualTo(1);
 
-    cluster(run).getSpec().additionalTags = Map.of("cost", "7");
+    run.edit(cluster(run), next -> next.getSpec().additionalTags = Map.of("cost", "7"));
     run.restart();
     run.until(
         "the tag is taken up",
@@ -310,7 +310,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
     cluster.getSpec().controlPlaneEnabled = false;
     ProviderRun run = run(fixture.as(AzureFixture.IDENTITY), cluster, template());
     untilSaid(run, "Ready", "without control plane is not supported");
-    assertThat(run.snapshot().operations).isEmpty();
+    assertThat(run.snapshot().operations()).isEmpty();
     assertThat(live()).isEmpty();
   }
 
@@ -328,7 +328,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
   void anIdentityThatNoLongerAllowsTheNamespaceMakesNoMachine() {
     ProviderRun run = declared(AzureFixture.IDENTITY);
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
-    run.snapshot().all(AzureClusterIdentity.class).get(0).getSpec().allowedNamespaces = null;
+    run.snapshot().list(AzureClusterIdentity.class).get(0).getSpec().allowedNamespaces = null;
     run.provision("cp-0", true, "");
     run.until(
         "the machine says so",
@@ -345,13 +345,13 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
     run.until(
         "the message appears",
         () ->
-            run.snapshot().operations.values().stream()
+            run.snapshot().operations().values().stream()
                 .anyMatch(
                     one ->
                         one.problem()
                             .map(problem -> problem.message().contains("AADSTS700016"))
                             .orElse(false)));
-    assertThat(run.snapshot().operations.toString()).doesNotContain("simulated-password");
+    assertThat(run.snapshot().operations().toString()).doesNotContain("simulated-password");
     assertThat(live()).isEmpty();
   }
 
@@ -441,7 +441,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
         .filter(driver -> driver.kind().equals(ArmType.SUBNET.part()))
         .findFirst()
         .orElseThrow()
-        .delete(new PartTry(FakeSnapshot.KEY, removal, "token", 1), subnet)
+        .delete(new PartTry(ProviderCluster.KEY, removal, "token", 1), subnet)
         .await()
         .atMost(Duration.ofSeconds(10));
     assertThat(look(ArmType.SUBNET, subnet)).isNotNull();

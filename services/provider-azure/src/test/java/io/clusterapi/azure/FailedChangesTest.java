@@ -10,8 +10,8 @@ import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
-import io.clusterapi.provider.contract.FakeSnapshot;
 import io.clusterapi.provider.contract.OnSimulator;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.PartOwner;
@@ -83,7 +83,7 @@ class FailedChangesTest extends OnSimulator<AzureFixture> {
         .filter(driver -> driver.kind().equals(part.kind()))
         .findFirst()
         .orElseThrow()
-        .configure(new PartTry(FakeSnapshot.KEY, request, "token", 1), part.id())
+        .configure(new PartTry(ProviderCluster.KEY, request, "token", 1), part.id())
         .await()
         .atMost(Duration.ofSeconds(10));
   }
@@ -109,7 +109,7 @@ class FailedChangesTest extends OnSimulator<AzureFixture> {
     String id = run.machineParts("w-0").get(PartKeys.KEY_MACHINE).id();
     failAChange(ArmType.MACHINE, id);
 
-    worker(run).getSpec().additionalTags = Map.of("cost", "7");
+    run.edit(worker(run), next -> next.getSpec().additionalTags = Map.of("cost", "7"));
     run.restart();
     run.until("it has the tag", () -> look(ArmType.MACHINE, id).path("tags").has("cost"));
 

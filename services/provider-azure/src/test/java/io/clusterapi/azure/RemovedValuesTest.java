@@ -70,7 +70,7 @@ class RemovedValuesTest extends OnSimulator<AzureFixture> {
     ssh.destinationPorts = "22";
     ssh.sources = List.of("192.0.2.0/24");
     all.securityGroup.securityRules = List.of(ssh);
-    run.snapshot().replace(next);
+    run.snapshot().put(next);
     pool.untilApplied();
 
     ObjectNode found = look(ArmType.SECURITY_GROUP, group);

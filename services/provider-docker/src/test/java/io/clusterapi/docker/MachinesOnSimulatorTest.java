@@ -106,7 +106,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
     machine.setControlPlane(true);
     machine.getMeta().setDeletedAt(run.now());
     machine.getMeta().setAnnotations(annotations);
-    run.snapshot().view("Machine", "cp-0", machine);
+    run.snapshot().publish(machine);
   }
 
   @Test
@@ -139,7 +139,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
     DevCluster next = Mapper.copy((DevCluster) run.clusterObject(), DevCluster.class);
     next.getSpec().backend.docker.loadBalancer = null;
-    run.snapshot().replace(next);
+    run.snapshot().put(next);
 
     run.create();
     assertThat(run.cluster().getProvisioned()).isTrue();

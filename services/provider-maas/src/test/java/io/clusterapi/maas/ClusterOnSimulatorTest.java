@@ -26,7 +26,7 @@ class ClusterOnSimulatorTest extends MaasOnSimulator {
     assertThat(cluster.getStatus().initialization.provisioned).isTrue();
     assertThat(Conditions.isTrue(cluster.getStatus().conditions, "LoadBalancerReady")).isTrue();
     assertThat(count("dns-resource")).isEqualTo(1);
-    assertThat(run.snapshot().operations).isEmpty();
+    assertThat(run.snapshot().operations()).isEmpty();
   }
 
   @Test

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.maas.MaasMachineSpec;
 import io.clusterapi.model.infrastructure.maas.MaasMachineTemplate;
-import io.clusterapi.provider.contract.FakeSnapshot;
+import io.clusterapi.provider.contract.ProviderCluster;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +31,9 @@ class MaasCapacityTest {
   }
 
   private JsonNode plannedStatus() {
-    FakeSnapshot snapshot = new FakeSnapshot(new MaasService(), Clock.systemUTC());
+    ProviderCluster snapshot = new ProviderCluster(new MaasService(), Clock.systemUTC());
     snapshot.add(template);
     snapshot.settle();
-    return Mapper.toTree(snapshot.all(MaasMachineTemplate.class).get(0)).get("status");
+    return Mapper.toTree(snapshot.list(MaasMachineTemplate.class).get(0)).get("status");
   }
 }

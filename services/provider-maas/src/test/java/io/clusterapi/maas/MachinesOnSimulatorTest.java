@@ -37,7 +37,7 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
         .containsEntry(controlPlane.getStatus().hostname, controlPlane.getSpec().providerID);
     assertThat(behindTheName(run)).containsExactly(systemId + "-1");
     run.delete();
-    assertThat(run.snapshot().all(MaasMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(MaasMachineTemplate.class)).isEmpty();
   }
 
   @Test
@@ -196,7 +196,7 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     untilSaid(run, "MachineDeployed", "No available machine matches");
     assertThat(Conditions.reason(machine(run, "w-0").getStatus().conditions, "MachineDeployed"))
         .isEqualTo("InsufficientCapacity");
-    assertThat(run.snapshot().operations).hasSize(1);
+    assertThat(run.snapshot().operations()).hasSize(1);
     assertThat(count("machine")).isZero();
   }
 
@@ -215,7 +215,7 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
   }
 
   private static int removalTries(ProviderRun run) {
-    return run.snapshot().operations.values().stream()
+    return run.snapshot().operations().values().stream()
         .filter(operation -> operation.type().endsWith(":delete"))
         .mapToInt(OperationState::attempt)
         .max()

@@ -100,7 +100,9 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
   void anIdentityThatNoLongerAllowsTheNamespaceMakesNoMachine() {
     ProviderRun run = run(everybody(), ofEverybody(), VSphereFixture.template());
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
-    run.object(VSphereClusterIdentity.class, "everybody").getSpec().allowedNamespaces = null;
+    run.edit(
+        run.object(VSphereClusterIdentity.class, "everybody"),
+        next -> next.getSpec().allowedNamespaces = null);
     run.provision("cp-0", true, "");
     run.until(
         "the machine says so",
@@ -148,7 +150,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
         .as("one session for everything")
         .containsEntry("vsphere:Login", 1);
     run.delete();
-    assertThat(run.snapshot().all(VSphereMachineTemplate.class)).isEmpty();
+    assertThat(run.snapshot().list(VSphereMachineTemplate.class)).isEmpty();
   }
 
   @Test
@@ -236,7 +238,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     template(run).getSpec().template.spec.template = "nowhere";
     run.provision("w-0", false, "");
     untilSaid(run, "spec.template: vCenter has no virtual machine nowhere below /dc-1/vm/");
-    assertThat(run.snapshot().operations).as("is tried again").hasSize(1);
+    assertThat(run.snapshot().operations()).as("is tried again").hasSize(1);
     assertThat(machine(run, "w-0").getStatus().deprecated).isNull();
     assertThat(live()).isEmpty();
   }
@@ -263,6 +265,6 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     template(run).getSpec().template.spec.cryptoKeyID = "key";
     run.provision("w-0", false, "");
     untilSaid(run, "spec.cryptoKeyID: Forbidden: not supported");
-    assertThat(run.snapshot().operations).isEmpty();
+    assertThat(run.snapshot().operations()).isEmpty();
   }
 }

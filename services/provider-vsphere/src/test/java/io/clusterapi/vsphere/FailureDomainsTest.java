@@ -236,7 +236,7 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     run.deprovision("w-0");
     run.until(
         "the zone is gone",
-        () -> run.snapshot().named(VSphereDeploymentZone.class, "zone-a").isEmpty());
+        () -> run.snapshot().lookUp(VSphereDeploymentZone.class, "zone-a").isEmpty());
     run.delete();
   }
 
@@ -246,8 +246,11 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     untilProvisioned(run);
     placed(run, "w-1", "zone-b");
     String parameters = run.machineParts("w-1").get("virtual-machine").parameters();
-    VSphereCluster cluster = run.object(VSphereCluster.class, VSphereFixture.NAME);
-    cluster.getSpec().failureDomainSelector = new LabelSelector(List.of(), Map.of("use", "nobody"));
+    run.edit(
+        run.object(VSphereCluster.class, VSphereFixture.NAME),
+        next ->
+            next.getSpec().failureDomainSelector =
+                new LabelSelector(List.of(), Map.of("use", "nobody")));
     run.restart();
     run.until("it is offered no more", () -> domains(run).isEmpty());
     untilSaid(run, "no VSphereDeploymentZone of server");

@@ -48,7 +48,7 @@ class PoolAddressesTest extends OnSimulator<VSphereFixture> {
     run.deprovision("w-0");
     run.restart();
     run.during(Duration.ofMinutes(1));
-    assertThat(run.snapshot().all(IPAddress.class))
+    assertThat(run.snapshot().list(IPAddress.class))
         .extracting(one -> one.getMetadata().getName())
         .containsExactly("w-0-0-0");
     assertThat(made("virtual-machine")).isEqualTo(1);
@@ -56,8 +56,8 @@ class PoolAddressesTest extends OnSimulator<VSphereFixture> {
     faults();
     awaitAddress(run, "w-1");
     run.delete();
-    assertThat(run.snapshot().all(IPAddressClaim.class)).isEmpty();
-    assertThat(run.snapshot().all(IPAddress.class)).isEmpty();
+    assertThat(run.snapshot().list(IPAddressClaim.class)).isEmpty();
+    assertThat(run.snapshot().list(IPAddress.class)).isEmpty();
   }
 
   @Test
@@ -68,6 +68,6 @@ class PoolAddressesTest extends OnSimulator<VSphereFixture> {
     untilSaid(run, "has the gateway 10.9.0.254, but InClusterIPPool nodes has 10.9.0.1");
     assertThat(made("virtual-machine")).isZero();
     run.delete();
-    assertThat(run.snapshot().all(IPAddress.class)).isEmpty();
+    assertThat(run.snapshot().list(IPAddress.class)).isEmpty();
   }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
-import io.clusterapi.provider.contract.FakeSnapshot;
+import io.clusterapi.provider.contract.ProviderCluster;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
@@ -32,9 +32,9 @@ class VSphereCapacityTest {
   }
 
   private JsonNode plannedStatus() {
-    FakeSnapshot snapshot = new FakeSnapshot(new VSphereService(), Clock.systemUTC());
+    ProviderCluster snapshot = new ProviderCluster(new VSphereService(), Clock.systemUTC());
     snapshot.add(template);
     snapshot.settle();
-    return Mapper.toTree(snapshot.all(VSphereMachineTemplate.class).get(0)).get("status");
+    return Mapper.toTree(snapshot.list(VSphereMachineTemplate.class).get(0)).get("status");
   }
 }

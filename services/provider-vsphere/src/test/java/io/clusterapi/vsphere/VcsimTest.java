@@ -12,8 +12,8 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.provider.check.CloudCheck;
 import io.clusterapi.provider.check.ClusterCheck;
 import io.clusterapi.provider.contract.CheckContract;
-import io.clusterapi.provider.contract.FakeSnapshot;
 import io.clusterapi.provider.contract.OnSimulator;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.simulator.Simulator;
@@ -109,7 +109,7 @@ class VcsimTest extends OnSimulator<VSphereFixture> {
                 fixture.service(),
                 check,
                 CheckContract.request(List.of(cluster, template()), List.of()),
-                new FakeSnapshot(fixture.service(), around.clock()))
+                new ProviderCluster(fixture.service(), around.clock()))
             .run(around.secrets());
 
     assertThat(report.findings())

@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Index;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.plan.Remains;
 import io.clusterapi.loop.runtime.snapshot.WorkingSnapshot;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -68,6 +69,17 @@ public abstract class ForwardingSnapshot implements ClusterSnapshot {
   public <V extends SpecificRecord> Optional<V> sharedView(
       Class<V> record, String kind, String name) {
     return working().sharedView(record, kind, name);
+  }
+
+  @Override
+  public <V extends SpecificRecord> Optional<V> sharedViewIn(
+      String namespace, Class<V> record, String kind, String name) {
+    return working().sharedViewIn(namespace, record, kind, name);
+  }
+
+  @Override
+  public <T extends HasMetadata> List<Remains<T>> remains(Class<T> type) {
+    return working().remains(type);
   }
 
   @Override

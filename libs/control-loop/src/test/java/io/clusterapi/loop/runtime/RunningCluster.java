@@ -1,20 +1,26 @@
 package io.clusterapi.loop.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.persistence.JournalEntry;
+import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.ServiceDefinition;
+import io.clusterapi.loop.runtime.round.PlanningRound;
+import io.clusterapi.loop.runtime.snapshot.ClusterState;
 import io.clusterapi.loop.runtime.snapshot.ClusterState.LoadedObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 
@@ -55,6 +61,44 @@ public class RunningCluster extends TestCluster {
     return turn;
   }
 
+  /**
+   * A turn of the cluster, of its namespace's shared objects, and of the objects of no namespace.
+   * Returns whether a shared object has changed, so that its readers need another turn.
+   *
+   * @param due the keys of {@link #wakes} whose time has come
+   */
+  protected boolean reconcileWithShared(List<Object> changes, Set<String> due, boolean everything) {
+    List<LoadedObject> before = sharedObjects();
+    for (ClusterState state : states()) {
+      Set<String> uids = new HashSet<>(due);
+      uids.removeIf(
+          uid -> state.object(uid).isEmpty() && !uid.equals(PlanningRound.ofCluster(state.key())));
+      boolean all = everything && (state == own || !state.objects().isEmpty());
+      if (state == own || all || !uids.isEmpty() || !state.operations().isEmpty()) {
+        planned = state;
+        try {
+          reconcile(List.of(), changes, uids, all);
+        } finally {
+          planned = null;
+        }
+      }
+    }
+    return !before.equals(sharedObjects());
+  }
+
+  private List<ClusterState> states() {
+    return List.of(own, shared, clusterScoped);
+  }
+
+  private List<LoadedObject> sharedObjects() {
+    return Stream.concat(shared.objects().stream(), clusterScoped.objects().stream()).toList();
+  }
+
+  /** The UIDs of the objects whose watch requests are known. */
+  public Set<String> watchers() {
+    return Set.copyOf(watched.keySet());
+  }
+
   /** What an object wants observed, by the names of its requests. */
   public Map<String, Object> watchRequests(String uid) {
     return watched.getOrDefault(uid, Map.of());
@@ -63,7 +107,7 @@ public class RunningCluster extends TestCluster {
   /** The objects of the cluster, of its namespace, and of no namespace, by kind and name. */
   public Map<String, HasMetadata> objects() {
     Map<String, HasMetadata> all = new TreeMap<>();
-    Stream.of(own, shared, clusterScoped)
+    states().stream()
         .flatMap(state -> state.objects().stream())
         .map(LoadedObject::typed)
         .forEach(object -> all.put(id(object), object));
@@ -78,10 +122,78 @@ public class RunningCluster extends TestCluster {
   /** The operations by their ids, the oldest first. */
   public Map<String, OperationState> operations() {
     Map<String, OperationState> all = new LinkedHashMap<>();
-    own.operations().stream()
+    states().stream()
+        .flatMap(state -> state.operations().stream())
         .sorted(Comparator.comparing(operation -> places.get(operation.id())))
         .forEach(operation -> all.put(operation.id(), operation));
     return all;
+  }
+
+  /** Stores the outcome of an operation's try. */
+  public void record(OperationState outcome) {
+    states().stream()
+        .filter(state -> !state.operations(outcome.intent().ownerUid()).isEmpty())
+        .forEach(state -> state.put(outcome));
+  }
+
+  /** The planners' memories as text, by the UIDs of their objects. */
+  public Map<String, String> memories() {
+    return states().stream()
+        .flatMap(state -> state.objects().stream())
+        .filter(held -> held.remembered() != null)
+        .collect(
+            Collectors.toUnmodifiableMap(
+                held -> held.stored().uid(), held -> held.memory().toString()));
+  }
+
+  public StoredTables stored() {
+    return StoredTables.of(this);
+  }
+
+  /** A new process reads these tables. It has no outcome, observation or deadline. */
+  public void restore(StoredTables tables) {
+    own = ClusterState.of(tables.own());
+    shared = ClusterState.of(tables.shared());
+    clusterScoped = ClusterState.of(tables.clusterScoped());
+    gone.clear();
+    wakes.clear();
+    watched.clear();
+  }
+
+  /** A user takes an object's finalizers away. The store may keep its remains. */
+  public void removeByForce(HasMetadata object) {
+    StoredResource before = find(object.getMetadata().getUid()).orElseThrow().stored();
+    ObjectNode last = before.object().deepCopy();
+    last.withObjectProperty("metadata").remove("finalizers");
+    StoredResource deleted =
+        new StoredResource(
+            before.kind(),
+            before.uid(),
+            before.namespace(),
+            before.name(),
+            before.cluster(),
+            before.revision(),
+            last);
+    own.remove(
+        new JournalEntry(
+            before.revision(),
+            JournalEntry.Change.DELETED,
+            deleted,
+            before,
+            null,
+            null,
+            null,
+            null,
+            null,
+            List.of(),
+            0,
+            now()));
+    lose(object);
+  }
+
+  /** A state of another service is lost. Nobody collects its dependants. */
+  public void lose(Class<? extends SpecificRecord> record, String kind, String name) {
+    own.removeView(record, kind + "/" + name);
   }
 
   /** An owner in another service is gone. The next turn collects its dependants. */
@@ -94,6 +206,7 @@ public class RunningCluster extends TestCluster {
     String uid = object.getMetadata().getUid();
     own.operations(uid).forEach(operation -> own.forget(operation.id()));
     wakes.remove(uid);
+    watched.remove(uid);
     remove(uid);
   }
 

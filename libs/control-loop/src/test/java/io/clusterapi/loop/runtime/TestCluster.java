@@ -49,6 +49,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.avro.specific.SpecificRecord;
 
 /**
@@ -118,9 +120,13 @@ public class TestCluster extends ForwardingSnapshot {
   private final Map<Class<?>, Controller<?>> controllers = new HashMap<>();
   private final ManualClock clock;
   private final Random newUids = new Random();
-  final ClusterState own;
-  final ClusterState shared;
-  final ClusterState clusterScoped;
+  ClusterState own;
+  ClusterState shared;
+  ClusterState clusterScoped;
+
+  /** The state that the next turn plans; null for the cluster's own. */
+  ClusterState planned;
+
   final List<String> gone = new ArrayList<>();
   private final List<String> faults = new ArrayList<>();
   private long revision = 100;
@@ -248,7 +254,7 @@ public class TestCluster extends ForwardingSnapshot {
         .map(LoadedView::state)
         .filter(before -> before != state)
         .ifPresent(before -> replaced.put(state, before));
-    (meta.getCluster().isEmpty() ? shared : own)
+    (!meta.getCluster().isEmpty() ? own : meta.getNamespace().isEmpty() ? clusterScoped : shared)
         .put(new LoadedView(topic(state.getClass()), meta.getKind(), meta.getName(), 1, state));
   }
 
@@ -373,7 +379,22 @@ public class TestCluster extends ForwardingSnapshot {
     return new Note(LoopReason.Requested, message);
   }
 
+  /** Stores an effect as a turn does, but plans nothing. */
+  public void commitUnplanned(Effect effect) {
+    WorkingSnapshot working = working();
+    PlanningRound round = new PlanningRound(definition, controllers, working);
+    round.give(List.of(effect));
+    round.faults().forEach(fault -> faults.add(fault.text()));
+    commit(round.transition(List.of()), working);
+  }
+
+  /** Lets a test plan with controllers that have defects. */
+  protected void replaceControllers(UnaryOperator<Controller<?>> replacement) {
+    controllers.replaceAll((type, controller) -> replacement.apply(controller));
+  }
+
   private void commit(Transition transition, WorkingSnapshot working) {
+    ClusterState base = base();
     for (Transition.ResourceWrite write : transition.resources()) {
       remove(write.uid());
       if (write.change() != ResourceChange.Type.DELETED) {
@@ -395,15 +416,16 @@ public class TestCluster extends ForwardingSnapshot {
             (id, seen) -> {
               String record = id.substring(0, id.indexOf(' '));
               seen.ifPresentOrElse(
-                  own::put,
+                  base::put,
                   () ->
                       Topics.recordClasses()
                           .filter(type -> type.getName().equals(record))
                           .forEach(
-                              type -> own.removeView(type, id.substring(record.length() + 1))));
+                              type -> base.removeView(type, id.substring(record.length() + 1))));
             });
-    transition.end().forEach(own::forget);
-    working.begun().values().forEach(own::put);
+    transition.end().forEach(base::forget);
+    transition.droppedRemains().forEach(base::dropRemains);
+    working.begun().values().forEach(base::put);
   }
 
   /** As a database would give it back. */
@@ -462,12 +484,22 @@ public class TestCluster extends ForwardingSnapshot {
   @Override
   WorkingSnapshot working() {
     return new WorkingSnapshot(
-        own,
-        shared,
+        base(),
+        planned == clusterScoped ? clusterScoped : shared,
         clusterScoped,
+        namespace ->
+            Stream.of(shared, clusterScoped)
+                .filter(state -> state.key().namespace().equals(namespace))
+                .findFirst()
+                .orElseGet(() -> new ClusterState(ClusterKey.shared(namespace))),
+        () -> List.of(shared),
         new SharedReaders(),
         now(),
         () -> new UUID(newUids.nextLong(), newUids.nextLong()));
+  }
+
+  private ClusterState base() {
+    return planned == null ? own : planned;
   }
 
   /** Makes a run repeatable: names and the order of planning follow from UIDs. */

@@ -84,7 +84,9 @@ public abstract class BootFailureContract extends OnSimulator<ProviderFixture> {
     ProviderRun run = ProviderRun.of(fixture, cloud, fixture.declared());
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
     run.provision("w-0", false, "");
-    run.surroundings().secrets().put(FakeSnapshot.KEY.namespace(), "w-0", Map.of("value", FAILING));
+    run.surroundings()
+        .secrets()
+        .put(ProviderCluster.KEY.namespace(), "w-0", Map.of("value", FAILING));
     run.until("the host runs", () -> run.provisioned("w-0"));
     await()
         .until(

@@ -106,7 +106,7 @@ public abstract class CheckContract<F extends ProviderFixture> extends OnSimulat
                 fixture.service(),
                 cloudCheck(around),
                 request,
-                new FakeSnapshot(fixture.service(), around.clock()))
+                new ProviderCluster(fixture.service(), around.clock()))
             .run(around.secrets());
 
     assertThat(faults.calls().entrySet())

@@ -29,16 +29,16 @@ import java.util.Map;
 
 /** Sends a provider's cluster the events of the core services and the objects of users. */
 final class Declaring {
-  private static final String NAMESPACE = FakeSnapshot.KEY.namespace();
-  private static final String CLUSTER = FakeSnapshot.KEY.cluster();
+  private static final String NAMESPACE = ProviderCluster.KEY.namespace();
+  private static final String CLUSTER = ProviderCluster.KEY.cluster();
 
   private final ProviderService<?, ?, ?> service;
-  private final FakeSnapshot snapshot;
+  private final ProviderCluster snapshot;
   private final PretendSecrets secrets;
   private HasMetadata template;
   private Class<? extends HasMetadata> controlPlaneType;
 
-  Declaring(ProviderService<?, ?, ?> service, FakeSnapshot snapshot, PretendSecrets secrets) {
+  Declaring(ProviderService<?, ?, ?> service, ProviderCluster snapshot, PretendSecrets secrets) {
     this.service = service;
     this.snapshot = snapshot;
     this.secrets = secrets;
@@ -68,9 +68,7 @@ final class Declaring {
         template = object;
       }
     }
-    snapshot.view(
-        "Cluster",
-        snapshot.cluster(),
+    snapshot.publish(
         ClusterDesired.newBuilder()
             .setMeta(meta("Cluster", snapshot.cluster()))
             .setInfrastructureRef(
@@ -103,8 +101,7 @@ final class Declaring {
 
   /** Sends the state of a Machine, as machine-svc does. */
   void told(String name) {
-    snapshot.view(
-        "Machine", name, MachineDesired.newBuilder().setMeta(meta("Machine", name)).build());
+    snapshot.publish(MachineDesired.newBuilder().setMeta(meta("Machine", name)).build());
   }
 
   void provision(String name, boolean controlPlane, String failureDomain) {
@@ -154,13 +151,11 @@ final class Declaring {
                 .findFirst()
                 .orElseThrow();
     List<Effect> effects = handler.apply(command, snapshot);
-    effects.forEach(snapshot::apply);
+    effects.forEach(snapshot::store);
   }
 
   void joined(String name) {
-    snapshot.view(
-        "Machine",
-        name,
+    snapshot.publish(
         MachineObserved.newBuilder()
             .setMeta(meta("Machine", name))
             .setNodeName("node-of-" + name)
@@ -168,9 +163,7 @@ final class Declaring {
   }
 
   void stage(DeletionStage stage) {
-    snapshot.view(
-        "Cluster",
-        snapshot.cluster(),
+    snapshot.publish(
         ClusterObserved.newBuilder()
             .setMeta(meta("Cluster", snapshot.cluster()))
             .setDeletionStage(stage)
@@ -182,7 +175,7 @@ final class Declaring {
     Map<String, PartRequest.Input> inputs = new HashMap<>();
     part.inputs().forEach((key, id) -> inputs.put(key, new PartRequest.Input(id, Map.of())));
     return new PartTry(
-        FakeSnapshot.KEY,
+        ProviderCluster.KEY,
         new PartRequest(
             PartRequest.Verb.DELETE,
             PartOwner.of(owner, CLUSTER),

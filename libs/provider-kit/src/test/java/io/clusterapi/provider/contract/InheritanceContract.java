@@ -98,7 +98,7 @@ public abstract class InheritanceContract<F extends ProviderFixture> extends OnS
     run.snapshot()
         .service
         .clusterPlanners()
-        .forEach(planner -> planner.plan(run.snapshot()).forEach(run.snapshot()::apply));
+        .forEach(planner -> planner.plan(run.snapshot()).forEach(run.snapshot()::store));
     edit(run, run.clusterObject(), cluster -> layOutCluster(run, cluster));
     for (String name : MACHINES) {
       boolean controlPlane = name.startsWith("cp");
@@ -124,7 +124,7 @@ public abstract class InheritanceContract<F extends ProviderFixture> extends OnS
 
   private static List<String> survey(ProviderRun run, HasMetadata object) {
     Survey survey = run.survey(surveyor -> surveyor.survey(object, run.snapshot()));
-    run.snapshot().apply(new Effect.Remember(object, survey.memory()));
+    run.snapshot().store(new Effect.Remember(object, survey.memory()));
     return survey.problems();
   }
 
@@ -135,7 +135,7 @@ public abstract class InheritanceContract<F extends ProviderFixture> extends OnS
         .putArray("finalizers")
         .add(object.getKind().toLowerCase(Locale.ROOT) + "." + Groups.INFRASTRUCTURE);
     change.accept(tree);
-    run.snapshot().replace(Mapper.fromTree(tree, object.getClass()));
+    run.snapshot().put(Mapper.fromTree(tree, object.getClass()));
   }
 
   /** Waits until the simulated cloud has finished something. */

@@ -3,6 +3,7 @@ package io.clusterapi.provider.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.loop.runtime.StoredTables;
 import io.clusterapi.loop.testing.FilledObjects;
 import io.clusterapi.loop.testing.Samples;
 import io.clusterapi.model.Kind;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 /** Tries the edits of one kind for {@link ChangesContract}, and collects the faults. */
 final class KindEdits {
   /** An object in a running cluster, with the values that the planners wrote. */
-  private record Running(ObjectNode object, FakeSnapshot.Stored stored, PlannedState state) {}
+  private record Running(ObjectNode object, StoredTables stored, PlannedState state) {}
 
   private final OptionalFieldsContract source;
   private final PlannedCluster cluster;

@@ -133,7 +133,7 @@ final class LifeCases {
     for (int i = 0; i < 300 && !reached.getAsBoolean(); i++) {
       run.killWhen(
           () ->
-              run.snapshot().operations.values().stream()
+              run.snapshot().operations().values().stream()
                   .anyMatch(one -> one.inFlight() && killed.add(one.id())));
       run.tries(1);
       run.look();

@@ -178,7 +178,7 @@ public abstract class OptionalFieldsContract {
     ObjectNode metadata = (ObjectNode) tree.get("metadata");
     metadata.retain("name", "labels", "annotations", "ownerReferences");
     if (kind.namespaced()) {
-      metadata.put("namespace", FakeSnapshot.KEY.namespace());
+      metadata.put("namespace", ProviderCluster.KEY.namespace());
     }
     return tree;
   }

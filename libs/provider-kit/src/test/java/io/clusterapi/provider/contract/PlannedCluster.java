@@ -2,6 +2,7 @@ package io.clusterapi.provider.contract;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.loop.plan.OperationState;
+import io.clusterapi.loop.runtime.StoredTables;
 import io.clusterapi.loop.testing.OptionalFields;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.planning.ManualClock;
@@ -24,12 +25,12 @@ final class PlannedCluster implements OptionalFields.Planners {
   private static final List<String> MACHINES = List.of("cp-0", "w-0");
 
   private final Function<PartRequest, Map<String, String>> attributes;
-  private final FakeSnapshot snapshot;
+  private final ProviderCluster snapshot;
   private final Declaring declaring;
   private final Class<? extends HasMetadata> templateType;
-  private final FakeSnapshot.Stored declared;
-  private final FakeSnapshot.Stored running;
-  private FakeSnapshot.Stored used;
+  private final StoredTables declared;
+  private final StoredTables running;
+  private StoredTables used;
   private HasMetadata created;
 
   /**
@@ -43,18 +44,16 @@ final class PlannedCluster implements OptionalFields.Planners {
     this.attributes = attributes;
     // UIDs follow from names, so that the parts of two runs can be compared.
     snapshot =
-        new FakeSnapshot(
+        new ProviderCluster(
             service,
             new ManualClock(Instant.parse("2030-01-01T00:00:00Z")),
             Set.of(Flaw.IDENTIFIES_BY_NAME),
-            FakeSnapshot.KEY);
+            ProviderCluster.KEY);
     declaring = new Declaring(service, snapshot, new PretendSecrets());
     declaring.declare(objects);
     for (HasMetadata pool : objects) {
       if (pool.getKind().endsWith("MachinePool")) {
-        snapshot.view(
-            "MachinePool",
-            pool.getMetadata().getName(),
+        snapshot.publish(
             PoolRun.request(pool)
                 .setCapacity(1)
                 .setLaunch(PoolRun.launch("data", "first"))
@@ -71,7 +70,7 @@ final class PlannedCluster implements OptionalFields.Planners {
   /** The object of a type in the running cluster; empty if there is none. */
   <T extends HasMetadata> Optional<T> running(Class<T> type) {
     snapshot.restore(running);
-    return snapshot.all(type).stream().findFirst();
+    return snapshot.list(type).stream().findFirst();
   }
 
   /**
@@ -89,7 +88,7 @@ final class PlannedCluster implements OptionalFields.Planners {
       MACHINES.forEach(this::forgetMachine);
       addMachines();
       snapshot.settle();
-      return snapshot.all(declaring.machineType()).stream().allMatch(this::remembered);
+      return snapshot.list(declaring.machineType()).stream().allMatch(this::remembered);
     }
     if (machine) {
       forgetMachine(object.getMetadata().getName());
@@ -103,7 +102,7 @@ final class PlannedCluster implements OptionalFields.Planners {
     put(object);
     snapshot.settle();
     return (!machine && type != declaring.clusterType())
-        || snapshot.all(type).stream().allMatch(this::remembered);
+        || snapshot.list(type).stream().allMatch(this::remembered);
   }
 
   /**
@@ -125,7 +124,7 @@ final class PlannedCluster implements OptionalFields.Planners {
     addMachines();
     finish();
     used = snapshot.stored();
-    return snapshot.named(created.getClass(), created.getMetadata().getName()).orElseThrow();
+    return snapshot.lookUp(created.getClass(), created.getMetadata().getName()).orElseThrow();
   }
 
   @Override
@@ -136,14 +135,14 @@ final class PlannedCluster implements OptionalFields.Planners {
   }
 
   /** The stored state, for {@link #edit}. */
-  FakeSnapshot.Stored stored() {
+  StoredTables stored() {
     return snapshot.stored();
   }
 
   /**
    * Edits an object of an earlier state. Unless it is a machine, the machines are then replaced.
    */
-  void edit(FakeSnapshot.Stored state, HasMetadata object) {
+  void edit(StoredTables state, HasMetadata object) {
     snapshot.restore(state);
     if (!isMachine(object.getClass())) {
       MACHINES.forEach(this::forgetMachine);
@@ -163,12 +162,12 @@ final class PlannedCluster implements OptionalFields.Planners {
   }
 
   private boolean remembered(HasMetadata object) {
-    return snapshot.memories.get(object.getMetadata().getUid()) != null;
+    return snapshot.memories().get(object.getMetadata().getUid()) != null;
   }
 
   private void addMachines() {
     for (String name : MACHINES) {
-      if (snapshot.named(declaring.machineType(), name).isEmpty()) {
+      if (snapshot.lookUp(declaring.machineType(), name).isEmpty()) {
         declaring.told(name);
         declaring.provision(name, name.startsWith("cp"), "");
       }
@@ -180,21 +179,13 @@ final class PlannedCluster implements OptionalFields.Planners {
   }
 
   private void forget(Class<? extends HasMetadata> type, String name) {
-    snapshot
-        .named(type, name)
-        .ifPresent(
-            object -> {
-              String uid = object.getMetadata().getUid();
-              snapshot.memories.remove(uid);
-              snapshot.operations.values().removeIf(o -> o.intent().ownerUid().equals(uid));
-              snapshot.remove(object);
-            });
+    snapshot.lookUp(type, name).ifPresent(snapshot::lose);
   }
 
   /** Replaces the object of the same name and keeps its identity and status. */
   private void put(HasMetadata object) {
     Optional<? extends HasMetadata> existing =
-        snapshot.named(object.getClass(), object.getMetadata().getName());
+        snapshot.lookUp(object.getClass(), object.getMetadata().getName());
     if (existing.isEmpty()) {
       snapshot.add(object);
       return;
@@ -207,33 +198,24 @@ final class PlannedCluster implements OptionalFields.Planners {
     names.stream()
         .filter(name -> !name.equals("metadata") && !name.equals("status"))
         .forEach(name -> next.set(name, changed.get(name)));
-    snapshot.replace(Mapper.fromTree(next, object.getClass()));
+    snapshot.put(Mapper.fromTree(next, object.getClass()));
   }
 
   /** Plans and completes operations until nothing is left to do. */
   private void finish() {
     for (int round = 0; round < 100; round++) {
-      // One pass begins the next operations. Only the end needs the costly fixed point.
-      snapshot.plan();
-      if (isIdle()) {
-        snapshot.settle();
-        if (isIdle()) {
-          return;
-        }
+      snapshot.settle();
+      List<OperationState> begun =
+          snapshot.operations().values().stream().filter(OperationState::inFlight).toList();
+      if (begun.isEmpty()) {
+        return;
       }
-      snapshot.operations.replaceAll((id, operation) -> succeeded(operation));
+      begun.forEach(operation -> snapshot.record(succeeded(operation)));
     }
-    throw new AssertionError("begins operations for ever: " + snapshot.operations.keySet());
-  }
-
-  private boolean isIdle() {
-    return snapshot.operations.values().stream().noneMatch(OperationState::inFlight);
+    throw new AssertionError("begins operations for ever: " + snapshot.operations().keySet());
   }
 
   private OperationState succeeded(OperationState operation) {
-    if (!operation.inFlight()) {
-      return operation;
-    }
     PartRequest request;
     try {
       request = Mapper.json().readValue(operation.intent().request(), PartRequest.class);

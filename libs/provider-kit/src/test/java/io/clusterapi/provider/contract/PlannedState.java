@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.ChangedPaths;
 import io.clusterapi.provider.part.PartState;
+import io.clusterapi.provider.part.PartWatchRequest;
+import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Set;
@@ -24,23 +26,30 @@ record PlannedState(Map<String, Part> parts, Set<String> reports) {
    */
   record Part(String kind, int incarnation, ObjectNode values) {}
 
-  static PlannedState of(FakeSnapshot snapshot) {
+  static PlannedState of(ProviderCluster snapshot) {
     Map<String, Part> parts = new TreeMap<>();
     Set<String> reports = new TreeSet<>();
-    for (HasMetadata object : snapshot.objects.values()) {
+    for (HasMetadata object : snapshot.objects().values()) {
       String owner = object.getKind() + "/" + object.getMetadata().getName() + "/";
-      reports.add(owner + Mapper.toTree(object).path("status"));
+      reports.add(owner + withoutCounters(Mapper.toTree(object).path("status")));
       snapshot.memory(object, JsonNode.class).stream()
           .flatMap(memory -> memory.path("parts").valueStream())
           .map(part -> Mapper.json().convertValue(part, PartState.class))
           .filter(PartState::exists)
           .forEach(part -> parts.put(owner + part.key(), read(part)));
     }
-    snapshot.watchRequests.values().stream()
-        .flatMap(requests -> requests.values().stream())
-        .forEach(request -> reports.add(request.account().toString()));
-    snapshot.views.values().forEach(view -> reports.add(view.toString()));
+    snapshot.watchers().stream()
+        .flatMap(uid -> snapshot.watchRequests(uid).values().stream())
+        .forEach(request -> reports.add(((PartWatchRequest) request).account().toString()));
+    Topics.recordClasses()
+        .flatMap(record -> snapshot.views(record).stream())
+        .forEach(view -> reports.add(withoutCounters(view)));
     return new PlannedState(parts, reports);
+  }
+
+  /** Each edit raises these numbers, even one without an effect. */
+  private static String withoutCounters(Object report) {
+    return report.toString().replaceAll("([gG]eneration|resourceVersion)\": ?\\d+", "$1");
   }
 
   private static Part read(PartState part) {

@@ -45,12 +45,12 @@ public abstract class PoolContract<F extends PoolFixture> extends PoolCases<F> {
     Parts present = run.snapshot().memory(object, Parts.class).orElseThrow();
 
     pool.change(request -> request.setCapacity(2));
-    run.snapshot().apply(new Effect.Remember(object, backup));
+    run.snapshot().store(new Effect.Remember(object, backup));
 
     assertThat(differences.get())
         .extracting(Difference::type)
         .containsAnyOf(Difference.Type.CHANGED, Difference.Type.GONE);
-    run.snapshot().apply(new Effect.Remember(object, present));
+    run.snapshot().store(new Effect.Remember(object, present));
     pool.delete();
     run.delete();
   }

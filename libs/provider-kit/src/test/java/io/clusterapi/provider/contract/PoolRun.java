@@ -8,7 +8,6 @@ import io.clusterapi.events.PoolInstancesObserved;
 import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.events.Reference;
 import io.clusterapi.model.Groups;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -61,12 +60,12 @@ public final class PoolRun {
 
   public void change(Consumer<PoolInstancesDesired.Builder> change) {
     change.accept(request);
-    run.snapshot().view("MachinePool", pool.getMetadata().getName(), request.build());
+    run.snapshot().publish(request.build());
   }
 
   /** Provides bootstrap data for new instances, in a new Secret. */
   public void bootstrap(String secret, String revision) {
-    run.surroundings().secrets().bootstrapData(FakeSnapshot.KEY.namespace(), secret);
+    run.surroundings().secrets().bootstrapData(ProviderCluster.KEY.namespace(), secret);
     change(next -> next.setLaunch(launch(secret, revision)));
   }
 
@@ -78,9 +77,7 @@ public final class PoolRun {
 
   /** Changes the infrastructure pool, as a user does. */
   public <P extends HasMetadata> void edit(Class<P> type, Consumer<P> edit) {
-    P next = Mapper.copy(run.object(type, pool.getMetadata().getName()), type);
-    edit.accept(next);
-    run.snapshot().replace(next);
+    run.edit(run.object(type, pool.getMetadata().getName()), edit);
   }
 
   public Optional<PoolInstancesObserved> report() {
@@ -128,7 +125,7 @@ public final class PoolRun {
   /** Runs until no operation is under way. */
   public void untilApplied() {
     run.tick();
-    run.until("the request is applied", () -> run.snapshot().operations.isEmpty());
+    run.until("the request is applied", () -> run.snapshot().operations().isEmpty());
   }
 
   public void release(String providerId) {
@@ -153,7 +150,7 @@ public final class PoolRun {
     change(next -> next.setDiscarded(true));
     run.until(
         "the pool is gone",
-        () -> run.snapshot().named(pool.getClass(), pool.getMetadata().getName()).isEmpty());
+        () -> run.snapshot().lookUp(pool.getClass(), pool.getMetadata().getName()).isEmpty());
     assertThat(report()).isEmpty();
     assertThat(run.surroundings().judge().left()).hasSize(others);
   }

@@ -129,7 +129,7 @@ public abstract class ProviderContract {
     HasMetadata machine = run.machineObject("w-0");
     ObjectNode named = Mapper.toTree(machine);
     named.withObjectProperty("spec").put("providerID", "cloud:///made-by-another");
-    run.snapshot().replace(Mapper.fromTree(named, machine.getClass()));
+    run.snapshot().put(Mapper.fromTree(named, machine.getClass()));
 
     run.until("it says why", () -> run.complaints().toString().contains("makes no second one"));
 
@@ -167,7 +167,7 @@ public abstract class ProviderContract {
     HasMetadata object =
         Mapper.fromTree(Mapper.toTree(run.clusterObject()), run.clusterObject().getClass());
     Marks.annotate(object, Marks.MANAGED_BY, "terraform");
-    run.snapshot().replace(object);
+    run.snapshot().put(object);
     run.tick();
     run.deleteCluster();
     run.until("the infrastructure cluster is gone", run::gone);

@@ -11,8 +11,6 @@ import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartOperations;
 import io.clusterapi.provider.observation.ObservationSchedule;
 import io.clusterapi.provider.observation.Observer;
-import io.clusterapi.provider.part.PartWatchRequest;
-import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.service.PartDrivers;
 import io.clusterapi.provider.service.ProviderSurveyor;
 import java.time.Duration;
@@ -36,7 +34,7 @@ final class ProviderProcess {
 
   private static final Duration BACKOFF = Duration.ofMillis(50);
 
-  private final FakeSnapshot snapshot;
+  private final ProviderCluster snapshot;
   private final List<PartDriver> intact;
   private final PartOperations handler;
   private final Inheritance inheritance;
@@ -52,7 +50,7 @@ final class ProviderProcess {
       Variant variant,
       Surroundings around,
       PretendTime time,
-      FakeSnapshot snapshot) {
+      ProviderCluster snapshot) {
     this.snapshot = snapshot;
     this.credentials = around.credentials();
     time.forget();
@@ -70,8 +68,7 @@ final class ProviderProcess {
     observer =
         new Observer(
             drivers,
-            (key, observation, sighting) ->
-                snapshot.sightings.put(observation, (Sighting) sighting),
+            (key, observation, sighting) -> snapshot.notice(observation, sighting),
             time,
             time.clock(),
             new ObservationSchedule(
@@ -84,13 +81,12 @@ final class ProviderProcess {
   /** Observes the parts that the cluster's watch requests name. */
   void observe() {
     Set<String> owners = new HashSet<>(observed);
-    owners.addAll(snapshot.watchRequests.keySet());
+    owners.addAll(snapshot.watchers());
     for (String owner : owners) {
-      Map<String, PartWatchRequest> wanted = snapshot.watchRequests.getOrDefault(owner, Map.of());
-      observer.observe(snapshot.key(), owner, new HashMap<>(wanted));
+      observer.observe(snapshot.key(), owner, new HashMap<>(snapshot.watchRequests(owner)));
     }
     observed.clear();
-    observed.addAll(snapshot.watchRequests.keySet());
+    observed.addAll(snapshot.watchers());
   }
 
   /** Tries an operation once and returns the state that the runtime would store. */
@@ -129,17 +125,19 @@ final class ProviderProcess {
   void credentialsChanged(String source) {
     credentials.changed(source);
     observer.observeNow(credentials.kept().affectedBy(source));
-    snapshot.operations.replaceAll(
-        (id, one) ->
-            awaited.containsKey(id) && CredentialChanges.concerns(source, awaited.get(id))
-                ? new OperationState(
-                    one.intent(),
-                    one.phase(),
-                    one.attempt(),
-                    one.problem(),
-                    Optional.empty(),
-                    one.result())
-                : one);
+    for (OperationState one : snapshot.operations().values()) {
+      if (awaited.containsKey(one.id())
+          && CredentialChanges.concerns(source, awaited.get(one.id()))) {
+        snapshot.record(
+            new OperationState(
+                one.intent(),
+                one.phase(),
+                one.attempt(),
+                one.problem(),
+                Optional.empty(),
+                one.result()));
+      }
+    }
   }
 
   Surveyor surveyor() {

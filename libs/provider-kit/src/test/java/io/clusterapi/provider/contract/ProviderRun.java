@@ -7,8 +7,11 @@ import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.events.InfraMachineObserved;
 import io.clusterapi.loop.move.Surveyor;
 import io.clusterapi.loop.plan.ClusterKey;
+import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.loop.plan.Published;
+import io.clusterapi.loop.runtime.StoredTables;
+import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.lifecycle.InfraPublishing;
 import io.clusterapi.provider.part.PartState;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -45,7 +49,7 @@ public final class ProviderRun {
   private final Variant variant;
   private final PretendTime time = new PretendTime();
   private final Surroundings around;
-  private final FakeSnapshot snapshot;
+  private final ProviderCluster snapshot;
   private final Declaring declaring;
   private final StrictSteps steps;
   private ProviderProcess process;
@@ -57,7 +61,7 @@ public final class ProviderRun {
    * The stored state before the last operations were begun; null unless the provider acts before
    * its commit.
    */
-  private FakeSnapshot.Stored beforeIntent;
+  private StoredTables beforeIntent;
 
   private BooleanSupplier killed = () -> false;
   private boolean stopped;
@@ -86,11 +90,11 @@ public final class ProviderRun {
     this.variant = variant;
     this.around = cloud.surroundings(time.clock());
     this.snapshot =
-        new FakeSnapshot(
+        new ProviderCluster(
             fixture.service(),
             time.clock(),
             variant.flaws(),
-            new ClusterKey(FakeSnapshot.KEY.namespace(), name));
+            new ClusterKey(ProviderCluster.KEY.namespace(), name));
     this.steps =
         new StrictSteps(cloud.simulator().faults(), snapshot, cloud.withheld(), time.clock());
     this.declaring = new Declaring(fixture.service(), snapshot, around.secrets());
@@ -114,11 +118,15 @@ public final class ProviderRun {
   public void restart() {
     stopped = false;
     if (variant.has(Flaw.FORGETS_WHAT_IT_BEGAN)) {
-      snapshot.operations.values().stream()
+      snapshot.operations().values().stream()
           .filter(OperationState::inFlight)
           .forEach(operation -> forgotten.add(operation.id()));
     }
-    snapshot.restart();
+    if (variant.has(Flaw.FORGETS_ITS_PARTS)) {
+      snapshot.operations().keySet().forEach(id -> snapshot.store(new Effect.Forget(id)));
+      snapshot.objects().values().forEach(one -> snapshot.store(new Effect.Remember(one, null)));
+    }
+    snapshot.restore(snapshot.stored());
     startProcess();
   }
 
@@ -189,7 +197,7 @@ public final class ProviderRun {
     settle();
     around.judge().check();
     boolean due =
-        snapshot.operations.values().stream()
+        snapshot.operations().values().stream()
             .filter(OperationState::inFlight)
             .anyMatch(o -> o.retryAt().map(at -> !at.isAfter(time.instant())).orElse(true));
     if (!looked && !due) {
@@ -203,21 +211,21 @@ public final class ProviderRun {
 
   private void settle() {
     if (variant.has(Flaw.ACTS_BEFORE_COMMIT)) {
-      Set<String> begun = Set.copyOf(snapshot.operations.keySet());
-      FakeSnapshot.Stored before = snapshot.stored();
-      snapshot.settleOnNews();
-      if (!begun.containsAll(snapshot.operations.keySet())) {
+      Set<String> begun = Set.copyOf(snapshot.operations().keySet());
+      StoredTables before = snapshot.stored();
+      snapshot.settle();
+      if (!begun.containsAll(snapshot.operations().keySet())) {
         beforeIntent = before;
       }
     } else {
-      snapshot.settleOnNews();
+      snapshot.settle();
     }
     process.observe();
   }
 
   private boolean operate(int most) {
     int tried = 0;
-    for (OperationState operation : List.copyOf(snapshot.operations.values())) {
+    for (OperationState operation : new TreeMap<>(snapshot.operations()).values()) {
       boolean due = operation.retryAt().map(at -> !at.isAfter(time.instant())).orElse(true);
       if (!operation.inFlight() || !due || forgotten.contains(operation.id())) {
         continue;
@@ -240,14 +248,14 @@ public final class ProviderRun {
         }
         return true;
       }
-      snapshot.operations.put(operation.id(), outcome);
+      snapshot.record(outcome);
     }
     return tried > 0;
   }
 
   private void moveOn() {
     List<Instant> due = new ArrayList<>(snapshot.wakes.values());
-    snapshot.operations.values().stream()
+    snapshot.operations().values().stream()
         .filter(OperationState::inFlight)
         .forEach(operation -> operation.retryAt().ifPresent(due::add));
     time.next().ifPresent(due::add);
@@ -288,10 +296,10 @@ public final class ProviderRun {
 
   String known() {
     StringBuilder text = new StringBuilder();
-    snapshot.operations.values().stream()
+    snapshot.operations().values().stream()
         .filter(operation -> operation.problem().isPresent())
         .forEach(operation -> text.append(operation.id()).append(operation.problem()).append('\n'));
-    return text + snapshot.memories.toString() + around.judge().left();
+    return text + snapshot.memories().toString() + around.judge().left();
   }
 
   public Instant now() {
@@ -362,18 +370,18 @@ public final class ProviderRun {
   // ---------------------------------------------------------------- observed state
 
   public boolean gone() {
-    return snapshot.all(declaring.clusterType()).isEmpty();
+    return snapshot.list(declaring.clusterType()).isEmpty();
   }
 
   public List<String> machines() {
-    return snapshot.all(declaring.machineType()).stream()
+    return snapshot.list(declaring.machineType()).stream()
         .map(m -> m.getMetadata().getName())
         .toList();
   }
 
   /** The published state of the infrastructure cluster. */
   public InfraClusterObserved cluster() {
-    HasMetadata object = snapshot.named(declaring.clusterType(), name).orElseThrow();
+    HasMetadata object = snapshot.lookUp(declaring.clusterType(), name).orElseThrow();
     return published(object) instanceof InfraClusterObserved state
         ? state
         : asInfrastructure(declaring.clusterType(), object);
@@ -389,7 +397,7 @@ public final class ProviderRun {
 
   /** The published state of a host. */
   public InfraMachineObserved machine(String name) {
-    HasMetadata object = snapshot.named(declaring.machineType(), name).orElseThrow();
+    HasMetadata object = snapshot.lookUp(declaring.machineType(), name).orElseThrow();
     return (InfraMachineObserved) published(object);
   }
 
@@ -407,17 +415,17 @@ public final class ProviderRun {
   }
 
   public boolean provisioned(String machine) {
-    return snapshot.named(declaring.machineType(), machine).isPresent()
+    return snapshot.lookUp(declaring.machineType(), machine).isPresent()
         && machine(machine).getProvisioned();
   }
 
   /** The messages of all conditions of this cluster's objects that are False. */
   public List<String> complaints() {
     List<String> all = new ArrayList<>();
-    List<HasMetadata> objects = new ArrayList<>(snapshot.all(declaring.clusterType()));
-    objects.addAll(snapshot.all(declaring.machineType()));
+    List<HasMetadata> objects = new ArrayList<>(snapshot.list(declaring.clusterType()));
+    objects.addAll(snapshot.list(declaring.machineType()));
     for (HasMetadata object : objects) {
-      io.clusterapi.model.Mapper.toTree(object)
+      Mapper.toTree(object)
           .at("/status/conditions")
           .forEach(
               condition -> {
@@ -431,14 +439,22 @@ public final class ProviderRun {
   }
 
   public <T extends HasMetadata> T object(Class<T> type, String name) {
-    return snapshot.named(type, name).orElseThrow();
+    return snapshot.lookUp(type, name).orElseThrow();
+  }
+
+  /** Changes an object, as a user does. */
+  public <T extends HasMetadata> void edit(T stored, Consumer<T> change) {
+    @SuppressWarnings("unchecked") // The copy has the class of the original.
+    T next = (T) Mapper.fromTree(Mapper.toTree(stored), stored.getClass());
+    change.accept(next);
+    snapshot.put(next);
   }
 
   <T> T survey(Function<Surveyor, T> question) {
     return steps.take(() -> question.apply(process.surveyor()));
   }
 
-  public FakeSnapshot snapshot() {
+  public ProviderCluster snapshot() {
     return snapshot;
   }
 
@@ -452,12 +468,12 @@ public final class ProviderRun {
 
   /** Parts of the infrastructure cluster, by key. */
   public Map<String, PartState> clusterParts() {
-    return parts(snapshot.named(declaring.clusterType(), name).orElseThrow());
+    return parts(snapshot.lookUp(declaring.clusterType(), name).orElseThrow());
   }
 
   /** Parts of a machine, by key. */
   public Map<String, PartState> machineParts(String name) {
-    return parts(snapshot.named(declaring.machineType(), name).orElseThrow());
+    return parts(snapshot.lookUp(declaring.machineType(), name).orElseThrow());
   }
 
   private Map<String, PartState> parts(HasMetadata owner) {
@@ -467,11 +483,8 @@ public final class ProviderRun {
   /** Deletes a part in the cloud without the provider's knowledge. */
   public void deleteBehindItsBack(HasMetadata owner, PartState part) {
     PartWatchRequest watchRequest =
-        snapshot
-            .watchRequests
-            .getOrDefault(owner.getMetadata().getUid(), Map.of())
-            .values()
-            .stream()
+        snapshot.watchRequests(owner.getMetadata().getUid()).values().stream()
+            .map(PartWatchRequest.class::cast)
             .filter(candidate -> candidate.key().equals(part.key()))
             .findFirst()
             .orElseThrow(() -> new AssertionError(part.key() + " is not watched"));
@@ -481,10 +494,10 @@ public final class ProviderRun {
   }
 
   public HasMetadata clusterObject() {
-    return snapshot.named(declaring.clusterType(), name).orElseThrow();
+    return snapshot.lookUp(declaring.clusterType(), name).orElseThrow();
   }
 
   public HasMetadata machineObject(String name) {
-    return snapshot.named(declaring.machineType(), name).orElseThrow();
+    return snapshot.lookUp(declaring.machineType(), name).orElseThrow();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.InfraMachineObserved;
+import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.Reference;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.lifecycle.Marks;
@@ -32,7 +33,8 @@ public final class RedeclarationCases {
     HasMetadata backup = restored(run.machineObject("cp-0"));
     HasMetadata manifest = manifest(run);
     removeByForce(run, run.machineObject("cp-0"), run.machineObject("w-0"), run.clusterObject());
-    run.snapshot().views.keySet().removeIf(view -> view.startsWith("MachineObserved/"));
+    List.of("cp-0", "w-0")
+        .forEach(name -> run.snapshot().lose(MachineObserved.class, "Machine", name));
 
     run.snapshot().add(manifest);
     run.snapshot().add(backup);
@@ -107,7 +109,7 @@ public final class RedeclarationCases {
     HasMetadata stopped = run.machineObject("w-0");
     HasMetadata anew = Mapper.fromTree(Mapper.toTree(stopped), stopped.getClass());
     Marks.annotate(anew, START_ANEW, "true");
-    run.snapshot().replace(anew);
+    run.snapshot().put(anew);
     run.snapshot().settle();
     assertThat(run.snapshot().remains(HasMetadata.class)).isEmpty();
     assertThat(run.snapshot().memory(anew, Parts.class).map(Parts::predecessor)).isEmpty();
@@ -156,7 +158,7 @@ public final class RedeclarationCases {
   }
 
   private static void tellNamespace(ProviderRun run, Instant createdAt) {
-    run.snapshot().view("Namespace", FakeSnapshot.KEY.namespace(), Declaring.namespace(createdAt));
+    run.snapshot().publish(Declaring.namespace(createdAt));
   }
 
   private static void declareAsReferred(ProviderRun run, HasMetadata object) {
@@ -167,7 +169,7 @@ public final class RedeclarationCases {
             ? cluster.getInfrastructureRef()
             : cluster.getControlPlaneRef();
     reference.setName(object.getMetadata().getName());
-    run.snapshot().view("Cluster", ProviderFixture.NAME, cluster);
+    run.snapshot().publish(cluster);
     run.snapshot().add(object);
   }
 

@@ -29,7 +29,7 @@ final class StrictSteps implements Strictness {
   private static final Map<String, Optional<ProviderPolicy>> POLICIES = new ConcurrentHashMap<>();
 
   private final Faults faults;
-  private final FakeSnapshot snapshot;
+  private final ProviderCluster snapshot;
   private final Optional<ProviderPolicy> policy;
   private final Set<String> withheld;
   private final LateReads lateReads;
@@ -41,7 +41,7 @@ final class StrictSteps implements Strictness {
    * @param withheld the rights that the test takes out of the policy
    * @param clock the time of the run, by which reads catch up and buckets fill
    */
-  StrictSteps(Faults faults, FakeSnapshot snapshot, Set<String> withheld, Clock clock) {
+  StrictSteps(Faults faults, ProviderCluster snapshot, Set<String> withheld, Clock clock) {
     this.lateReads = new LateReads(clock);
     this.requestLimits = new TokenBuckets(clock);
     this.faults = faults;
@@ -101,7 +101,7 @@ final class StrictSteps implements Strictness {
     if (!granted.contains(name)) {
       ProviderPolicy table = policy.orElseThrow();
       List<String> features =
-          table.featuresOf(snapshot.objects.values().stream().map(Mapper::toTree).toList());
+          table.featuresOf(snapshot.objects().values().stream().map(Mapper::toTree).toList());
       granted.addAll(
           ProviderPolicy.actions(table.rights(features)).stream()
               .filter(action -> !withheld.contains(action))

@@ -9,8 +9,7 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
-import io.clusterapi.planning.ManualClock;
-import io.clusterapi.provider.contract.FakeSnapshot;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +22,7 @@ class AdoptionControllerTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void onlyAClusterWithATopologyControlsItsInfrastructure(boolean topology) {
-    FakeSnapshot snapshot = new FakeSnapshot(null, new ManualClock(Instant.EPOCH));
+    ProviderCluster snapshot = ProviderCluster.withoutPlanners();
     AWSCluster infrastructure = new AWSCluster();
     infrastructure.setMetadata(new ObjectMetaBuilder().withName("demo").build());
     snapshot.add(infrastructure);
@@ -42,9 +41,7 @@ class AdoptionControllerTest {
             .setCreatedAt(Instant.EPOCH)
             .setLabels(topology ? Map.of("topology.cluster.x-k8s.io/owned", "") : Map.of())
             .build();
-    snapshot.view(
-        "Cluster",
-        "demo",
+    snapshot.publish(
         ClusterDesired.newBuilder().setMeta(meta).setInfrastructureRef(reference).build());
 
     List<Effect> effects =

@@ -8,13 +8,13 @@ import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
-import io.clusterapi.planning.ManualClock;
-import io.clusterapi.provider.contract.FakeSnapshot;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * letters.
  */
 class LateCommandsTest {
-  private final FakeSnapshot snapshot = new FakeSnapshot(null, new ManualClock(Instant.EPOCH));
+  private final ProviderCluster snapshot = ProviderCluster.withoutPlanners();
 
   @Test
   void aLateCommandDoesNotDeleteTheHostOfANewMachineOfTheSameName() {
@@ -74,7 +74,11 @@ class LateCommandsTest {
 
   private void host(String... owners) {
     AWSMachine host = new AWSMachine();
-    host.setMetadata(new ObjectMetaBuilder().withName("m").build());
+    host.setMetadata(
+        new ObjectMetaBuilder()
+            .withName("m")
+            .withLabels(Map.of(Marks.CLUSTER_NAME, "demo"))
+            .build());
     host.getMetadata().setOwnerReferences(new ArrayList<>());
     for (String uid : owners) {
       host.getMetadata()
@@ -91,9 +95,7 @@ class LateCommandsTest {
   }
 
   private void told(String uid) {
-    snapshot.view(
-        "Machine",
-        "m",
+    snapshot.publish(
         MachineDesired.newBuilder()
             .setMeta(
                 Meta.newBuilder()

@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.ResourceChanged;
-import io.clusterapi.provider.contract.FakeSnapshot;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NamespacePermissionTest {
-  private final FakeSnapshot snapshot = new FakeSnapshot(null, Clock.systemUTC());
+  private final ProviderCluster snapshot = ProviderCluster.withoutPlanners();
 
   @ParameterizedTest
   @CsvSource({
@@ -34,8 +33,12 @@ class NamespacePermissionTest {
 
     ResourceChanged namespace = new ResourceChanged();
     namespace.setMeta(new Meta());
+    namespace.getMeta().setKind("Namespace");
+    namespace.getMeta().setName("default");
+    namespace.getMeta().setNamespace("");
+    namespace.getMeta().setCluster("");
     namespace.getMeta().setLabels(Map.of("stage", "dev"));
-    snapshot.view("Namespace", "default", namespace);
+    snapshot.publish(namespace);
 
     assertThat(NamespacePermission.permits(null, selector, snapshot)).isEqualTo(after);
   }

@@ -8,8 +8,7 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.model.infrastructure.aws.AWSMachineTemplate;
-import io.clusterapi.planning.ManualClock;
-import io.clusterapi.provider.contract.FakeSnapshot;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class TemplateOwnersTest {
   private static final String OF_TOPOLOGY = "topology.cluster.x-k8s.io/owned";
 
-  private final FakeSnapshot snapshot = new FakeSnapshot(null, new ManualClock(Instant.EPOCH));
+  private final ProviderCluster snapshot = ProviderCluster.withoutPlanners();
   private final ClusterDesired cluster =
       ClusterDesired.newBuilder()
           .setMeta(
@@ -44,6 +43,7 @@ class TemplateOwnersTest {
     template
         .getMetadata()
         .setOwnerReferences(List.of(owner("other", "uid-other"), owner("demo", "uid-before")));
+    snapshot.put(template);
     host("workers", Map.of());
 
     assertThat(adopted())
@@ -66,7 +66,9 @@ class TemplateOwnersTest {
   void theTemplateOfAClassAndAPausedTemplateStayWithoutTheCluster() {
     template("of-class", Map.of());
     host("of-class", Map.of(OF_TOPOLOGY, ""));
-    template("paused", Map.of()).getMetadata().setAnnotations(Map.of(Marks.PAUSED, ""));
+    AWSMachineTemplate paused = template("paused", Map.of());
+    paused.getMetadata().setAnnotations(Map.of(Marks.PAUSED, ""));
+    snapshot.put(paused);
     host("paused", Map.of());
 
     assertThat(adopted()).isEmpty();
@@ -82,7 +84,7 @@ class TemplateOwnersTest {
   }
 
   private List<ObjectMeta> adopted() {
-    snapshot.view("Cluster", "demo", cluster);
+    snapshot.publish(cluster);
     return new Adoption<>(AWSCluster.class, AWSMachineTemplate.class, AWSMachine.class)
         .plan(snapshot).stream()
             .map(effect -> ((Effect.Update) effect).resource().getMetadata())
@@ -93,7 +95,7 @@ class TemplateOwnersTest {
     AWSMachineTemplate template = new AWSMachineTemplate();
     template.setMetadata(new ObjectMetaBuilder().withName(name).withLabels(labels).build());
     snapshot.add(template);
-    return snapshot.named(AWSMachineTemplate.class, name).orElseThrow();
+    return template;
   }
 
   private void host(String template, Map<String, String> labels) {
@@ -102,6 +104,7 @@ class TemplateOwnersTest {
         new ObjectMetaBuilder()
             .withName("of-" + template)
             .withLabels(labels)
+            .addToLabels(Marks.CLUSTER_NAME, "demo")
             .withAnnotations(Map.of(Marks.CLONED_FROM_NAME, template))
             .build());
     snapshot.add(host);

@@ -2,12 +2,13 @@ package io.clusterapi.vsphere.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.Mapper;
 import io.clusterapi.model.infrastructure.vsphere.VSphereCluster;
 import io.clusterapi.model.infrastructure.vsphere.VSphereClusterSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZone;
 import io.clusterapi.model.infrastructure.vsphere.VSphereDeploymentZoneSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachine;
-import io.clusterapi.provider.contract.FakeSnapshot;
+import io.clusterapi.provider.contract.ProviderCluster;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.vsphere.VSphereService;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -24,9 +25,10 @@ import org.junit.jupiter.api.Test;
 class ZoneKeepingTest {
   private static final String OWN = "default/demo";
   private static final String OTHER = "default/other";
+  private static final Map<String, String> OF_CLUSTER = Map.of(Marks.CLUSTER_NAME, "demo");
 
-  private final FakeSnapshot snapshot =
-      new FakeSnapshot(
+  private final ProviderCluster snapshot =
+      new ProviderCluster(
           new VSphereService(), Clock.fixed(Instant.parse("2030-01-01T00:00:00Z"), ZoneOffset.UTC));
 
   private void zone(Map<String, String> annotations, String... finalizers) {
@@ -44,12 +46,18 @@ class ZoneKeepingTest {
   }
 
   private VSphereDeploymentZone zone() {
-    return snapshot.named(VSphereDeploymentZone.class, "zone").orElseThrow();
+    return snapshot.lookUp(VSphereDeploymentZone.class, "zone").orElseThrow();
   }
 
   private void cluster(boolean chooses) {
     VSphereCluster cluster = new VSphereCluster();
-    cluster.setMetadata(new ObjectMetaBuilder().withName("demo").build());
+    cluster.setMetadata(
+        new ObjectMetaBuilder()
+            .withName("demo")
+            .withLabels(OF_CLUSTER)
+            .withOwnerReferences(
+                new OwnerReferenceBuilder().withKind("Cluster").withName("demo").build())
+            .build());
     cluster.setSpec(new VSphereClusterSpec());
     cluster.getSpec().server = "vcenter";
     cluster.getSpec().failureDomainSelector = chooses ? new LabelSelector() : null;
@@ -61,6 +69,7 @@ class ZoneKeepingTest {
     machine.setMetadata(
         new ObjectMetaBuilder()
             .withName("w-0")
+            .withLabels(OF_CLUSTER)
             .withAnnotations(Map.of(Marks.FAILURE_DOMAIN, "zone"))
             .withOwnerReferences(
                 new OwnerReferenceBuilder().withKind("Machine").withName("w-0").build())
@@ -70,7 +79,7 @@ class ZoneKeepingTest {
   }
 
   private void plan() {
-    new ZoneKeeping().plan(snapshot).forEach(snapshot::apply);
+    new ZoneKeeping().plan(snapshot).forEach(snapshot::store);
     assertThat(new ZoneKeeping().plan(snapshot)).as("planned again").isEmpty();
   }
 
@@ -136,11 +145,11 @@ class ZoneKeepingTest {
     VSphereMachine machine = machine();
     snapshot.delete(zone());
     plan();
-    assertThat(snapshot.all(VSphereDeploymentZone.class)).hasSize(1);
+    assertThat(snapshot.list(VSphereDeploymentZone.class)).hasSize(1);
 
     snapshot.delete(machine);
     plan();
-    assertThat(snapshot.all(VSphereDeploymentZone.class)).isEmpty();
+    assertThat(snapshot.list(VSphereDeploymentZone.class)).isEmpty();
   }
 
   @Test
@@ -155,7 +164,9 @@ class ZoneKeepingTest {
   @Test
   void aZoneOfAnotherServerIsIgnored() {
     zone(Map.of());
-    zone().getSpec().server = "elsewhere";
+    VSphereDeploymentZone elsewhere = Mapper.copy(zone(), VSphereDeploymentZone.class);
+    elsewhere.getSpec().server = "elsewhere";
+    snapshot.put(elsewhere);
     cluster(true);
     assertThat(new ZoneKeeping().plan(snapshot)).isEmpty();
     assertThat(List.of(zone().getMetadata().getAnnotations())).containsExactly(Map.of());
