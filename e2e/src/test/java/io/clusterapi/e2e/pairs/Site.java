@@ -62,6 +62,9 @@ final class Site implements AutoCloseable {
   int upgrades;
   boolean deleted;
 
+  /** The version that the user declares on the way to the wanted one; else null. */
+  String stopover;
+
   /** Whether a command is handing the cluster to another plane. */
   boolean changingHands;
 
@@ -140,19 +143,20 @@ final class Site implements AutoCloseable {
   }
 
   private void edit(ObjectNode object) {
+    String version = stopover == null ? version() : stopover;
     switch (object.path("kind").asText()) {
       case "KubeadmControlPlane" ->
-          object.withObject("/spec").put("version", version()).put("replicas", controlPlane);
+          object.withObject("/spec").put("version", version).put("replicas", controlPlane);
       case "MachineDeployment" ->
           object
               .withObject("/spec")
               .put("replicas", workers)
               .withObject("/template/spec")
-              .put("version", version());
-      case "MachinePool" -> object.withObject("/spec/template/spec").put("version", version());
+              .put("version", version);
+      case "MachinePool" -> object.withObject("/spec/template/spec").put("version", version);
       default -> {
         if (object.at("/spec/topology") instanceof ObjectNode topology) {
-          topology.put("version", version());
+          topology.put("version", version);
           topology.withObjectProperty("controlPlane").put("replicas", controlPlane);
           ClassCluster.workers(topology).put("replicas", workers);
         }

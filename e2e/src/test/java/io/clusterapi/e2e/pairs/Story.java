@@ -169,6 +169,14 @@ final class Story {
                         Mapper.fromTree(cluster, Cluster.class).getMetadata().getAnnotations()))
             .filter(state -> state.waiting() != null)
             .filter(state -> !upgradeHeld || state.change().version().isEmpty());
+    // Two held upgrades add up to a skipped version. The pre-flight names the way around.
+    if (waiting
+        .filter(state -> state.waiting().message().contains("Go through v1.34"))
+        .isPresent()) {
+      site.stopover = Site.VERSIONS.get(1);
+    } else if (site.stopover != null && site.runs(site.stopover)) {
+      site.stopover = null;
+    }
     if (waiting.isPresent() && !site.changingHands) {
       Process release =
           Commands.start(
