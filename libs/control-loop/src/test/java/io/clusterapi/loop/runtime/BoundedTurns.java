@@ -48,13 +48,13 @@ public final class BoundedTurns {
             (uid, change) -> {
               var now = change.now();
               if (now == null) {
-                cluster.remove(uid);
+                cluster.tables.remove(uid);
               } else {
-                cluster.store(now.stored().kind(), now.stored().object(), now.memory());
+                cluster.tables.store(now.stored().kind(), now.stored().object(), now.memory());
               }
             });
-    working.published().values().forEach(state -> state.ifPresent(cluster.own::put));
-    working.forgotten().forEach(cluster.own::forget);
-    working.begun().values().forEach(cluster.own::put);
+    working.published().values().forEach(state -> state.ifPresent(cluster.tables.own::put));
+    working.forgotten().forEach(cluster.tables.own::forget);
+    working.begun().values().forEach(cluster.tables.own::put);
   }
 }

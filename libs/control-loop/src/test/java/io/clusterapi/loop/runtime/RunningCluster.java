@@ -57,7 +57,7 @@ public class RunningCluster extends TestCluster {
     turn.begun().forEach(id -> places.put(id, ++begun));
     turn.wakes().forEach((uid, at) -> wakes.compute(uid, (same, before) -> at.orElse(null)));
     watched.putAll(turn.watchRequests());
-    watched.keySet().removeIf(uid -> find(uid).isEmpty());
+    watched.keySet().removeIf(uid -> tables.find(uid).isEmpty());
     return turn;
   }
 
@@ -69,12 +69,12 @@ public class RunningCluster extends TestCluster {
    */
   protected boolean reconcileWithShared(List<Object> changes, Set<String> due, boolean everything) {
     List<LoadedObject> before = sharedObjects();
-    for (ClusterState state : states()) {
+    for (ClusterState state : tables.states()) {
       Set<String> uids = new HashSet<>(due);
       uids.removeIf(
           uid -> state.object(uid).isEmpty() && !uid.equals(PlanningRound.ofCluster(state.key())));
-      boolean all = everything && (state == own || !state.objects().isEmpty());
-      if (state == own || all || !uids.isEmpty() || !state.operations().isEmpty()) {
+      boolean all = everything && (state == tables.own || !state.objects().isEmpty());
+      if (state == tables.own || all || !uids.isEmpty() || !state.operations().isEmpty()) {
         planned = state;
         try {
           reconcile(List.of(), changes, uids, all);
@@ -86,12 +86,9 @@ public class RunningCluster extends TestCluster {
     return !before.equals(sharedObjects());
   }
 
-  private List<ClusterState> states() {
-    return List.of(own, shared, clusterScoped);
-  }
-
   private List<LoadedObject> sharedObjects() {
-    return Stream.concat(shared.objects().stream(), clusterScoped.objects().stream()).toList();
+    return Stream.concat(tables.shared.objects().stream(), tables.clusterScoped.objects().stream())
+        .toList();
   }
 
   /** The UIDs of the objects whose watch requests are known. */
@@ -107,7 +104,7 @@ public class RunningCluster extends TestCluster {
   /** The objects of the cluster, of its namespace, and of no namespace, by kind and name. */
   public Map<String, HasMetadata> objects() {
     Map<String, HasMetadata> all = new TreeMap<>();
-    states().stream()
+    tables.states().stream()
         .flatMap(state -> state.objects().stream())
         .map(LoadedObject::typed)
         .forEach(object -> all.put(id(object), object));
@@ -122,7 +119,7 @@ public class RunningCluster extends TestCluster {
   /** The operations by their ids, the oldest first. */
   public Map<String, OperationState> operations() {
     Map<String, OperationState> all = new LinkedHashMap<>();
-    states().stream()
+    tables.states().stream()
         .flatMap(state -> state.operations().stream())
         .sorted(Comparator.comparing(operation -> places.get(operation.id())))
         .forEach(operation -> all.put(operation.id(), operation));
@@ -131,14 +128,14 @@ public class RunningCluster extends TestCluster {
 
   /** Stores the outcome of an operation's try. */
   public void record(OperationState outcome) {
-    states().stream()
+    tables.states().stream()
         .filter(state -> !state.operations(outcome.intent().ownerUid()).isEmpty())
         .forEach(state -> state.put(outcome));
   }
 
   /** The planners' memories as text, by the UIDs of their objects. */
   public Map<String, String> memories() {
-    return states().stream()
+    return tables.states().stream()
         .flatMap(state -> state.objects().stream())
         .filter(held -> held.remembered() != null)
         .collect(
@@ -151,10 +148,10 @@ public class RunningCluster extends TestCluster {
   }
 
   /** A new process reads these tables. It has no outcome, observation or deadline. */
-  public void restore(StoredTables tables) {
-    own = ClusterState.of(tables.own());
-    shared = ClusterState.of(tables.shared());
-    clusterScoped = ClusterState.of(tables.clusterScoped());
+  public void restore(StoredTables rows) {
+    tables.own = ClusterState.of(rows.own());
+    tables.shared = ClusterState.of(rows.shared());
+    tables.clusterScoped = ClusterState.of(rows.clusterScoped());
     gone.clear();
     wakes.clear();
     watched.clear();
@@ -162,7 +159,7 @@ public class RunningCluster extends TestCluster {
 
   /** A user takes an object's finalizers away. The store may keep its remains. */
   public void removeByForce(HasMetadata object) {
-    StoredResource before = find(object.getMetadata().getUid()).orElseThrow().stored();
+    StoredResource before = tables.find(object.getMetadata().getUid()).orElseThrow().stored();
     ObjectNode last = before.object().deepCopy();
     last.withObjectProperty("metadata").remove("finalizers");
     StoredResource deleted =
@@ -174,7 +171,7 @@ public class RunningCluster extends TestCluster {
             before.cluster(),
             before.revision(),
             last);
-    own.remove(
+    tables.own.remove(
         new JournalEntry(
             before.revision(),
             JournalEntry.Change.DELETED,
@@ -193,7 +190,7 @@ public class RunningCluster extends TestCluster {
 
   /** A state of another service is lost. Nobody collects its dependants. */
   public void lose(Class<? extends SpecificRecord> record, String kind, String name) {
-    own.removeView(record, kind + "/" + name);
+    tables.own.removeView(record, kind + "/" + name);
   }
 
   /** An owner in another service is gone. The next turn collects its dependants. */
@@ -204,16 +201,16 @@ public class RunningCluster extends TestCluster {
   /** An object is lost with its operations, in spite of its finalizers. Its dependants stay. */
   public void lose(HasMetadata object) {
     String uid = object.getMetadata().getUid();
-    own.operations(uid).forEach(operation -> own.forget(operation.id()));
+    tables.own.operations(uid).forEach(operation -> tables.own.forget(operation.id()));
     wakes.remove(uid);
     watched.remove(uid);
-    remove(uid);
+    tables.remove(uid);
   }
 
   /** A memory lacks a field, as one of an earlier release does. */
   public void forget(HasMetadata owner, String field) {
-    LoadedObject held = find(owner.getMetadata().getUid()).orElseThrow();
+    LoadedObject held = tables.find(owner.getMetadata().getUid()).orElseThrow();
     ObjectNode memory = held.memory().deepCopy();
-    store(held.stored().kind(), held.stored().object(), memory.without(field));
+    tables.store(held.stored().kind(), held.stored().object(), memory.without(field));
   }
 }

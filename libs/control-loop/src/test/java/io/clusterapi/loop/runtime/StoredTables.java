@@ -17,9 +17,9 @@ public record StoredTables(
 
   static StoredTables of(TestCluster cluster) {
     return new StoredTables(
-        read(cluster.own, cluster.remains(HasMetadata.class)),
-        read(cluster.shared, List.of()),
-        read(cluster.clusterScoped, List.of()));
+        read(cluster.tables.own, cluster.remains(HasMetadata.class)),
+        read(cluster.tables.shared, List.of()),
+        read(cluster.tables.clusterScoped, List.of()));
   }
 
   private static ClusterRows.Rows read(ClusterState state, List<Remains<HasMetadata>> remains) {

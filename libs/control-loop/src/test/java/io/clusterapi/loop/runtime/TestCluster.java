@@ -1,14 +1,10 @@
 package io.clusterapi.loop.runtime;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.GoneOwner;
-import io.clusterapi.loop.persistence.ObjectShape;
 import io.clusterapi.loop.persistence.Propagation;
-import io.clusterapi.loop.persistence.ResourceChange;
-import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.SystemMetadata;
 import io.clusterapi.loop.persistence.Transition;
 import io.clusterapi.loop.plan.ClusterKey;
@@ -27,7 +23,6 @@ import io.clusterapi.loop.runtime.snapshot.ClusterState.LoadedObject;
 import io.clusterapi.loop.runtime.snapshot.ClusterState.LoadedView;
 import io.clusterapi.loop.runtime.snapshot.SharedReaders;
 import io.clusterapi.loop.runtime.snapshot.WorkingSnapshot;
-import io.clusterapi.loop.testing.KnownConditions;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -120,16 +115,13 @@ public class TestCluster extends ForwardingSnapshot {
   private final Map<Class<?>, Controller<?>> controllers = new HashMap<>();
   private final ManualClock clock;
   private final Random newUids = new Random();
-  ClusterState own;
-  ClusterState shared;
-  ClusterState clusterScoped;
+  final TestTables tables;
 
   /** The state that the next turn plans; null for the cluster's own. */
   ClusterState planned;
 
   final List<String> gone = new ArrayList<>();
   private final List<String> faults = new ArrayList<>();
-  private long revision = 100;
   private final IdentityHashMap<Object, Object> replaced = new IdentityHashMap<>();
   private Work work = new Work(0, 0);
 
@@ -151,9 +143,7 @@ public class TestCluster extends ForwardingSnapshot {
     this.definition = definition;
     definition.controllers().forEach(controller -> controllers.put(controller.type(), controller));
     this.clock = new ManualClock(now);
-    this.own = own;
-    this.shared = shared == null ? own : shared;
-    this.clusterScoped = clusterScoped;
+    this.tables = new TestTables(own, shared == null ? own : shared, clusterScoped);
   }
 
   /**
@@ -177,12 +167,12 @@ public class TestCluster extends ForwardingSnapshot {
             ClusterState.of(own),
             ClusterState.of(shared),
             ClusterState.of(clusterScoped));
-    cluster.revision =
+    cluster.tables.revision =
         List.of(own, shared, clusterScoped).stream()
             .flatMap(rows -> rows.objects().stream())
             .mapToLong(row -> row.resource().revision())
             .max()
-            .orElse(cluster.revision);
+            .orElse(cluster.tables.revision);
     return cluster;
   }
 
@@ -207,7 +197,7 @@ public class TestCluster extends ForwardingSnapshot {
     }
     String name = metadata.path("name").asText();
     Optional<LoadedObject> before =
-        List.of(own, shared, clusterScoped).stream()
+        tables.states().stream()
             .flatMap(
                 snapshot ->
                     Optional.ofNullable(snapshot.objects(object.getClass()).get(name)).stream())
@@ -221,7 +211,7 @@ public class TestCluster extends ForwardingSnapshot {
                         tree,
                         metadata.path("uid").asText("uid-" + kind.kind() + "-" + name),
                         now()));
-    store(kind, next, before.map(LoadedObject::memory).orElse(null));
+    tables.store(kind, next, before.map(LoadedObject::memory).orElse(null));
     @SuppressWarnings("unchecked")
     T stored = (T) Mapper.fromTree(next, object.getClass());
     // Tests edit the instance that they got, so only the tree still has the earlier state.
@@ -237,38 +227,41 @@ public class TestCluster extends ForwardingSnapshot {
 
   /** As a user of the API who says what is to become of dependants. */
   public void delete(HasMetadata object, Propagation propagation) {
-    LoadedObject held = find(object.getMetadata().getUid()).orElseThrow();
+    LoadedObject held = tables.find(object.getMetadata().getUid()).orElseThrow();
     ObjectNode next = SystemMetadata.dying(held.stored().object(), now(), propagation);
     if (SystemMetadata.isDeparting(next)) {
-      remove(held.stored().uid());
+      tables.remove(held.stored().uid());
       gone.add(held.stored().uid());
     } else {
-      store(held.stored().kind(), next, held.memory());
+      tables.store(held.stored().kind(), next, held.memory());
     }
   }
 
   /** Another service publishes a state. */
   public void publish(SpecificRecord state) {
     Meta meta = (Meta) state.get(0);
-    Optional.ofNullable(own.views(state.getClass()).get(meta.getKind() + "/" + meta.getName()))
+    Optional.ofNullable(
+            tables.own.views(state.getClass()).get(meta.getKind() + "/" + meta.getName()))
         .map(LoadedView::state)
         .filter(before -> before != state)
         .ifPresent(before -> replaced.put(state, before));
-    (!meta.getCluster().isEmpty() ? own : meta.getNamespace().isEmpty() ? clusterScoped : shared)
+    (!meta.getCluster().isEmpty()
+            ? tables.own
+            : meta.getNamespace().isEmpty() ? tables.clusterScoped : tables.shared)
         .put(new LoadedView(topic(state.getClass()), meta.getKind(), meta.getName(), 1, state));
   }
 
   /** Another service retracts a state. */
   public void retract(Class<? extends SpecificRecord> record, String kind, String name) {
-    Optional.ofNullable(own.views(record).get(kind + "/" + name))
+    Optional.ofNullable(tables.own.views(record).get(kind + "/" + name))
         .ifPresent(seen -> gone.add(seen.meta().getUid()));
-    own.removeView(record, kind + "/" + name);
-    shared.removeView(record, kind + "/" + name);
+    tables.own.removeView(record, kind + "/" + name);
+    tables.shared.removeView(record, kind + "/" + name);
   }
 
   /** Something not stored is observed. */
   public void notice(String observationKey, Object observation) {
-    own.notice(observationKey, observation);
+    tables.own.notice(observationKey, observation);
   }
 
   /** An operation succeeds. */
@@ -288,7 +281,7 @@ public class TestCluster extends ForwardingSnapshot {
 
   private void outcome(String id, Phase phase, Problem problem, String result) {
     OperationState known =
-        own.operations().stream()
+        tables.own.operations().stream()
             .filter(operation -> operation.id().equals(id))
             .findFirst()
             .orElseThrow(
@@ -297,8 +290,8 @@ public class TestCluster extends ForwardingSnapshot {
                         "no operation "
                             + id
                             + " among "
-                            + own.operations().stream().map(OperationState::id).toList()));
-    own.put(
+                            + tables.own.operations().stream().map(OperationState::id).toList()));
+    tables.own.put(
         new OperationState(
             known.intent(),
             phase,
@@ -345,7 +338,7 @@ public class TestCluster extends ForwardingSnapshot {
     RoundWrites writes = round.writes(uid -> wordsWait && !everything && !uids.contains(uid));
     Transition transition = writes.transition(List.of());
     waiting = Set.copyOf(writes.waiting());
-    commit(transition, working);
+    tables.commit(base(), transition, working);
     List<String> wrong = round.faults().stream().map(RoundFaults.Fault::text).toList();
     faults.addAll(wrong);
     CandidatesCheck.run(definition.controllers(), working(), changes);
@@ -385,92 +378,12 @@ public class TestCluster extends ForwardingSnapshot {
     PlanningRound round = new PlanningRound(definition, controllers, working);
     round.give(List.of(effect));
     round.faults().forEach(fault -> faults.add(fault.text()));
-    commit(round.transition(List.of()), working);
+    tables.commit(base(), round.transition(List.of()), working);
   }
 
   /** Lets a test plan with controllers that have defects. */
   protected void replaceControllers(UnaryOperator<Controller<?>> replacement) {
     controllers.replaceAll((type, controller) -> replacement.apply(controller));
-  }
-
-  private void commit(Transition transition, WorkingSnapshot working) {
-    ClusterState base = base();
-    for (Transition.ResourceWrite write : transition.resources()) {
-      remove(write.uid());
-      if (write.change() != ResourceChange.Type.DELETED) {
-        KnownConditions.check(write.object());
-        OwnersCheck.run(write);
-        store(
-            write.kind(),
-            write.object(),
-            reread(working.touched().get(write.uid()).now().memory()));
-      }
-    }
-    for (Transition.MemoryWrite write : transition.memories()) {
-      LoadedObject held = find(write.uid()).orElseThrow();
-      store(held.stored().kind(), held.stored().object(), reread(write.memory()));
-    }
-    working
-        .published()
-        .forEach(
-            (id, seen) -> {
-              String record = id.substring(0, id.indexOf(' '));
-              seen.ifPresentOrElse(
-                  base::put,
-                  () ->
-                      Topics.recordClasses()
-                          .filter(type -> type.getName().equals(record))
-                          .forEach(
-                              type -> base.removeView(type, id.substring(record.length() + 1))));
-            });
-    transition.end().forEach(base::forget);
-    transition.droppedRemains().forEach(base::dropRemains);
-    working.begun().values().forEach(base::put);
-  }
-
-  /** As a database would give it back. */
-  private static JsonNode reread(JsonNode memory) {
-    try {
-      return memory == null || memory.isNull() ? null : Mapper.json().readTree(memory.toString());
-    } catch (java.io.IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
-  }
-
-  void store(Kind kind, ObjectNode object, JsonNode memory) {
-    JsonNode metadata = object.path("metadata");
-    String namespace = metadata.path("namespace").asText("");
-    String cluster = ObjectShape.cluster(kind, object);
-    String uid = metadata.path("uid").asText();
-    remove(uid);
-    long next = ++revision;
-    StoredResource stored =
-        new StoredResource(
-            kind,
-            uid,
-            namespace,
-            metadata.path("name").asText(),
-            cluster,
-            next,
-            ObjectShape.withVersion(object, next));
-    ClusterKey target = new ClusterKey(namespace, cluster);
-    for (ClusterState state : List.of(own, shared, clusterScoped)) {
-      if (state.key().equals(target)) {
-        state.put(stored, memory).packed();
-        stored.content().pack();
-        return;
-      }
-    }
-  }
-
-  void remove(String uid) {
-    own.remove(uid);
-    shared.remove(uid);
-    clusterScoped.remove(uid);
-  }
-
-  Optional<LoadedObject> find(String uid) {
-    return own.object(uid).or(() -> shared.object(uid)).or(() -> clusterScoped.object(uid));
   }
 
   private static String topic(Class<?> record) {
@@ -485,21 +398,21 @@ public class TestCluster extends ForwardingSnapshot {
   WorkingSnapshot working() {
     return new WorkingSnapshot(
         base(),
-        planned == clusterScoped ? clusterScoped : shared,
-        clusterScoped,
+        planned == tables.clusterScoped ? tables.clusterScoped : tables.shared,
+        tables.clusterScoped,
         namespace ->
-            Stream.of(shared, clusterScoped)
+            Stream.of(tables.shared, tables.clusterScoped)
                 .filter(state -> state.key().namespace().equals(namespace))
                 .findFirst()
                 .orElseGet(() -> new ClusterState(ClusterKey.shared(namespace))),
-        () -> List.of(shared),
+        () -> List.of(tables.shared),
         new SharedReaders(),
         now(),
         () -> new UUID(newUids.nextLong(), newUids.nextLong()));
   }
 
   private ClusterState base() {
-    return planned == null ? own : planned;
+    return planned == null ? tables.own : planned;
   }
 
   /** Makes a run repeatable: names and the order of planning follow from UIDs. */
@@ -516,7 +429,7 @@ public class TestCluster extends ForwardingSnapshot {
 
   @Override
   public ClusterKey key() {
-    return own.key();
+    return tables.own.key();
   }
 
   @Override

@@ -127,10 +127,10 @@ public final class ProviderCluster extends RunningCluster {
   }
 
   @Override
-  public void restore(StoredTables tables) {
+  public void restore(StoredTables rows) {
     edited = true;
     news.clear();
-    super.restore(tables);
+    super.restore(rows);
   }
 
   @Override
