@@ -136,7 +136,7 @@ final class Story {
     for (Errand errand : errands) {
       ended &= ask(errand::advance);
     }
-    return ask(this::keepTheHold) && ended && !site.changingHands;
+    return ask(this::keepTheHold) && ask(this::deleteStrayNodes) && ended && !site.changingHands;
   }
 
   /** The user waits out a refusal or an outage, and tries again. */
@@ -184,6 +184,23 @@ final class Story {
               List.of("rollout", "release", Site.NAME, "--change", waiting.get().change().id()));
       release.getInputStream().readAllBytes();
       release.waitFor();
+    }
+    return true;
+  }
+
+  /** A rotation names this remedy for a Node that a deleted Machine has left behind. */
+  private boolean deleteStrayNodes() throws IOException {
+    for (ObjectNode order : site.api().list(OPERATIONS, "CredentialRotation", NAMESPACE).items()) {
+      String message = OperationObjects.describe(order);
+      if (message.contains("delete each Node whose host is gone")) {
+        ApiClient workload = workload();
+        for (ObjectNode node : workload.list("v1", "Node", "").items()) {
+          String name = node.at("/metadata/name").asText();
+          if (message.contains(name) && !Site.is(node, "Ready")) {
+            workload.delete("v1", "Node", "", name);
+          }
+        }
+      }
     }
     return true;
   }

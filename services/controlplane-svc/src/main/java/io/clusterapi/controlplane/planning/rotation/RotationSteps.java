@@ -14,6 +14,7 @@ import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.controlplane.planning.state.RotationMemory.Phase;
 import io.clusterapi.controlplane.planning.state.RotationMemory.Step;
 import io.clusterapi.controlplane.planning.state.Rotations;
+import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
@@ -25,7 +26,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The steps of each phase of a rotation. Each step reports what it waits for, or goes on. */
 final class RotationSteps {
@@ -174,10 +177,19 @@ final class RotationSteps {
     Optional<String> wait =
         old.isEmpty()
             ? RotationChecks.findUnsettled(scope)
-            : Optional.of(
-                describe("new Nodes replace", old, scope)
-                    + ". That goes on by itself, except for stand-alone Machines and OnDelete groups");
+            : Optional.of(describe("new Nodes replace", old, scope) + describeRemedy(old, scope));
     wait.ifPresentOrElse(scope::reportWaiting, () -> scope.goOnTo(Step.Cleanup));
+  }
+
+  /** A Node stays behind if its Machine is deleted before the plane has seen the Node. */
+  private static String describeRemedy(List<String> old, RotationScope scope) {
+    Set<String> ofMachines =
+        scope.snapshot().views(MachineObserved.class).stream()
+            .map(MachineObserved::getNodeName)
+            .collect(Collectors.toSet());
+    return old.stream().anyMatch(ofMachines::contains)
+        ? ". That goes on by itself, except for stand-alone Machines and OnDelete groups"
+        : ". No Machine has these Nodes. Replace their hosts, or delete each Node whose host is gone";
   }
 
   private static void cleanUp(RotationScope scope) {
