@@ -35,6 +35,9 @@
       <executions><execution><id>test-slice</id><goals><goal>test-jar</goal></goals>
         <configuration><includes><include>io/clusterapi/loop/runtime/TestCluster*</include><include>io/clusterapi/loop/runtime/RunningCluster*</include>
           <include>io/clusterapi/loop/runtime/BoundedTurns*</include>
+          <include>io/clusterapi/loop/runtime/StoredTables*</include>
+          <include>io/clusterapi/loop/runtime/TestTables*</include>
+          <include>io/clusterapi/loop/runtime/TestService.class</include>
           <include>io/clusterapi/loop/runtime/CandidatesCheck*</include>
           <include>io/clusterapi/loop/runtime/OwnersCheck*</include>
           <include>io/clusterapi/loop/runtime/Work.class</include>
