@@ -9,7 +9,7 @@
     <surefire.timeout>5400</surefire.timeout>
     <surefire.method.timeout>20 m</surefire.method.timeout>
     <e2e.forks>1</e2e.forks>
-    <!-- The second compiler pays only in a simulation that runs for many minutes. -->
+    <!-- The second compiler pays only in a simulation that runs for hours. In CI it costs more CPU than it saves. -->
     <e2e.jit></e2e.jit>
     <e2e.archives.skip>true</e2e.archives.skip>
   </properties>
@@ -73,9 +73,15 @@
   </plugins></build>
   <profiles>
     <profile>
+      <!-- .ci/run builds this module with the others, and runs its tests in later parts. -->
+      <id>skip-tests</id>
+      <activation><property><name>e2e.skipTests</name></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+    <profile>
       <!-- Most tests wait much of their time. Two JVMs, each with its own stack, take the classes in turn. -->
       <id>ci</id>
-      <properties><e2e.forks>2</e2e.forks><e2e.jit>-XX:TieredStopAtLevel=4</e2e.jit><e2e.archives.skip>false</e2e.archives.skip></properties>
+      <properties><e2e.forks>2</e2e.forks><e2e.archives.skip>false</e2e.archives.skip></properties>
     </profile>
     <profile>
       <!-- Rows of the long lane take up to an hour each (300 kills, half an hour of soaking). -->

@@ -140,7 +140,7 @@ public final class Lanes {
     all.addAll(parts.ci());
     // The longest first, so that both workers end together.
     parts.longParts().values().stream()
-        .sorted(Comparator.comparing(Part::alone).thenComparing(part -> -seconds(part.name())))
+        .sorted(Comparator.comparing(Part::needs).thenComparing(part -> -seconds(part.name())))
         .forEach(all::add);
     for (String name : names) {
       if (all.stream().noneMatch(part -> part.name().contains(name))) {

@@ -5,6 +5,7 @@ import static io.clusterapi.lanes.TestClass.LONG;
 import static io.clusterapi.lanes.TestClass.REAL;
 import static io.clusterapi.lanes.TestClass.SIMULATED;
 
+import io.clusterapi.lanes.Part.Needs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,12 @@ final class Parts {
   static final String CONTAINERS = "containers";
 
   private static final String E2E = "e2e";
-  private static final String PAIRS = "pairs";
+
+  /** These packages take about half of the simulation's time. */
+  private static final String STORIES = "e2e\\.(fault|pairs|scenario|snapshots)\\..*";
+
   private static final String TRACING = "e2e.TracingTest";
+  private static final String LEAVE_DAILY = "-Dtest.left-out=ci | long | real | simulated";
   private static final List<String> MAVEN = List.of("mvn", "-B", "-ntp");
 
   private final List<TestClass> classes;
@@ -42,8 +47,8 @@ final class Parts {
   }
 
   /**
-   * The README's test command without the simulation. It also installs the modules, since later
-   * parts run just one.
+   * The README's test command without the tests of e2e, which come last and would leave a core
+   * idle. It also installs the modules, since later parts run just one.
    */
   Part daily() {
     List<String> command =
@@ -52,50 +57,70 @@ final class Parts {
             "verify",
             "install:install",
             "-Dmaven.test.failure.ignore",
-            "-Dtest.left-out=ci | long | real | simulated",
-            fullSize ? "-Plong" : "-Dtest.lane=daily");
-    return new Part(DAILY, command, names(TestClass::daily), true);
+            "-De2e.skipTests",
+            LEAVE_DAILY,
+            dailySize());
+    return new Part(
+        DAILY,
+        command,
+        names(test -> test.daily() && !test.module().equals(E2E)),
+        Needs.ALL_WORKERS);
+  }
+
+  private Part dailyEndToEnd() {
+    return new Part(
+        DAILY + "." + E2E,
+        command(surefire(E2E), LEAVE_DAILY, dailySize()),
+        names(test -> test.daily() && test.module().equals(E2E)),
+        Needs.aloneIf(fullSize));
+  }
+
+  private String dailySize() {
+    return fullSize ? "-Plong" : "-Dtest.lane=daily";
   }
 
   /** Takes the place of {@link #daily} in a run that resumes after it. */
   Part build() {
-    return new Part("build", command(MAVEN, "install", "-DskipTests"), List.of(), true);
+    return new Part(
+        "build", command(MAVEN, "install", "-DskipTests"), List.of(), Needs.ALL_WORKERS);
   }
 
   /** Fault tests start services all the time, and class-data archives halve each start. */
   Part archives() {
     List<String> command = command(MAVEN, "-Pci", "-pl", E2E, "exec:exec@class-data-archives");
-    return new Part("archives", command, List.of(), false);
+    return new Part("archives", command, List.of(), Needs.ONE_WORKER);
   }
 
-  /** The tests in the simulation, in two parts. Each has one JVM, which gets faster for minutes. */
+  /** The tests in the simulation, in a part for each core. They give way to all other parts. */
   List<Part> simulation() {
-    return List.of(simulated(SIMULATED, false), simulated(PAIRS, true));
+    return List.of(simulated("features", false), simulated("stories", true));
   }
 
-  private Part simulated(String name, boolean pairs) {
+  private Part simulated(String name, boolean stories) {
     List<String> names =
-        names(test -> test.has(SIMULATED) && test.name().startsWith(E2E + "." + PAIRS) == pairs);
+        names(test -> test.has(SIMULATED) && test.name().matches(STORIES) == stories);
     List<String> command =
         command(
-            pairs ? List.of("e2e/own-network", "mvn", "-B", "--offline") : MAVEN,
+            List.of("nice", "-n", "5", "e2e/own-network", "mvn", "-B", "--offline"),
             "-pl",
             E2E,
             "surefire:test@simulated",
             select(names),
             fullSize ? "-Plong" : "-Pci");
-    return new Part(name, command, names, false);
+    return new Part(
+        SIMULATED + "." + name, command, names, fullSize ? Needs.ONE_WORKER : Needs.IDLE_TIME);
   }
 
-  /** The other tests with the tag "ci": a part for each module, and one for real Kubernetes. */
+  /**
+   * The other tests of each CI run: a part for each module, two for e2e, and one for real nodes.
+   */
   List<Part> ci() {
     Set<String> modules = new TreeSet<>();
     classes.stream().filter(TestClass::ci).forEach(test -> modules.add(test.module()));
     modules.remove(E2E);
     return Stream.concat(
             modules.stream().map(module -> ciOf(module, false)),
-            // The last part needs the whole machine, so it waits for the simulation to end.
-            Stream.of(ciOf(E2E, true), ciOf(E2E, false)))
+            Stream.of(dailyEndToEnd(), ciOf(E2E, true), ciOf(E2E, false)))
         .toList();
   }
 
@@ -107,7 +132,7 @@ final class Parts {
     String forks = "-De2e.forks=" + (real || fullSize ? 1 : 2);
     List<String> command =
         tests(real ? realLane(CI) : surefire(module), names, CI, "-Dtest.left-out=long", forks);
-    return new Part(name, command, names, fullSize || module.equals(E2E));
+    return new Part(name, command, names, Needs.aloneIf(fullSize || module.equals(E2E)));
   }
 
   /** A part for each class with long tests, by its name, and the part {@link #CONTAINERS}. */
@@ -122,7 +147,7 @@ final class Parts {
             CONTAINERS,
             List.of("e2e/containers-lane"),
             List.of("machine.MachineServiceTest"),
-            true));
+            Needs.ALL_WORKERS));
     return parts;
   }
 
@@ -134,7 +159,8 @@ final class Parts {
             : tracing ? List.of("e2e/tracing-lane") : surefire(test.module());
     List<String> names = List.of(test.name());
     List<String> command = tests(program, names, LONG, "-Dtest.left-out=none");
-    return new Part(test.name(), command, names, fullSize || tracing || test.has(REAL));
+    return new Part(
+        test.name(), command, names, Needs.aloneIf(fullSize || tracing || test.has(REAL)));
   }
 
   /** The folders and files whose change calls for a long part first: its source and its module. */

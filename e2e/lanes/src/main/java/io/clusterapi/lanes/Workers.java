@@ -1,15 +1,16 @@
 package io.clusterapi.lanes;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
-/** Runs parts in their order, two at a time. A part that needs the machine runs alone. */
+/** Starts parts in their order, each when the workers that it needs are free. */
 final class Workers {
-  private static final int COUNT = 2;
+  static final int COUNT = 2;
 
   interface Work {
     void run(Part part) throws IOException, InterruptedException;
@@ -24,18 +25,20 @@ final class Workers {
       throws IOException, InterruptedException {
     Semaphore free = new Semaphore(COUNT);
     Queue<Exception> failures = new ConcurrentLinkedQueue<>();
+    List<Thread> started = new ArrayList<>();
     for (Part part : parts) {
       // Do not keep a worker idle for a part that is too long already.
       if (!fits.test(part)) {
         continue;
       }
-      int needed = part.alone() ? COUNT : 1;
+      int needed = part.needs().workers;
       free.acquire(needed);
       if (!fits.test(part)) {
         free.release(needed);
         continue;
       }
-      new Thread(
+      Thread thread =
+          new Thread(
               () -> {
                 try {
                   work.run(part);
@@ -45,10 +48,13 @@ final class Workers {
                   free.release(needed);
                 }
               },
-              part.name())
-          .start();
+              part.name());
+      thread.start();
+      started.add(thread);
     }
-    free.acquire(COUNT);
+    for (Thread thread : started) {
+      thread.join();
+    }
     if (!failures.isEmpty()) {
       throw new IOException("A part could not run: " + failures.peek(), failures.peek());
     }

@@ -64,6 +64,7 @@ class PartFoldersTest {
   private static Part part(String cases, int exitCode) {
     String report = "<testsuite name='io.clusterapi.ATest'>" + cases + "</testsuite>";
     String script = "echo \"$1\" >\"$CAPI_TEST_REPORTS/TEST-a.xml\"; exit " + exitCode;
-    return new Part("a", List.of("sh", "-c", script, "-", report), List.of("ATest"), false);
+    return new Part(
+        "a", List.of("sh", "-c", script, "-", report), List.of("ATest"), Part.Needs.ONE_WORKER);
   }
 }
