@@ -1,5 +1,6 @@
 package io.clusterapi.e2e;
 
+import static io.clusterapi.e2e.stack.TestCluster.AWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +14,7 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
 import io.clusterapi.local.cluster.Bundle;
+import io.clusterapi.model.conditions.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashSet;
 import java.util.List;
@@ -22,11 +24,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Unhealthy control-plane Machines are replaced, each by one other: the first before the cluster is
- * initialized, the second while the control plane grows, then one of three.
+ * initialized, the second while the control plane grows, then one of three, which still serves and
+ * therefore stays while its template is missing.
  */
 @Tag("ci")
 @Simulated
 class ControlPlaneRepairTest {
+  private static final String TEMPLATE = "AWSMachineTemplate";
   private static final String REMEDIATE = "cluster.x-k8s.io/remediate-machine";
   private static final String REPLACES = "controlplane.cluster.x-k8s.io/remediation-for";
 
@@ -70,7 +74,17 @@ class ControlPlaneRepairTest {
 
     Set<String> before = names();
     String second = original();
+    ObjectNode template = deleteTemplate();
     mark(second);
+    cluster.await(
+        "the template missed",
+        () ->
+            Conditions.message(Conditions.read(controlPlane()), "Remediating")
+                .contains("AWSMachineTemplate repair-control-plane"));
+    assertThat(names()).isEqualTo(before);
+    assertThat(cluster.controlPlaneMachines())
+        .noneMatch(machine -> machine.path("metadata").has("deletionTimestamp"));
+    stack.api().apply(template);
     cluster.await("Machine " + second + " replaced", () -> !names().contains(second));
     cluster.awaitReady(3, 1);
 
@@ -98,6 +112,15 @@ class ControlPlaneRepairTest {
         .map(machine -> machine.at("/metadata/name").asText())
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Returns the manifest that makes the template again. */
+  private ObjectNode deleteTemplate() {
+    String name = cluster.name() + "-control-plane";
+    ObjectNode template = stack.api().get(AWS, TEMPLATE, cluster.namespace(), name).orElseThrow();
+    stack.api().delete(AWS, TEMPLATE, cluster.namespace(), name);
+    template.withObject("/metadata").retain("name", "namespace");
+    return template.without("status");
   }
 
   private int tokens() {

@@ -27,7 +27,8 @@ import java.util.Set;
 
 /**
  * Replaces the Machines that a MachineHealthCheck marked, one at a time. This class deletes the
- * Machine, and {@link Scaling} creates its replacement. Rules and order are upstream's.
+ * Machine, and {@link Scaling} creates its replacement. Rules and order are upstream's, with the
+ * {@link SuccessorCheck} added.
  *
  * <p>An annotation of the control plane says that a replacement is under way. The new Machine
  * inherits it, so that its failure counts as a retry.
@@ -86,7 +87,8 @@ public final class Remediation {
     if (scope.initialized()) {
       Optional<EtcdObservation> etcd =
           scope.stackedEtcd() ? EtcdWatch.fresh(scope, purpose(machine)) : Optional.empty();
-      Optional<Objection> unsafe = safetyObjection(machine, etcd, scope);
+      Optional<Objection> unsafe =
+          successorObjection(machine, scope).or(() -> safetyObjection(machine, etcd, scope));
       if (unsafe.isPresent()) {
         reportObjection(machine, unsafe.get(), scope);
         return true;
@@ -301,6 +303,12 @@ public final class Remediation {
     return scope.connected()
         ? Optional.empty()
         : Optional.of(Objection.deferred("Waiting until the workload cluster can be reached"));
+  }
+
+  private static Optional<Objection> successorObjection(
+      ControlPlaneMachine machine, ControlPlaneScope scope) {
+    return SuccessorCheck.plan(machine, ControlPlaneReason.Remediating, scope)
+        .map(check -> Objection.deferred("It still serves, so the control plane is " + check));
   }
 
   /**

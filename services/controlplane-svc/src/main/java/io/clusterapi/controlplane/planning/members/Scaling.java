@@ -195,12 +195,11 @@ public final class Scaling {
       ControlPlaneMachine victim, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     Optional<String> unsafe =
         etcd.flatMap(
-            known -> EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), victim.nodeName()));
+                known ->
+                    EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), victim.nodeName()))
+            .or(() -> SuccessorCheck.plan(victim, ControlPlaneReason.RollingOut, scope));
     if (unsafe.isPresent()) {
       scope.block(unsafe.get());
-      return;
-    }
-    if (!SuccessorCheck.ensure(victim, scope)) {
       return;
     }
     if (!EtcdLeadership.ensureMovedOff(victim, etcd, false, scope)) {

@@ -11,10 +11,12 @@ import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.model.operations.UpgradeRisk;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import java.util.Optional;
 
 /**
- * A rollout without surge deletes a healthy member before its successor exists. It first asks the
- * provider about the successor's template, image and credentials.
+ * A remediation, or a rollout without surge, deletes a member before its successor exists. If that
+ * member still serves, they first ask the provider about the successor's template, image and
+ * credentials.
  */
 public final class SuccessorCheck {
   public static final String AWAIT = "await-new-machine";
@@ -22,12 +24,13 @@ public final class SuccessorCheck {
 
   private SuccessorCheck() {}
 
-  /** Returns whether the Machine may go. */
-  static boolean ensure(ControlPlaneMachine victim, ControlPlaneScope scope) {
+  /** Says why the Machine must stay; empty if it may go. */
+  static Optional<String> plan(
+      ControlPlaneMachine victim, ControlPlaneReason cause, ControlPlaneScope scope) {
     boolean surplus = scope.machines().size() > ControlPlaneSpecs.replicas(scope.object());
     if (surplus || !scope.serves(victim) || isWaived(scope)) {
       cancel(scope);
-      return true;
+      return Optional.empty();
     }
     String question = NewMachineQuestion.of(scope.cluster(), scope.permitted()).toString();
     Operation check = scope.operation(AWAIT, victim.uid(), ChildNames.token(question));
@@ -35,11 +38,11 @@ public final class SuccessorCheck {
         .filter(other -> !other.id().equals(check.id()))
         .forEach(Operation::forget);
     if (check.progress() == Operation.Progress.SUCCEEDED) {
-      return true;
+      return Optional.empty();
     }
-    check.begin(question, new Note(ControlPlaneReason.RollingOut, ACT));
-    scope.block(check.describe(ACT) + (check.problem().isEmpty() ? "" : describeWaiver(scope)));
-    return false;
+    check.begin(question, new Note(cause, ACT));
+    return Optional.of(
+        check.describe(ACT) + (check.problem().isEmpty() ? "" : describeWaiver(scope)));
   }
 
   static void cancel(ControlPlaneScope scope) {

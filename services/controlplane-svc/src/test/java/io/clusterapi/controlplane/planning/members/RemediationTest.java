@@ -14,9 +14,11 @@ import io.clusterapi.events.CreateMachine;
 import io.clusterapi.events.DeleteMachine;
 import io.clusterapi.events.MachineReport;
 import io.clusterapi.events.ReportedCondition;
+import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus.LastRemediation;
+import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.planning.FixedPoint;
 import java.time.Duration;
 import java.util.HashSet;
@@ -78,6 +80,51 @@ class RemediationTest {
     cluster.setTopology("v1.99.0", "v1.98.0", "v1.99.0");
     play(cluster);
     assertThat(cluster.machines).hasSize(3).doesNotContainKey(victim);
+  }
+
+  @Test
+  void aMemberThatStillServesStaysUntilItsSuccessorCanStart() {
+    FakeCluster cluster = grown(3);
+    cluster.stalled.add(SuccessorCheck.AWAIT);
+    String victim = mark(cluster, 1);
+    play(cluster);
+    assertThat(cluster.members).hasSize(3).contains(victim);
+
+    cluster.table.retrying(successorChecks(cluster).get(0).intent(), "ami-1 is gone");
+    play(cluster);
+    assertThat(said(cluster, victim).getReason()).isEqualTo("RemediationDeferred");
+    assertThat(said(cluster, victim).getMessage())
+        .contains("ami-1 is gone", PreflightWaiver.ANNOTATION + "=image");
+
+    cluster.stalled.clear();
+    play(cluster);
+    assertThat(cluster.members).hasSize(3).doesNotContain(victim);
+    assertThat(successorChecks(cluster)).isEmpty();
+  }
+
+  @Test
+  void aDeadMemberGoesWithoutAWordFromTheCloud() {
+    FakeCluster cluster = grown(3);
+    cluster.stalled.add(SuccessorCheck.AWAIT);
+    String victim = List.copyOf(cluster.machines.keySet()).get(1);
+    cluster.dead.add(victim);
+    cluster.markTheDead();
+    play(cluster);
+    assertThat(cluster.members).hasSize(3).doesNotContain(victim);
+  }
+
+  @Test
+  void aMachineThatRecoversNeedsNoSuccessor() {
+    FakeCluster cluster = grown(3);
+    cluster.stalled.add(SuccessorCheck.AWAIT);
+    String victim = mark(cluster, 1);
+    play(cluster);
+
+    cluster.sick.clear();
+    cluster.publishMachines();
+    play(cluster);
+    assertThat(cluster.members).contains(victim);
+    assertThat(successorChecks(cluster)).isEmpty();
   }
 
   @Test
@@ -310,6 +357,12 @@ class RemediationTest {
             MachineHealth.types(true).stream()
                 .map(type -> org.assertj.core.groups.Tuple.tuple(type, "TRUE"))
                 .toList());
+  }
+
+  private static List<OperationState> successorChecks(FakeCluster cluster) {
+    return cluster.table.operations().values().stream()
+        .filter(operation -> operation.type().equals(SuccessorCheck.AWAIT))
+        .toList();
   }
 
   private static ReportedCondition said(FakeCluster cluster, String machine) {
