@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
+import io.clusterapi.simulator.cloud.Fault;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,21 @@ class OfferedSizesTest extends OnSimulator<AzureFixture> {
     run.until("all run", () -> run.machines().stream().allMatch(run::provisioned));
 
     assertThat(cloud.simulator().faults().calls()).containsEntry("compute:GET skus", 1);
+    run.delete();
+  }
+
+  /** The same answer names the zones. An earlier machine would get an availability set instead. */
+  @Test
+  void aClusterWaitsForTheZonesOfItsRegion() {
+    ProviderRun run = run(fixture.declared().toArray(HasMetadata[]::new));
+    faults(
+        new Fault("compute:GET skus", Fault.Kind.ERROR, null, 0, null, 0, 503, null, null, null));
+    untilSaid(run, "zones: ", "skus");
+    assertThat(run.cluster().getProvisioned()).isFalse();
+
+    faults();
+    run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
+    assertThat(run.cluster().getFailureDomains()).hasSize(3);
     run.delete();
   }
 }

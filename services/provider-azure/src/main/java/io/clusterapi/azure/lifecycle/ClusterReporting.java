@@ -64,13 +64,22 @@ final class ClusterReporting {
     for (Map.Entry<ArmType, String> entry : new TreeMap<>(CONDITIONS).entrySet()) {
       all &= condition(conditions, entry.getKey(), entry.getValue());
     }
-    boolean complete = all && parts.ready(PartKeys.KEY_API_BALANCER).isPresent();
+    boolean built = all && parts.ready(PartKeys.KEY_API_BALANCER).isPresent();
+    // A machine gets its zone or its availability set for good, so the zones must be known first.
+    Optional<PartState> awaitedZones = parts.part(PartKeys.KEY_ZONES).filter(part -> !part.ready());
+    boolean complete = built && awaitedZones.isEmpty();
     if (complete && !Boolean.TRUE.equals(status.ready)) {
       endpoint(cluster, apiPort);
       status.ready = true;
     }
     if (complete) {
       conditions.isTrue(AzureConditions.NETWORK);
+    } else if (built && awaitedZones.get().message() != null) {
+      conditions.isFalse(
+          AzureConditions.NETWORK,
+          Severity.Warning,
+          AzureConditions.FAILED,
+          PartKeys.KEY_ZONES + ": " + awaitedZones.get().message());
     } else {
       conditions.isFalse(
           AzureConditions.NETWORK,
