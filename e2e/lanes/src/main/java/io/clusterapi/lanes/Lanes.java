@@ -35,6 +35,9 @@ public final class Lanes {
   /** A CI run may take 45 minutes. The rest is room for a part that is slower than its row. */
   private static final Duration CI_TIME = Duration.ofMinutes(Long.getLong("capi.ci.minutes", 42));
 
+  /** A machine of a slower pace might not end the usual run within 90 minutes. */
+  private static final double SLOW_PACE = 1.3;
+
   private static final int LOG_LINES = 25;
 
   private final Path root;
@@ -115,9 +118,17 @@ public final class Lanes {
     }
     // The daily part shows how much slower this machine is than the one that measured the rows.
     double pace = Math.max(1, (double) outcomes.get(Parts.DAILY).seconds() / seconds(Parts.DAILY));
-    List<Part> queue = new ArrayList<>(parts.simulation());
-    queue.add(parts.archives());
-    queue.addAll(parts.ci());
+    boolean slow = pace > SLOW_PACE;
+    Parts sized = slow ? parts.withSmallerSamples() : parts;
+    List<Part> queue = new ArrayList<>(sized.simulation());
+    queue.add(sized.archives());
+    queue.addAll(sized.ci());
+    if (slow) {
+      queue.removeIf(part -> part.name().equals(Parts.REAL_NODES));
+      System.out.printf(
+          "This machine is slow. The tests take smaller samples, and .ci/all must run %s.%n",
+          Parts.REAL_NODES);
+    }
     order.forEach(name -> queue.add(longParts.get(name)));
     Workers.run(
         queue,

@@ -24,10 +24,12 @@ final class Parts {
   /** Runs one service's tests on Testcontainers. */
   static final String CONTAINERS = "containers";
 
+  static final String REAL_NODES = "ci." + REAL;
+
   private static final String E2E = "e2e";
 
-  /** These packages take about half of the simulation's time. */
-  private static final String STORIES = "e2e\\.(fault|pairs|scenario|snapshots)\\..*";
+  /** The packages below e2e take about half of the simulation's time. */
+  private static final String STORIES = "e2e\\..+\\..+";
 
   private static final String TRACING = "e2e.TracingTest";
   private static final String LEAVE_DAILY = "-Dtest.left-out=ci | long | real | simulated";
@@ -79,6 +81,13 @@ final class Parts {
     return fullSize ? "-Plong" : "-Dtest.lane=daily";
   }
 
+  /** The same parts, whose tests take a quarter of their usual seeds and sampled cases. */
+  Parts withSmallerSamples() {
+    List<String> more = new ArrayList<>(options);
+    more.add("-Dcapi.test.thinning=4");
+    return new Parts(classes, fullSize, more);
+  }
+
   /** Takes the place of {@link #daily} in a run that resumes after it. */
   Part build() {
     return new Part(
@@ -127,7 +136,7 @@ final class Parts {
   private Part ciOf(String module, boolean real) {
     List<String> names =
         names(test -> test.ci() && test.module().equals(module) && test.has(REAL) == real);
-    String name = "ci." + (real ? REAL : module.substring(module.lastIndexOf('/') + 1));
+    String name = real ? REAL_NODES : "ci." + module.substring(module.lastIndexOf('/') + 1);
     // Most end-to-end tests wait much of their time, so two JVMs take their classes in turn.
     String forks = "-De2e.forks=" + (real || fullSize ? 1 : 2);
     List<String> command =

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No test of this project is out of reach. */
 class ProjectLanesTest {
@@ -30,9 +32,11 @@ class ProjectLanesTest {
     assertThat(problemsWith()).isEmpty();
   }
 
-  @Test
-  void aPartMustReportEachClass() {
-    Parts parts = new Parts(classes, false, List.of());
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPartMustReportEachClass(boolean slowMachine) {
+    Parts usual = new Parts(classes, false, List.of());
+    Parts parts = slowMachine ? usual.withSmallerSamples() : usual;
     Stream<Part> all =
         Stream.of(
                 List.of(parts.daily()), parts.simulation(), parts.ci(), parts.longParts().values())

@@ -48,7 +48,10 @@ class PairsTest {
   /** CI has time for a quarter of the pairs. Each action comes twice first, and twice second. */
   private static boolean hasItsTurn(List<Action> pair) {
     long turn = Long.getLong("capi.test.turn", 0);
-    return Settings.thorough() || (pair.get(0).ordinal() + pair.get(1).ordinal() + turn) % 4 == 0;
+    int first = pair.get(0).ordinal();
+    return Settings.thorough()
+        || ((first + pair.get(1).ordinal() + turn) % 4 == 0
+            && (first + turn / 4) % Settings.thinning() == 0);
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")

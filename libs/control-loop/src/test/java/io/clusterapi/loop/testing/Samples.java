@@ -13,6 +13,9 @@ import java.util.SplittableRandom;
 public final class Samples {
   private static final int TURN = Integer.getInteger("capi.test.turn", 0);
 
+  /** On a slow machine, CI lets each case wait so many times as long for its turn. */
+  private static final int THINNING = Integer.getInteger("capi.test.thinning", 1);
+
   private Samples() {}
 
   /** Whether all cases run. */
@@ -36,6 +39,7 @@ public final class Samples {
   /** Whether it is this case's turn, which comes once in so many on average. */
   public static boolean hasTurn(String name, int turns) {
     return allRun()
-        || new SplittableRandom((long) TURN << 32 ^ name.hashCode()).nextInt(turns) == 0;
+        || turns == 1
+        || new SplittableRandom((long) TURN << 32 ^ name.hashCode()).nextInt(turns * THINNING) == 0;
   }
 }
