@@ -1,6 +1,5 @@
 package io.clusterapi.lanes;
 
-import io.clusterapi.lanes.LongOrder.Candidate;
 import io.clusterapi.lanes.TestResult.State;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +31,8 @@ public final class Lanes {
       """;
   private static final List<String> FLAGS = List.of("--full-size", "--again", "--record");
 
-  /** A CI run may take 45 minutes. The rest is room for a part that is slower than its row. */
-  private static final Duration CI_TIME = Duration.ofMinutes(Long.getLong("capi.ci.minutes", 42));
+  /** A CI run may take 90 minutes. The rest is room for a part that is slower than its row. */
+  private static final Duration LAST_END = Duration.ofMinutes(70);
 
   /** A machine of a slower pace might not end the usual run within 90 minutes. */
   private static final double SLOW_PACE = 1.3;
@@ -77,7 +76,8 @@ public final class Lanes {
       return 2;
     }
     Path root = Path.of("").toAbsolutePath();
-    List<String> options = new ArrayList<>(List.of("-Dtest.turn=" + new History(root).turn()));
+    Turn turn = Turn.of(root);
+    List<String> options = new ArrayList<>(List.of("-Dtest.turn=" + turn.number()));
     words.stream().filter(word -> word.startsWith("-D")).forEach(options::add);
     Lanes lanes = new Lanes(root, words.contains("--full-size"), options);
     List<String> problems = lanes.parts.problems(lanes.tables);
@@ -85,33 +85,14 @@ public final class Lanes {
       throw new IOException(String.join("\n", problems));
     }
     if (command.equals("ci")) {
-      lanes.ci(Instant.ofEpochSecond(Long.parseLong(words.get(0))).plus(CI_TIME));
+      lanes.ci(turn, Instant.ofEpochSecond(Long.parseLong(words.get(0))).plus(LAST_END));
     } else {
       lanes.all(words);
     }
     return lanes.summarize() ? 0 : 1;
   }
 
-  private void ci(Instant end) throws IOException, InterruptedException {
-    History history = new History(root);
-    String base = history.lastLanding();
-    List<List<String>> commits = history.changesSince(base);
-    Map<String, Part> longParts = parts.longParts();
-    List<Candidate> candidates =
-        longParts.keySet().stream()
-            .map(
-                name -> new Candidate(name, parts.ownCode(name), tables.rows().get(name).folders()))
-            .toList();
-    List<String> order = LongOrder.of(candidates, commits, history.turn());
-    List<String> changed =
-        candidates.stream()
-            .filter(part -> LongOrder.isChanged(part, commits))
-            .map(Candidate::name)
-            .toList();
-    System.out.printf(
-        "%d of %d long parts test code that changed since %s. Their order:%n  %s%n",
-        changed.size(), order.size(), base, String.join(" ", order));
-
+  private void ci(Turn turn, Instant end) throws IOException, InterruptedException {
     PartFolders.delete(folders.folder());
     if (!build(parts.daily())) {
       return;
@@ -129,19 +110,12 @@ public final class Lanes {
           "This machine is slow. The tests take smaller samples, and .ci/all must run %s.%n",
           Parts.REAL_NODES);
     }
-    order.forEach(name -> queue.add(longParts.get(name)));
+    Workers.run(queue, part -> true, this::runPart);
+    // Long parts wait for the simulation, which would get no idle time beside them.
     Workers.run(
-        queue,
-        part ->
-            !longParts.containsKey(part.name())
-                || Instant.now().plusSeconds((long) (pace * seconds(part.name()))).isBefore(end),
+        turn.rotate(parts.longParts().values()),
+        part -> Instant.now().plusSeconds((long) (pace * seconds(part.name()))).isBefore(end),
         this::runPart);
-    List<String> left = changed.stream().filter(name -> !outcomes.containsKey(name)).toList();
-    if (!left.isEmpty()) {
-      System.out.printf(
-          "No time was left for %d parts of changed code. .ci/all runs them:%n  %s%n",
-          left.size(), String.join(" ", left));
-    }
   }
 
   private void all(List<String> words) throws IOException, InterruptedException {
@@ -223,7 +197,7 @@ public final class Lanes {
   }
 
   private int seconds(String part) {
-    return tables.rows().get(part).seconds();
+    return tables.seconds().get(part);
   }
 
   private boolean summarize() throws IOException {

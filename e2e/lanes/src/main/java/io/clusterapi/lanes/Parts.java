@@ -9,7 +9,6 @@ import io.clusterapi.lanes.Part.Needs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -172,17 +171,6 @@ final class Parts {
         test.name(), command, names, Needs.aloneIf(fullSize || tracing || test.has(REAL)));
   }
 
-  /** The folders and files whose change calls for a long part first: its source and its module. */
-  List<String> ownCode(String part) {
-    Optional<TestClass> test = classes.stream().filter(any -> any.name().equals(part)).findFirst();
-    return test.stream()
-        .flatMap(
-            found ->
-                Stream.of(
-                    found.source(), found.module() + "/src/main", found.module() + "/api/src/main"))
-        .toList();
-  }
-
   /** Says which classes no part would run, and where the tables and the classes disagree. */
   List<String> problems(Tables tables) {
     List<String> problems = new ArrayList<>();
@@ -207,9 +195,9 @@ final class Parts {
     Set<String> wanted = new TreeSet<>(longParts().keySet());
     wanted.add(DAILY);
     wanted.stream()
-        .filter(name -> !tables.rows().containsKey(name))
+        .filter(name -> !tables.seconds().containsKey(name))
         .forEach(name -> problems.add(name + " has no row in " + Tables.LONG_TESTS + ". Add it."));
-    tables.rows().keySet().stream()
+    tables.seconds().keySet().stream()
         .filter(name -> !wanted.contains(name))
         .forEach(name -> problems.add(name + " has no long tests. Remove its row."));
     tables.allowedSkips().keySet().stream()

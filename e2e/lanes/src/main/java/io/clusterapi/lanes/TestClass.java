@@ -30,8 +30,4 @@ record TestClass(String module, String name, Set<String> tags, Set<String> metho
   boolean has(String tag) {
     return tags.contains(tag) || methodTags.contains(tag);
   }
-
-  String source() {
-    return module + "/src/test/java/" + (PACKAGE + name).replace('.', '/') + ".java";
-  }
 }

@@ -47,12 +47,6 @@ class ProjectLanesTest {
   }
 
   @Test
-  void theFoldersOfTheRowsExist() {
-    assertThat(tables.rows().values().stream().flatMap(row -> row.folders().stream()))
-        .allSatisfy(folder -> assertThat(ROOT.resolve(folder)).exists());
-  }
-
-  @Test
   void aClassInheritsTestsAndTags() {
     assertThat(classes)
         .contains(
@@ -78,10 +72,7 @@ class ProjectLanesTest {
 
   @Test
   void rowsWithoutAClassAreNamed() {
-    Tables stale =
-        new Tables(
-            Map.of("e2e.GoneTest", new Tables.Row("e2e.GoneTest", 1, List.of())),
-            Map.of("e2e.GoneTest#one", "reason"));
+    Tables stale = new Tables(Map.of("e2e.GoneTest", 1), Map.of("e2e.GoneTest#one", "reason"));
 
     assertThat(new Parts(classes, false, List.of()).problems(stale))
         .contains(

@@ -45,7 +45,10 @@ class PairsTest {
     return new SplittableRandom(seed).ints(3, 0, ALL.size()).mapToObj(ALL::get).toList();
   }
 
-  /** CI has time for a quarter of the pairs. Each action comes twice first, and twice second. */
+  /**
+   * CI has time for a quarter of the pairs. Each action comes twice first, and twice second. A slow
+   * machine takes a part of these, which moves on every fourth turn.
+   */
   private static boolean hasItsTurn(List<Action> pair) {
     long turn = Long.getLong("capi.test.turn", 0);
     int first = pair.get(0).ordinal();
