@@ -1,5 +1,7 @@
 package io.clusterapi.machine.planning;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ClusterDesired;
@@ -148,6 +150,18 @@ public final class World {
             (uid, wake) -> wake.ifPresentOrElse(at -> wakes.put(uid, at), () -> wakes.remove(uid)));
     hear(result);
     return result;
+  }
+
+  /** Like {@link #settle}, but each turn plans only the objects that a change affects. */
+  public void reactUntilQuiet() {
+    Random random = new Random(1);
+    for (int step = 0; !react().isIdle() || owes(); step++) {
+      assertThat(step).isLessThan(1_000);
+      if (owes()) {
+        answer(random);
+      }
+    }
+    assertThat(reconcile().isIdle()).isTrue();
   }
 
   /** Moves the clock to the next time an object wants to be planned; false if none does. */

@@ -19,6 +19,7 @@ import io.clusterapi.machine.planning.state.Deployments;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
+import io.clusterapi.machine.planning.state.Obstacles;
 import io.clusterapi.machine.planning.state.RotatedWorkers;
 import io.clusterapi.machine.planning.state.TemplateHold;
 import io.clusterapi.model.LabelSelectors;
@@ -32,6 +33,7 @@ import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.MachineTemplateSpec;
 import io.clusterapi.model.core.TemplateMetadata;
 import io.clusterapi.model.feature.Features;
+import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -59,8 +61,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     return change instanceof ClusterDesired
         || change instanceof ClusterObserved
         || ClusterSummary.isRetracted(change)
-        || (change instanceof ControlPlaneDesired controlPlane
-            && RotatedWorkers.findNewer(deployment, controlPlane).isPresent())
+        || change instanceof ControlPlaneDesired
         || (isOfControlPlane(change)
             && (Deployments.isHeld(deployment) || InPlaceRollout.isBlocked(deployment)))
         || (change instanceof Machine machine && isOf(Objects.labels(machine), deployment))
@@ -69,8 +70,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
   }
 
   private static boolean isOfControlPlane(Object change) {
-    return change instanceof ControlPlaneDesired
-        || change instanceof ControlPlaneObserved
+    return change instanceof ControlPlaneObserved
         || (change instanceof Machine machine && MachineController.isControlPlane(machine));
   }
 
@@ -184,11 +184,15 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     RolloutPlanner.Scaling scaling;
     if (paused) {
       scaling = RolloutPlanner.planPaused(deployment, sets);
+    } else if (current.filter(set -> mustWait(set, sets, scope)).isPresent()) {
+      scaling = RolloutPlanner.Scaling.NONE;
     } else if (gate.isStopped()) {
       scaling = new DeploymentHold(deployment, current, sets, scope.snapshot()).plan(admitted);
     } else {
       scaling = RolloutPlanner.plan(deployment, current.get(), sets, Machines.of(scope.snapshot()));
-      scaling = gate.isHeld() ? scaling : inPlace.revise(scaling, current.get(), sets);
+    }
+    if (!paused && !gate.isStopped() && !gate.isHeld()) {
+      scaling = inPlace.revise(scaling, current.get(), sets);
     }
     scaling.notes().values().forEach(scope::because);
     for (MachineSet set : sets) {
@@ -217,6 +221,13 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                     set.getMetadata().getName())));
       }
     }
+  }
+
+  /** Whether the arbiter stops a rollout, whose next step might take a worker away. */
+  private static boolean mustWait(
+      MachineSet current, List<MachineSet> sets, PlanningScope<MachineDeployment, Void> scope) {
+    return sets.stream().anyMatch(set -> set != current && Deployments.specReplicas(set) > 0)
+        && !Obstacles.admit(Activity.Replacement, scope.object(), scope.snapshot());
   }
 
   private static void createSet(

@@ -28,7 +28,9 @@ import java.util.Optional;
 final class RolloutPlanner {
 
   /** The new replicas of each MachineSet that changes, and the reason, both by the set's name. */
-  record Scaling(Map<String, Integer> replicas, Map<String, Note> notes) {}
+  record Scaling(Map<String, Integer> replicas, Map<String, Note> notes) {
+    static final Scaling NONE = new Scaling(Map.of(), Map.of());
+  }
 
   private RolloutPlanner() {}
 

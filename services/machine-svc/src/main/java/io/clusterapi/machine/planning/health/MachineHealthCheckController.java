@@ -20,13 +20,14 @@ import io.clusterapi.machine.planning.state.ClusterSummary;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.machine.planning.state.Objects;
-import io.clusterapi.machine.planning.state.RestoreHold;
+import io.clusterapi.machine.planning.state.Obstacles;
 import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.core.MachineHealthCheckStatus;
+import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -103,10 +104,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
             paused,
             (paused ? MachineReason.Paused : MachineReason.NotPaused).name(),
             ""));
-    if (paused
-        || cluster.get().deleting()
-        || isLinkDown(cluster.get(), snapshot)
-        || RestoreHold.find(snapshot).isPresent()) {
+    if (!Obstacles.admit(Activity.Repair, check, snapshot) || isLinkDown(cluster.get(), snapshot)) {
       return scope.build();
     }
     if (scope.memory().initializedAt() == 0 && cluster.get().controlPlaneInitialized()) {

@@ -11,7 +11,7 @@ import io.clusterapi.machine.planning.machine.Machines;
 import io.clusterapi.machine.planning.state.ClusterSummary;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
-import io.clusterapi.machine.planning.state.RestoreHold;
+import io.clusterapi.machine.planning.state.Obstacles;
 import io.clusterapi.model.ForeignKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.KubeletVersions;
@@ -55,7 +55,7 @@ public final class PreflightChecks {
     if (controlPlane.isEmpty() || controlPlane.get().getVersion().isEmpty()) {
       return List.of();
     }
-    Optional<String> restore = RestoreHold.find(snapshot);
+    Optional<String> restore = Obstacles.findRestore(snapshot);
     if (restore.isPresent()) {
       return List.of("EtcdRestore " + restore.get() + " is restoring the control plane");
     }

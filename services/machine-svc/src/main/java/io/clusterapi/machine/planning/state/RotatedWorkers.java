@@ -45,7 +45,7 @@ public final class RotatedWorkers {
   }
 
   /** The control plane's time, unless the owner has it already. */
-  public static Optional<String> findNewer(HasMetadata owner, ControlPlaneDesired controlPlane) {
+  private static Optional<String> findNewer(HasMetadata owner, ControlPlaneDesired controlPlane) {
     return Optional.ofNullable(
             controlPlane.getMeta().getAnnotations().get(CredentialRotation.WORKERS_AFTER))
         .filter(time -> isTime(time) && !find(owner).equals(Optional.of(time)));

@@ -43,7 +43,7 @@ class DeploymentHoldTest {
     String target = report().target();
     for (int replicas : List.of(5, 0, 2)) {
       edit(spec -> spec.replicas = replicas);
-      settle();
+      world.reactUntilQuiet();
       assertThat(versions()).isEqualTo(Collections.nCopies(replicas, OLD));
     }
     repair();
@@ -53,7 +53,7 @@ class DeploymentHoldTest {
         .isEqualTo("RolloutHeld");
 
     tell(Permits.open(world.deployment()));
-    settle();
+    world.reactUntilQuiet();
     assertThat(versions()).containsExactly(NEW, NEW);
     assertThat(report().state()).isEqualTo(State.Done);
   }
@@ -82,7 +82,7 @@ class DeploymentHoldTest {
     heldUpgrade(1, 0);
     tell(Permits.open(world.deployment()));
     edit(spec -> spec.template.spec.infrastructureRef.name = "larger");
-    settle();
+    world.reactUntilQuiet();
     assertThat(Conditions.message(world.deployment().getStatus().conditions, "RollingOut"))
         .contains("still need AWSMachineTemplate workers:");
 
@@ -100,7 +100,7 @@ class DeploymentHoldTest {
     tell(Permits.closed(world.deployment()));
     edit(spec -> spec.template.spec.version = OLD);
 
-    settle();
+    world.reactUntilQuiet();
 
     assertThat(names()).isEqualTo(before);
     assertThat(report().state()).isEqualTo(State.Done);
@@ -111,15 +111,15 @@ class DeploymentHoldTest {
     heldUpgrade(1, 0);
     edit(spec -> spec.rollout.after = "2099-01-01T00:00:00Z");
     tell(Permits.open(world.deployment()));
-    settle();
+    world.reactUntilQuiet();
     List<String> before = names();
     world.publish(
         ControlPlaneDesired.newBuilder(world.rotateCredentials()).setVersion(NEW).build());
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).isEqualTo(before);
 
     tell(Permits.open(world.deployment()));
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).hasSize(3).doesNotContainAnyElementsOf(before);
   }
 
@@ -129,13 +129,13 @@ class DeploymentHoldTest {
     RolloutReport edit = report();
     List<String> before = names();
     world.publish(world.rotateCredentials("r1"));
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).isEqualTo(before);
     assertThat(report().withRotation(null)).isEqualTo(edit);
 
     tell(Permits.rotation(world.deployment()));
     for (int phase = 0; phase < 2; phase++) {
-      settle();
+      world.reactUntilQuiet();
       assertThat(names()).doesNotContainAnyElementsOf(before);
       assertThat(versions()).containsExactly(OLD, OLD, OLD);
       assertThat(world.cluster.all(MachineSet.class)).hasSize(1);
@@ -151,14 +151,14 @@ class DeploymentHoldTest {
     edit(spec -> spec.template.spec.version = OLD);
     List<String> before = names();
     world.publish(world.rotateCredentials("r1"));
-    settle();
+    world.reactUntilQuiet();
     tell(Permits.open(world.deployment()));
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).isEqualTo(before);
     assertThat(report().pending()).isFalse();
 
     tell(Permits.rotation(world.deployment()));
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).hasSize(3).doesNotContainAnyElementsOf(before);
   }
 
@@ -177,7 +177,7 @@ class DeploymentHoldTest {
           spec.template.metadata.annotations = Map.of(hook, "x");
           spec.template.spec.taints = List.of(taint);
         });
-    settle();
+    world.reactUntilQuiet();
 
     assertThat(versions()).containsExactly(OLD, OLD, OLD);
     assertThat(world.machines())
@@ -193,15 +193,15 @@ class DeploymentHoldTest {
   void aRestartIsHeldEvenIfTheTemplateIsAdmitted() {
     heldUpgrade(1, 0);
     tell(Permits.open(world.deployment()));
-    settle();
+    world.reactUntilQuiet();
     List<String> before = names();
     world.cluster.advance(Duration.ofHours(1));
     edit(spec -> spec.rollout.after = world.cluster.now().toString());
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).isEqualTo(before);
 
     tell(Permits.open(world.deployment()));
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).hasSize(3).doesNotContainAnyElementsOf(before);
   }
 
@@ -214,7 +214,7 @@ class DeploymentHoldTest {
     assertThat(versions()).containsExactly(OLD, OLD, NEW);
 
     edit(spec -> spec.replicas = 4);
-    settle();
+    world.reactUntilQuiet();
     assertThat(versions()).containsExactly(OLD, OLD, NEW, NEW);
   }
 
@@ -222,7 +222,7 @@ class DeploymentHoldTest {
   void theEndOfTheLastPolicyLetsItRollAndLeavesNoTrace() {
     heldUpgrade(1, 0);
     world.cluster(null, DeletionStage.NONE, true);
-    settle();
+    world.reactUntilQuiet();
 
     assertThat(versions()).containsExactly(NEW, NEW, NEW);
     assertThat(Objects.annotations(world.deployment()))
@@ -238,9 +238,9 @@ class DeploymentHoldTest {
             .build());
     world.apply(World.deployment(3, World.rolling(surge, unavailable)));
     tell(ClusterRollout.IDLE);
-    settle();
+    world.reactUntilQuiet();
     edit(spec -> spec.template.spec.version = NEW);
-    settle();
+    world.reactUntilQuiet();
     assertThat(versions()).containsExactly(OLD, OLD, OLD);
     assertThat(report().machines()).isEqualTo(3);
     assertThat(report().version()).isEqualTo(NEW);
@@ -251,20 +251,8 @@ class DeploymentHoldTest {
     Machine sick = Mapper.copy(world.machines().get(0), Machine.class);
     Objects.setAnnotation(sick, Labels.REMEDIATE, "");
     world.apply(sick);
-    settle();
+    world.reactUntilQuiet();
     assertThat(names()).doesNotContain(sick.getMetadata().getName());
-  }
-
-  /** Plans only what each change affects. */
-  private void settle() {
-    Random random = new Random(1);
-    for (int step = 0; !world.react().isIdle() || world.owes(); step++) {
-      assertThat(step).isLessThan(1_000);
-      if (world.owes()) {
-        world.answer(random);
-      }
-    }
-    assertThat(world.reconcile().isIdle()).isTrue();
   }
 
   private void edit(Consumer<MachineDeploymentSpec> change) {
