@@ -140,6 +140,36 @@ public final class Nodes {
   }
 
   /**
+   * Deletes the Node of a host that has ended. A reused host may have registered the name again.
+   * Its Node stays, and loses the cordon if it has taken over the drained object.
+   *
+   * @param uid of the Node that is meant; empty for any
+   * @param bootId of the host that has ended; empty for any
+   * @return false when that Node was already gone
+   */
+  public boolean deleteOfHost(String name, String uid, String bootId) {
+    Node node = read(name);
+    if (node == null || !(uid.isEmpty() || uid.equals(node.getMetadata().getUid()))) {
+      return false;
+    }
+    if (!bootId.isEmpty() && !bootId.equals(NodeObservation.of(node).info().bootId())) {
+      setUnschedulable(name, false);
+      return false;
+    }
+    String version = node.getMetadata().getResourceVersion();
+    return connection.call(
+        "delete node " + name,
+        () ->
+            !connection
+                .client()
+                .nodes()
+                .withName(name)
+                .lockResourceVersion(version)
+                .delete()
+                .isEmpty());
+  }
+
+  /**
    * Sets a Node's spec.providerID, for clouds without a cloud controller.
    *
    * @return false when there is no such Node

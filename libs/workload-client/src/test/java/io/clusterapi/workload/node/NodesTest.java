@@ -106,6 +106,7 @@ class NodesTest {
   void missingNodesAreNoError() {
     assertThat(connection.nodes().get("none")).isEmpty();
     assertThat(connection.nodes().delete("none")).isFalse();
+    assertThat(connection.nodes().deleteOfHost("none", "", "")).isFalse();
     assertThat(connection.nodes().setUnschedulable("none", true)).isFalse();
     assertThat(
             connection
@@ -126,6 +127,41 @@ class NodesTest {
         .extracting(NodeObservation::unschedulable)
         .containsExactly(true);
     assertThat(connection.nodes().delete("n1")).isTrue();
+    assertThat(connection.nodes().list()).isEmpty();
+  }
+
+  @Test
+  void theNodeOfAReusedHostStaysAndIsNotCordoned() {
+    create(
+        new NodeBuilder()
+            .withNewMetadata()
+            .withName("n1")
+            .endMetadata()
+            .withNewSpec()
+            .withUnschedulable(true)
+            .endSpec()
+            .build());
+    api.direct()
+        .nodes()
+        .withName("n1")
+        .editStatus(
+            node ->
+                new NodeBuilder(node)
+                    .editOrNewStatus()
+                    .withNewNodeInfo()
+                    .withBootID("second")
+                    .endNodeInfo()
+                    .endStatus()
+                    .build());
+    String uid = api.direct().nodes().withName("n1").get().getMetadata().getUid();
+
+    assertThat(connection.nodes().deleteOfHost("n1", "former", "second")).isFalse();
+    assertThat(connection.nodes().get("n1").orElseThrow().unschedulable()).isTrue();
+
+    assertThat(connection.nodes().deleteOfHost("n1", uid, "first")).isFalse();
+    assertThat(connection.nodes().get("n1").orElseThrow().unschedulable()).isFalse();
+
+    assertThat(connection.nodes().deleteOfHost("n1", uid, "second")).isTrue();
     assertThat(connection.nodes().list()).isEmpty();
   }
 

@@ -26,7 +26,12 @@ class DeleteNode implements OperationHandler {
     return workload.visit(
         attempt,
         (connection, request) -> {
-          connection.nodes().delete(request.path("node").asText());
+          connection
+              .nodes()
+              .deleteOfHost(
+                  request.path("node").asText(),
+                  request.path("uid").asText(),
+                  request.path("bootID").asText());
           return OperationResult.done();
         });
   }

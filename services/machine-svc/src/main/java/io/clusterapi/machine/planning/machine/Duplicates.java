@@ -58,6 +58,12 @@ public final class Duplicates {
                         && MachineSummary.of(other, scope.snapshot()).hostExists());
   }
 
+  /** Whether another Machine has the providerID of this one. */
+  static boolean sharesProviderId(MachineScope scope) {
+    return withSameProviderId(scope)
+        .anyMatch(other -> !other.getMetadata().getUid().equals(scope.uid()));
+  }
+
   static boolean haveSameProviderId(Machine one, Machine other) {
     String id = one.getSpec().providerID;
     return id != null && id.equals(other.getSpec().providerID);

@@ -70,6 +70,7 @@ public final class MachineDeletion {
     if (ControlPlaneHold.plan(othersStay(scope), scope)) {
       return;
     }
+    rememberNode(scope);
     boolean needsNodeCleanup = needsNodeCleanup(scope);
     if (needsNodeCleanup && Objects.hasAnnotationPrefix(machine, Labels.PRE_DRAIN_HOOK)) {
       if (status.deletion.waitForPreDrainHookStartTime == null) {
@@ -133,10 +134,26 @@ public final class MachineDeletion {
     return "* " + object.kind + " " + object.name + ": being deleted";
   }
 
+  /**
+   * After the release of the host, the Node may be that of the host's next Machine. So the Machine
+   * keeps the Node that it has, and takes a late one only if no other Machine may own it.
+   */
+  private static void rememberNode(MachineScope scope) {
+    MachineMemory memory = scope.memory();
+    if (memory.hostReturnedAt() == 0
+        || (memory.node() == null && !Duplicates.sharesProviderId(scope))) {
+      scope
+          .summary()
+          .node()
+          .ifPresent(node -> scope.remember(memory.withNode(NodeIdentity.of(node))));
+    }
+  }
+
   /** Whether the Node exists and the rest of its cluster stays. */
   private static boolean needsNodeCleanup(MachineScope scope) {
     return scope.object().getStatus().nodeRef != null
         && scope.summary().node().isPresent()
+        && scope.memory().node() != null
         && othersStay(scope)
         && !isLastOfControlPlane(scope)
         && !Duplicates.borrowsNode(scope);
@@ -317,7 +334,10 @@ public final class MachineDeletion {
       scope.wakeAt(deadline);
     }
     deletion.begin(
-        nodeRequest(machine).toString(),
+        nodeRequest(machine)
+            .put("uid", memory.node().uid())
+            .put("bootID", memory.node().bootId())
+            .toString(),
         Note.of(MachineReason.DeletingNode, "deleting Node %s", machine.getStatus().nodeRef.name));
     if (!deletion.isUnderWay()) {
       scope.remember(memory.withNodeDeletionBegunAt(scope.now().toEpochMilli()));

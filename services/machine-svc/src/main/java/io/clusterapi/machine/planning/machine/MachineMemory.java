@@ -26,6 +26,7 @@ import java.time.Instant;
  * @param asked the times of the latest request: for the configuration, the host, or the discarding
  * @param handedDown the keys that the Machine has from the template of its control plane
  * @param restores how many restores the cluster had when the Node was drained
+ * @param node the Node that the deletion may drain and delete; null until the deletion has seen it
  */
 @RecordBuilder
 public record MachineMemory(
@@ -43,7 +44,8 @@ public record MachineMemory(
     NodeWrites nodeWrites,
     Unanswered asked,
     TemplateKeys handedDown,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int restores)
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int restores,
+    @JsonInclude(JsonInclude.Include.NON_NULL) NodeIdentity node)
     implements MachineMemoryBuilder.With {
 
   /** Memories of older releases lack some fields. */
@@ -64,7 +66,7 @@ public record MachineMemory(
 
   static final MachineMemory NOTHING =
       new MachineMemory(
-          false, false, false, false, 0, 0, false, 0, false, 0, null, null, null, null, 0);
+          false, false, false, false, 0, 0, false, 0, false, 0, null, null, null, null, 0, null);
 
   MachineMemory requestingBootstrap(Instant now) {
     return with(next -> next.bootstrapRequested(true).asked(asked(bootstrapRequested, now)));
