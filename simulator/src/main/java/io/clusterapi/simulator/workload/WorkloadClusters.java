@@ -130,9 +130,12 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   }
 
   Optional<EtcdCluster> findEtcd(String clusterName) {
+    return find(clusterName).map(WorkloadCluster::etcd);
+  }
+
+  Optional<WorkloadCluster> find(String clusterName) {
     return byEndpoint.values().stream()
         .filter(cluster -> cluster.name().equals(clusterName))
-        .map(WorkloadCluster::etcd)
         .findFirst();
   }
 

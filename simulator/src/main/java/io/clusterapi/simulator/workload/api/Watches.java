@@ -195,16 +195,22 @@ final class Watches {
     private void startTimer() {
       String seconds = call.parameter("timeoutSeconds");
       if (seconds.matches("[1-9][0-9]{0,8}")) {
-        timer =
-            vertx.setTimer(
-                TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)),
-                fired -> {
-                  if (call.flag("allowWatchBookmarks")) {
-                    bookmark(store.revision(), false);
-                  }
-                  stop();
-                  sink.end();
-                });
+        timer = vertx.setTimer(TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)), id -> timeOut());
+      }
+    }
+
+    /** A client resumes at the bookmark, so the bookmark must follow all events that are queued. */
+    private void timeOut() {
+      synchronized (store) {
+        long revision = store.revision();
+        context.runOnContext(
+            go -> {
+              if (call.flag("allowWatchBookmarks")) {
+                bookmark(revision, false);
+              }
+              stop();
+              sink.end();
+            });
       }
     }
 
