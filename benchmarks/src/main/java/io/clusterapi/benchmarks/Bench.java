@@ -37,6 +37,8 @@ public final class Bench implements Runnable {
   }
 
   public static void main(String[] arguments) {
+    // Quarkus' log manager is on the class path, and prints an error unless it is named first.
+    System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
     Path project = Path.of(System.getProperty("capi.root", "")).toAbsolutePath().normalize();
     Bench bench = new Bench(project, new PrintStream(System.out, true, StandardCharsets.UTF_8));
     CommandLine command = new CommandLine(bench);

@@ -1,5 +1,6 @@
 package io.clusterapi.benchmarks;
 
+import io.clusterapi.benchmarks.clusters.Additions;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
 import io.clusterapi.benchmarks.clusters.Replicas;
@@ -32,6 +33,8 @@ final class LargeClusterBenchmark extends Benchmark {
   private static final int FEW = 20;
   private static final int SMALL = 100;
   private static final int SINGLE_WORKERS = 5;
+
+  private static final int LARGEST_POOL = 1000;
 
   /** The machines that a rollout replaces at once. It is the same at each size. */
   private static final int SURGE = 20;
@@ -91,6 +94,7 @@ final class LargeClusterBenchmark extends Benchmark {
       figures.add("replaced, ratio", "", large.replaced() / small.replaced(), 1.5);
       figures.add("one more, ratio", "", large.oneMore() / small.oneMore(), 3);
       figures.add("deleted, ratio", "", large.deleted() / small.deleted(), 1.5);
+      life.ofPool();
     }
     return List.of(
         new Result(
@@ -104,6 +108,7 @@ final class LargeClusterBenchmark extends Benchmark {
             List.of(
                 "CPU is that of the services, the broker and the database. The simulator's is apart.",
                 "One more worker is added to %d and to %d workers.".formatted(FEW, workers),
+                "Each cluster has a MachineHealthCheck of all its Machines.",
                 choice.aboutLimits())));
   }
 
@@ -149,11 +154,26 @@ final class LargeClusterBenchmark extends Benchmark {
       }
     }
 
+    void ofPool() throws InterruptedException {
+      try (ClusterBatch cluster = create("pool")) {
+        int most = Math.min(workers, LARGEST_POOL);
+        int many = most - SINGLE_WORKERS;
+        Replicas pool = Additions.addPool(api, NAMESPACE, "pool-0000", most);
+        pool.scale(api, FEW, PATIENCE);
+        double small = addSingleWorkers("small pool", pool, FEW);
+        grow("large pool: made", pool, FEW + SINGLE_WORKERS, many);
+        double large = addSingleWorkers("large pool", pool, many);
+        figures.add("one more in a pool, ratio", "", large / small, 3);
+        delete("large pool", cluster, most);
+      }
+    }
+
     private ClusterBatch create(String name) {
       ClusterBatch cluster =
           new ClusterBatch(
               api, new Shape("aws", NAMESPACE, name, 1, 1, 0, Optional.empty(), 1, false));
       cluster.create(PATIENCE);
+      Additions.addHealthCheck(api, NAMESPACE, name + "-0000");
       return cluster;
     }
 

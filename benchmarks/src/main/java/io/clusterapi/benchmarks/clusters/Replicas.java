@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * The replica count of a MachineDeployment or control plane.
+ * The replica count of a MachineDeployment, MachinePool or control plane.
  *
  * @param apiVersion of the object
- * @param kind MachineDeployment or KubeadmControlPlane
+ * @param kind of the object
  * @param namespace of the object
  * @param cluster the name of its Cluster
  * @param name of the object
