@@ -39,35 +39,35 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "clusterctl",
     description = "Creates, shows and deletes clusters through the management API.",
-    synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      Generate.class,
-      Check.class,
-      Get.class,
-      Describe.class,
-      GatherBundle.class,
-      Delete.class,
-      Rollout.class,
-      Snapshot.class,
-      Rotate.class,
-      PrintCredential.class,
-      Topology.class,
-      Bootstrap.class,
-      Setup.class,
-      Alpha.class,
-      Version.class,
-      Completion.class,
-      Config.class,
-      Convert.class,
-      Init.class,
-      MoveCommand.class,
-      BackupCommand.class,
-      RestoreCommand.class,
-      Upgrade.class
-    })
+    synopsisSubcommandLabel = "COMMAND")
 public final class Clusterctl implements Runnable {
 
   private static final String DEBUG = "CLUSTERCTL_DEBUG";
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          Generate.class,
+          Check.class,
+          Get.class,
+          Describe.class,
+          GatherBundle.class,
+          Delete.class,
+          Rollout.class,
+          Snapshot.class,
+          Rotate.class,
+          PrintCredential.class,
+          Topology.class,
+          Bootstrap.class,
+          Setup.class,
+          Alpha.class,
+          Version.class,
+          Completion.class,
+          Config.class,
+          Convert.class,
+          Init.class,
+          MoveCommand.class,
+          BackupCommand.class,
+          RestoreCommand.class,
+          Upgrade.class);
 
   @Spec private CommandSpec spec;
 
@@ -87,7 +87,17 @@ public final class Clusterctl implements Runnable {
 
   /** Runs a command and returns its exit code. Other programs embed the commands with it. */
   public static int run(Terminal terminal, String... arguments) {
-    return commandLine(terminal).execute(arguments);
+    return commandLine(terminal, chooseCommands(arguments)).execute(arguments);
+  }
+
+  /** Reading the options of all commands is slow. Only help, hints and completion need them all. */
+  private static List<Class<?>> chooseCommands(String... arguments) {
+    String first = arguments.length == 0 ? "" : arguments[0];
+    List<Class<?>> named =
+        COMMANDS.stream()
+            .filter(command -> command.getAnnotation(Command.class).name().equals(first))
+            .toList();
+    return named.isEmpty() || named.contains(Completion.class) ? COMMANDS : named;
   }
 
   /** The version of the build. */
@@ -97,7 +107,12 @@ public final class Clusterctl implements Runnable {
 
   /** All commands. The manual's reference is generated from them. */
   public static CommandLine commandLine(Terminal terminal) {
+    return commandLine(terminal, COMMANDS);
+  }
+
+  private static CommandLine commandLine(Terminal terminal, List<Class<?>> commands) {
     CommandLine line = new CommandLine(Clusterctl.class, new Factory(terminal));
+    commands.forEach(line::addSubcommand);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setColorScheme(

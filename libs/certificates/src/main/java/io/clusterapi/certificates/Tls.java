@@ -6,6 +6,7 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -17,6 +18,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class Tls {
   // The key store exists only in memory, but Java requires a password for its entries.
   private static final char[] NO_PASSWORD = new char[0];
+
+  /** The JDK would hash that password 10,000 times to store a key, and again to read it. */
+  private static final KeyStore.PasswordProtection UNSTRETCHED =
+      new KeyStore.PasswordProtection(
+          NO_PASSWORD, "PBEWithHmacSHA256AndAES_256", new PBEParameterSpec(new byte[16], 1));
 
   private Tls() {}
 
@@ -45,7 +51,10 @@ public final class Tls {
   public static KeyManager[] keyManagers(List<X509Certificate> chain, PrivateKey key) {
     try {
       KeyStore store = emptyStore();
-      store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+      store.setEntry(
+          "own",
+          new KeyStore.PrivateKeyEntry(key, chain.toArray(X509Certificate[]::new)),
+          UNSTRETCHED);
       KeyManagerFactory factory =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       factory.init(store, NO_PASSWORD);
