@@ -121,7 +121,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
           .forEach(scope::wakeAt);
     }
     Machines machines = Machines.of(snapshot).where(machine -> isOf(machine.labels(), deployment));
-    DeploymentConditions.updateStatus(deployment, sets, machines, gate, scope.now());
+    DeploymentConditions.updateStatus(deployment, sets, machines, gate, snapshot);
     inPlace.finish();
     return scope.build();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterapi.machine.planning.World;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
 import java.util.List;
@@ -28,6 +29,22 @@ class RolloutDuringRestoreTest {
     world.publish(world.restoreEtcd(false));
     world.reactUntilQuiet();
     assertThat(staying()).hasSize(3).doesNotContainAnyElementsOf(before);
+  }
+
+  @Test
+  void theRolloutNamesTheRestoreWhileItWaits() {
+    startRestore(0, 1);
+
+    edit(spec -> spec.template.spec.infrastructureRef.name = "larger");
+
+    assertThat(Conditions.message(world.deployment().getStatus().conditions, "RollingOut"))
+        .startsWith("Waiting for the end of EtcdRestore ");
+
+    world.publish(world.restoreEtcd(false));
+    world.reactUntilQuiet();
+
+    assertThat(Conditions.message(world.deployment().getStatus().conditions, "RollingOut"))
+        .doesNotContain("EtcdRestore");
   }
 
   @Test
