@@ -4,10 +4,6 @@
   <parent><groupId>io.clusterapi</groupId><artifactId>capi-parent</artifactId><version>0.5.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>capi-provider-aws</artifactId>
   <name>provider-aws</name>
-  <properties>
-    <!-- With all tags, the tests make calls through the SDK for minutes. That is long enough for the second compiler tier. -->
-    <both-tiers.argLine>-XX:+UseSerialGC -Xms1g -Xmx2g -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${surefire.pages}</both-tiers.argLine>
-  </properties>
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId></dependency>
@@ -44,7 +40,8 @@
     <plugin><groupId>io.quarkus</groupId><artifactId>quarkus-maven-plugin</artifactId></plugin>
   </plugins></build>
   <profiles>
-    <profile><id>ci</id><properties><surefire.argLine>${both-tiers.argLine}</surefire.argLine></properties></profile>
-    <profile><id>long</id><properties><surefire.argLine>${both-tiers.argLine}</surefire.argLine></properties></profile>
+    <profile><id>ci</id><properties><surefire.heap>2g</surefire.heap></properties></profile>
+    <!-- The second compiler pays only at the full size. With the samples of CI, it would take nearly half of the CPU. -->
+    <profile><id>long</id><properties><surefire.argLine>-XX:+UseSerialGC -Xms1g -Xmx2g -XX:MetaspaceSize=256m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${surefire.pages}</surefire.argLine></properties></profile>
   </profiles>
 </project>
