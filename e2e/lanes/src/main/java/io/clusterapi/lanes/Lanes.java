@@ -102,6 +102,7 @@ public final class Lanes {
     boolean slow = pace > SLOW_PACE;
     Parts sized = slow ? parts.withSmallerSamples() : parts;
     List<Part> queue = new ArrayList<>(sized.simulation());
+    queue.addAll(slow ? turn.rotate(sized.pairs()).subList(0, 1) : sized.pairs());
     queue.add(sized.archives());
     queue.addAll(sized.ci());
     if (slow) {
@@ -122,6 +123,7 @@ public final class Lanes {
     List<String> names = words.stream().filter(word -> !word.startsWith("-")).toList();
     List<Part> all = new ArrayList<>(List.of(parts.daily()));
     all.addAll(parts.simulation());
+    all.addAll(parts.pairs());
     all.addAll(parts.ci());
     // The longest first, so that both workers end together.
     parts.longParts().values().stream()

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Divides all test classes into parts. */
@@ -30,6 +31,7 @@ final class Parts {
   /** The packages below e2e take about half of the simulation's time. */
   private static final String STORIES = "e2e\\..+\\..+";
 
+  private static final String PAIRS = "e2e.pairs.PairsTest";
   private static final String TRACING = "e2e.TracingTest";
   private static final String LEAVE_DAILY = "-Dtest.left-out=ci | long | real | simulated";
   private static final List<String> MAVEN = List.of("mvn", "-B", "-ntp");
@@ -99,22 +101,35 @@ final class Parts {
     return new Part("archives", command, List.of(), Needs.ONE_WORKER);
   }
 
-  /** The tests in the simulation, in a part for each core. They give way to all other parts. */
+  /** The tests in the simulation, except the pairs. They give way to all other parts. */
   List<Part> simulation() {
-    return List.of(simulated("features", false), simulated("stories", true));
+    Map<Boolean, List<String>> byStories =
+        names(test -> test.has(SIMULATED) && !test.name().equals(PAIRS)).stream()
+            .collect(Collectors.partitioningBy(name -> name.matches(STORIES)));
+    return List.of(
+        simulated("features", byStories.get(false)), simulated("stories", byStories.get(true)));
   }
 
-  private Part simulated(String name, boolean stories) {
-    List<String> names =
-        names(test -> test.has(SIMULATED) && test.name().matches(STORIES) == stories);
+  /** The pairs of operations in quarters, so that the cores share them and end together. */
+  List<Part> pairs() {
+    return IntStream.rangeClosed(1, 4)
+        .mapToObj(
+            quarter ->
+                simulated(
+                    "pairs-" + quarter, List.of(PAIRS), "-Dcapi.simulation.quarter=" + quarter))
+        .toList();
+  }
+
+  private Part simulated(String name, List<String> names, String... more) {
     List<String> command =
         command(
-            List.of("nice", "-n", "5", "e2e/own-network", "mvn", "-B", "--offline"),
+            List.of("nice", "-n", "5", "e2e/own-core", "e2e/own-network", "mvn", "-B", "--offline"),
             "-pl",
             E2E,
             "surefire:test@simulated",
             select(names),
             fullSize ? "-Plong" : "-Pci");
+    command.addAll(List.of(more));
     return new Part(
         SIMULATED + "." + name, command, names, fullSize ? Needs.ONE_WORKER : Needs.IDLE_TIME);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Chooses the seeds, the samples and the long parts of a run. So a commit always has the same run.
+ * Chooses the seeds and the samples of a run, and the order of its long parts.
  *
  * @param number the count of commits that changed more than documents
  */

@@ -1,14 +1,20 @@
 package io.clusterapi.lanes;
 
+import io.clusterapi.lanes.Part.Needs;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Starts parts in their order, each when the workers that it needs are free. */
+/**
+ * Starts parts in their order, each when the workers that it needs are free. Parts for the idle
+ * time have a queue of their own, with one place for each core.
+ */
 final class Workers {
   static final int COUNT = 2;
 
@@ -25,7 +31,8 @@ final class Workers {
       throws IOException, InterruptedException {
     Semaphore free = new Semaphore(COUNT);
     Queue<Exception> failures = new ConcurrentLinkedQueue<>();
-    List<Thread> started = new ArrayList<>();
+    ExecutorService workers = Executors.newCachedThreadPool();
+    ExecutorService idleTime = Executors.newFixedThreadPool(COUNT);
     for (Part part : parts) {
       // Do not keep a worker idle for a part that is too long already.
       if (!fits.test(part)) {
@@ -37,23 +44,21 @@ final class Workers {
         free.release(needed);
         continue;
       }
-      Thread thread =
-          new Thread(
-              () -> {
-                try {
-                  work.run(part);
-                } catch (IOException | InterruptedException | RuntimeException e) {
-                  failures.add(e);
-                } finally {
-                  free.release(needed);
-                }
-              },
-              part.name());
-      thread.start();
-      started.add(thread);
+      ExecutorService executor = part.needs() == Needs.IDLE_TIME ? idleTime : workers;
+      executor.execute(
+          () -> {
+            try {
+              work.run(part);
+            } catch (IOException | InterruptedException | RuntimeException e) {
+              failures.add(e);
+            } finally {
+              free.release(needed);
+            }
+          });
     }
-    for (Thread thread : started) {
-      thread.join();
+    for (ExecutorService executor : List.of(workers, idleTime)) {
+      executor.shutdown();
+      executor.awaitTermination(Long.MAX_VALUE, TimeUnit.SECONDS);
     }
     if (!failures.isEmpty()) {
       throw new IOException("A part could not run: " + failures.peek(), failures.peek());

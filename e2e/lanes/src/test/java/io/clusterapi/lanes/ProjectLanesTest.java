@@ -39,7 +39,11 @@ class ProjectLanesTest {
     Parts parts = slowMachine ? usual.withSmallerSamples() : usual;
     Stream<Part> all =
         Stream.of(
-                List.of(parts.daily()), parts.simulation(), parts.ci(), parts.longParts().values())
+                List.of(parts.daily()),
+                parts.simulation(),
+                parts.pairs(),
+                parts.ci(),
+                parts.longParts().values())
             .flatMap(some -> some.stream());
 
     assertThat(all.flatMap(part -> part.classes().stream()))

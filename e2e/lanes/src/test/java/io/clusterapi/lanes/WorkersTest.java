@@ -36,6 +36,28 @@ class WorkersTest {
   }
 
   @Test
+  void aSimulationWaitsForAFreeCore() throws IOException, InterruptedException {
+    CountDownLatch othersEnded = new CountDownLatch(1);
+    Workers.run(
+        List.of(
+            part("first", Needs.IDLE_TIME),
+            part("second", Needs.IDLE_TIME),
+            part("third", Needs.IDLE_TIME),
+            part("nodes", Needs.ALL_WORKERS)),
+        part -> true,
+        part -> {
+          if (List.of("first", "second").contains(part.name())) {
+            othersEnded.await();
+          }
+          ended.add(part.name());
+          othersEnded.countDown();
+        });
+
+    assertThat(ended).hasSize(4).startsWith("nodes");
+    assertThat(ended.get(1)).isIn("first", "second");
+  }
+
+  @Test
   void aPartThatDoesNotFitIsLeftOut() throws IOException, InterruptedException {
     Workers.run(
         List.of(part("long", Needs.ALL_WORKERS), part("short", Needs.ONE_WORKER)),

@@ -35,10 +35,10 @@ class PairsTest {
   }
 
   private static Stream<List<Action>> pairs() {
-    String only = System.getProperty("capi.simulation.only");
+    String only = System.getProperty("capi.simulation.only", ".*");
     return ALL.stream()
         .flatMap(first -> ALL.stream().map(second -> List.of(first, second)))
-        .filter(pair -> only == null ? hasItsTurn(pair) : name(pair).matches(only));
+        .filter(pair -> isInQuarter(pair) && hasItsTurn(pair) && name(pair).matches(only));
   }
 
   private static List<Action> chooseThree(long seed) {
@@ -46,15 +46,18 @@ class PairsTest {
   }
 
   /**
-   * CI has time for a quarter of the pairs. Each action comes twice first, and twice second. A slow
-   * machine takes a part of these, which moves on every fourth turn.
+   * CI runs each quarter in a JVM of its own. There each action comes twice first, and twice
+   * second.
    */
+  private static boolean isInQuarter(List<Action> pair) {
+    int own = 1 + (pair.get(0).ordinal() + pair.get(1).ordinal()) % 4;
+    return Integer.getInteger("capi.simulation.quarter", own) == own;
+  }
+
+  /** A slow machine takes a part of one quarter. That part moves on every fourth turn. */
   private static boolean hasItsTurn(List<Action> pair) {
     long turn = Long.getLong("capi.test.turn", 0);
-    int first = pair.get(0).ordinal();
-    return Settings.thorough()
-        || ((first + pair.get(1).ordinal() + turn) % 4 == 0
-            && (first + turn / 4) % Settings.thinning() == 0);
+    return (pair.get(0).ordinal() + turn / 4) % Settings.thinning() == 0;
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.SimulatedRun;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.StoredRows;
@@ -18,6 +19,7 @@ import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.simulation.Simulation;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -134,8 +136,10 @@ class ThreeYearsTest {
     }
   }
 
-  private void declare() throws InterruptedException {
+  private void declare() throws IOException, InterruptedException {
     cluster().apply(1, 1).awaitReady(1, 1);
+    // The simulator would pad each of the many snapshots with megabytes of noise.
+    new SimulatedClouds(stack).fillEtcd(NAME, Map.of("live", 1));
     patch(
         CONTROL_PLANE,
         "KubeadmControlPlane",
