@@ -5,6 +5,7 @@ import io.clusterapi.aws.cloud.client.AwsFailures;
 import io.clusterapi.aws.cloud.instance.ScalingGroupDriver;
 import io.clusterapi.aws.cloud.instance.ScalingGroupStates;
 import io.clusterapi.aws.planning.NodeGroupParams;
+import io.clusterapi.aws.planning.PoolParams;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.LimitedCalls;
@@ -187,6 +188,11 @@ final class NodeGroupDriver extends EksDriver {
   @Override
   protected Uni<Sighting> sight(Account account, PartWatchRequest part) {
     NodeGroupParams wanted = AwsCalls.applied(part, NodeGroupParams.class).orElseThrow();
+    List<PoolParams.Member> known =
+        NodeGroupSighting.findLastState(part).stream()
+            .flatMap(state -> state.nodes().stream())
+            .map(NodeGroupParams.Node::member)
+            .toList();
     // The update is read first: the group is then at least as new as its state.
     return lastUpdate(account, part, wanted)
         .flatMap(
@@ -206,7 +212,7 @@ final class NodeGroupDriver extends EksDriver {
                               .flatMap(
                                   groups ->
                                       states
-                                          .read(account, groups)
+                                          .read(account, groups, known)
                                           .map(
                                               read ->
                                                   new NodeGroupSighting(

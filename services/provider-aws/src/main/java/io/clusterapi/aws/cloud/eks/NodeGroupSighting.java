@@ -56,9 +56,12 @@ record NodeGroupSighting(
             .collect(Collectors.joining());
   }
 
+  static Optional<State> findLastState(PartWatchRequest part) {
+    return PoolParams.read(part.attributes().getOrDefault(NodeGroupParams.STATE, ""), State.class);
+  }
+
   Sighting judge(PartWatchRequest part, NodeGroupParams wanted) {
-    Optional<State> before =
-        PoolParams.read(part.attributes().getOrDefault(NodeGroupParams.STATE, ""), State.class);
+    Optional<State> before = findLastState(part);
     // The group stays ACTIVE for a moment after an update has begun.
     boolean resting =
         isAtRest(found)

@@ -277,7 +277,7 @@ public final class ScalingGroupDriver implements PartDriver {
         .flatMap(
             groups ->
                 states
-                    .read(account, groups)
+                    .read(account, groups, findKnownMembers(parts))
                     .map(
                         found ->
                             parts.stream()
@@ -296,6 +296,14 @@ public final class ScalingGroupDriver implements PartDriver {
                                                     Sighting.of(
                                                         part.id(), Presence.UNKNOWN, Map.of())))
                                 .toList()));
+  }
+
+  private static List<PoolParams.Member> findKnownMembers(List<PartWatchRequest> parts) {
+    return parts.stream()
+        .map(part -> part.attributes().getOrDefault(PoolParams.STATE, ""))
+        .flatMap(json -> PoolParams.read(json, PoolParams.GroupState.class).stream())
+        .flatMap(state -> state.members().stream())
+        .toList();
   }
 
   /**

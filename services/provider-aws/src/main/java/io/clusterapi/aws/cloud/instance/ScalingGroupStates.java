@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import software.amazon.awssdk.services.autoscaling.model.Activity;
@@ -33,16 +34,23 @@ public final class ScalingGroupStates {
     this.calls = calls;
   }
 
-  /** The states by the groups' names. */
+  /**
+   * The states by the groups' names.
+   *
+   * @param known the members as they were last seen
+   */
   public Uni<Map<String, PoolParams.GroupState>> read(
-      Account account, List<AutoScalingGroup> groups) {
-    String[] names =
-        groups.stream()
-            .filter(group -> !group.instances().isEmpty())
-            .map(AutoScalingGroup::autoScalingGroupName)
-            .toArray(String[]::new);
+      Account account, List<AutoScalingGroup> groups, List<PoolParams.Member> known) {
+    MemberReads reads = MemberReads.choose(groups, byId(known));
+    Map<String, PoolParams.Member> kept = byId(reads.kept());
     Uni<Map<String, Instance>> details =
-        names.length == 0 ? Uni.createFrom().item(Map.of()) : instances(account, names);
+        Multi.createBy()
+            .concatenating()
+            .streams(
+                instances(account, GROUP_TAG, reads.wholeGroups()),
+                instances(account, "instance-id", reads.instances()))
+            .collect()
+            .asMap(Instance::instanceId);
     return details.flatMap(
         instances ->
             Multi.createFrom()
@@ -55,12 +63,21 @@ public final class ScalingGroupStates {
                                 problem ->
                                     Map.entry(
                                         group.autoScalingGroupName(),
-                                        state(group, instances, problem))))
+                                        state(group, instances, kept, problem))))
                 .collect()
                 .asMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private Uni<Map<String, Instance>> instances(Account account, String[] groups) {
+  private static Map<String, PoolParams.Member> byId(List<PoolParams.Member> members) {
+    Map<String, PoolParams.Member> byId = new HashMap<>();
+    members.forEach(member -> byId.put(member.id(), member));
+    return byId;
+  }
+
+  private Multi<Instance> instances(Account account, String filter, List<String> values) {
+    if (values.isEmpty()) {
+      return Multi.createFrom().empty();
+    }
     return calls
         .ec2(
             account,
@@ -68,19 +85,16 @@ public final class ScalingGroupStates {
             "DescribeInstances of Auto Scaling groups",
             ec2 ->
                 ec2.describeInstances(
-                    r -> r.filters(AwsCalls.filter(GROUP_TAG, groups)).maxResults(PAGE)))
-        .map(
-            answer -> {
-              Map<String, Instance> found = new HashMap<>();
-              answer
-                  .reservations()
-                  .forEach(
-                      reservation ->
-                          reservation
-                              .instances()
-                              .forEach(instance -> found.put(instance.instanceId(), instance)));
-              return found;
-            });
+                    r ->
+                        r.filters(AwsCalls.filter(filter, values.toArray(String[]::new)))
+                            .maxResults(PAGE)))
+        .onItem()
+        .transformToMulti(
+            answer ->
+                Multi.createFrom()
+                    .items(
+                        answer.reservations().stream()
+                            .flatMap(reservation -> reservation.instances().stream())));
   }
 
   /**
@@ -118,16 +132,21 @@ public final class ScalingGroupStates {
 
   /** A member that EC2 does not show yet has no known revision, and is listed later. */
   private static PoolParams.GroupState state(
-      AutoScalingGroup group, Map<String, Instance> instances, Optional<String> problem) {
+      AutoScalingGroup group,
+      Map<String, Instance> instances,
+      Map<String, PoolParams.Member> kept,
+      Optional<String> problem) {
     List<PoolParams.Member> members =
         group.instances().stream()
-            .filter(member -> instances.containsKey(member.instanceId()))
             .map(
                 member ->
-                    member(
-                        instances.get(member.instanceId()),
-                        member.availabilityZone(),
-                        isTerminating(member)))
+                    instances.containsKey(member.instanceId())
+                        ? member(
+                            instances.get(member.instanceId()),
+                            member.availabilityZone(),
+                            isTerminating(member))
+                        : kept.get(member.instanceId()))
+            .filter(Objects::nonNull)
             .sorted(Comparator.comparing(PoolParams.Member::id))
             .toList();
     return new PoolParams.GroupState(
