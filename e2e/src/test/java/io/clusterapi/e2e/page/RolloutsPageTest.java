@@ -190,7 +190,11 @@ class RolloutsPageTest {
     assertThat(kubectl("get upgradechecks")).containsPattern("next +shop-eu +v1.35.3");
     user.click("Variables");
     user.fill("machineType", "m5.xlarge");
-    user.sees(".plan", "in stage prod", "holds the replacements until " + thaw);
+    user.sees(
+        ".plan",
+        "because RolloutPolicy retail/fleet has stopped",
+        "stopped in stage canary",
+        "holds the replacements until " + thaw);
     user.press(Keys.ESCAPE);
     user.open("/#/rollouts");
   }
