@@ -32,6 +32,12 @@ class Channels {
   /** An idle channel asks this seldom. A record ends the wait. It is half the request timeout. */
   private static final String FETCH_WAIT_MILLIS = "2000";
 
+  /**
+   * After the loss of a broker, three requests in a row each wait behind a fetch: for the new
+   * leader, for its offsets, and for its records.
+   */
+  private static final String FAILOVER_FETCH_WAIT_MILLIS = "500";
+
   private final ServiceDefinition definition;
   private final Config config;
   private final Ownership ownership;
@@ -100,13 +106,18 @@ class Channels {
         .orElse(standard);
   }
 
-  private static Map<String, Object> channel(Collection<Topic> topics, String group) {
+  private Map<String, Object> channel(Collection<Topic> topics, String group) {
     return Map.of(
         "topics",
         topics.stream().map(Topic::name).sorted().collect(Collectors.joining(",")),
         "group.id",
         group,
         "fetch.max.wait.ms",
-        FETCH_WAIT_MILLIS);
+        hasSeveralBrokers() ? FAILOVER_FETCH_WAIT_MILLIS : FETCH_WAIT_MILLIS);
+  }
+
+  private boolean hasSeveralBrokers() {
+    return config.getOptionalValue("capi.kafka.replication", Integer.class).orElse(-1) > 1
+        || config.getValue("capi.kafka.bootstrap-servers", String.class).contains(",");
   }
 }
