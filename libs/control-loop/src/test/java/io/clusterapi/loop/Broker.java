@@ -1,5 +1,7 @@
 package io.clusterapi.loop;
 
+import static org.awaitility.Awaitility.await;
+
 import io.clusterapi.embedded.EmbeddedKafka;
 import io.clusterapi.embedded.KafkaSettings;
 import io.clusterapi.embedded.test.EmbeddedStack;
@@ -13,8 +15,14 @@ import java.lang.annotation.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * The shared database, and a broker that a test may take away and bring back. Classes that name it
@@ -48,6 +56,34 @@ public final class Broker implements QuarkusTestResourceLifecycleManager {
       kafka =
           EmbeddedKafka.start(
               KafkaSettings.in(folder).withPort(kafka.port(), "the port it had before"));
+    }
+
+    /** Refuses a topic's records as too old. Like a missing right, that fails a send at once. */
+    public void refuseRecords(String topic, Runnable meanwhile) throws Exception {
+      limitAge(topic, 0);
+      try {
+        meanwhile.run();
+      } finally {
+        limitAge(topic, Long.MAX_VALUE);
+      }
+    }
+
+    private void limitAge(String topic, long millis) throws Exception {
+      ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+      ConfigEntry limit =
+          new ConfigEntry(
+              TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG, Long.toString(millis));
+      try (Admin admin = Admin.create(Map.of("bootstrap.servers", address()))) {
+        admin
+            .incrementalAlterConfigs(
+                Map.of(resource, List.of(new AlterConfigOp(limit, AlterConfigOp.OpType.SET))))
+            .all()
+            .get();
+        await()
+            .until(
+                () -> admin.describeConfigs(List.of(resource)).all().get().get(resource),
+                config -> config.get(limit.name()).value().equals(limit.value()));
+      }
     }
 
     String address() {

@@ -39,6 +39,8 @@ import org.jboss.logging.Logger;
  */
 @ApplicationScoped
 public class HistoryRelay implements Duty {
+  static final String CHANNEL = "changes";
+
   private static final Logger LOG = Logger.getLogger(HistoryRelay.class);
   private static final int CHUNK = 100;
   private static final Duration BATCH_DELAY = Duration.ofMillis(200);
@@ -77,7 +79,7 @@ public class HistoryRelay implements Duty {
       Leadership leadership,
       TopicSetup topics,
       ServiceDefinition definition,
-      @Channel("changes") @OnOverflow(OnOverflow.Strategy.UNBOUNDED_BUFFER)
+      @Channel(CHANNEL) @OnOverflow(OnOverflow.Strategy.UNBOUNDED_BUFFER)
           MutinyEmitter<byte[]> emitter,
       Clock clock,
       MeterRegistry metrics) {
@@ -199,8 +201,11 @@ public class HistoryRelay implements Duty {
 
   private void publishJournal() {
     List<JournalEntry> entries;
+    int limit;
     do {
-      entries = journal.after(sent, CHUNK).await().indefinitely();
+      // After a failure, one entry goes alone, as in the Relay.
+      limit = failing ? 1 : CHUNK;
+      entries = journal.after(sent, limit).await().indefinitely();
       List<ChangeRecords.Keyed> batch = new ArrayList<>();
       for (JournalEntry entry : entries) {
         try {
@@ -210,12 +215,13 @@ public class HistoryRelay implements Duty {
         }
       }
       send(batch);
+      failing &= batch.isEmpty();
       if (!entries.isEmpty()) {
         sent = entries.get(entries.size() - 1).revision();
       }
       progress.advance(() -> journal.newest() > sent);
       saveIfDue();
-    } while (entries.size() == CHUNK && stopped.getCount() > 0);
+    } while (entries.size() == limit && stopped.getCount() > 0);
   }
 
   private void saveIfDue() {

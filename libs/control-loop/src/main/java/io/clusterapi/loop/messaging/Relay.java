@@ -44,6 +44,8 @@ public class Relay implements Duty {
   private static final long SAVE_BEHIND_MS = 2000;
   private static final long RETRY_MS = 500;
 
+  static final String CHANNEL = "events";
+
   /** Header with the revision a record comes from. Receivers order tombstones by it. */
   static final String REVISION_HEADER = "capi-revision";
 
@@ -79,7 +81,7 @@ public class Relay implements Duty {
       Leadership leadership,
       TopicSetup topics,
       ServiceDefinition definition,
-      @Channel("events") @OnOverflow(OnOverflow.Strategy.UNBOUNDED_BUFFER)
+      @Channel(CHANNEL) @OnOverflow(OnOverflow.Strategy.UNBOUNDED_BUFFER)
           MutinyEmitter<byte[]> emitter,
       Vertx vertx,
       MeterRegistry metrics) {
@@ -158,9 +160,11 @@ public class Relay implements Duty {
 
   private void step() {
     again = false;
+    // After a failure, one entry goes alone. Kafka might refuse a chunk's start and take its end.
+    int limit = complained ? 1 : CHUNK;
     leadership
         .held()
-        .chain(() -> journal.after(sent, CHUNK))
+        .chain(() -> journal.after(sent, limit))
         .flatMap(entries -> publish(entries).replaceWith(entries))
         .subscribe()
         .with(this::published, this::failed);
@@ -239,6 +243,7 @@ public class Relay implements Duty {
   private void published(List<JournalEntry> entries) {
     if (complained) {
       complained = false;
+      again = true;
       LOG.info("Kafka accepts records again; catching up");
     }
     if (!entries.isEmpty()) {

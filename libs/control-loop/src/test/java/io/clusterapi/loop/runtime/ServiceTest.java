@@ -29,6 +29,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
+import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.common.WithTestResource;
@@ -53,6 +54,7 @@ import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
@@ -307,6 +309,32 @@ class ServiceTest {
   }
 
   @Test
+  void recordsThatKafkaRefusesForAWhileKeepTheirOrder() throws Exception {
+    StoredResource map = create("m", Map.of("n", "0"));
+    for (int n = 1; n <= 20; n++) {
+      map = replace(map, Map.of("n", Integer.toString(n)));
+    }
+    long last = map.revision();
+    List<Long> revisions = revisionsUntil(key("m"), last);
+    await().atMost(PATIENCE).until(() -> relay.position() >= journal.newest());
+    double failedBefore = countFailedSends();
+
+    broker.refuseRecords(
+        Topics.RESOURCE_CHANGED.name(),
+        () -> {
+          relay.start(revisions.get(0) - 1);
+          await()
+              .atMost(PATIENCE)
+              .until(() -> countFailedSends() > failedBefore + revisions.size());
+        });
+
+    await().atMost(PATIENCE).until(() -> relay.position() >= last);
+    long next = replace(map, Map.of("n", "next")).revision();
+    assertThat(revisionsUntil(key("m"), next).subList(revisions.size(), 2 * revisions.size()))
+        .isEqualTo(revisions);
+  }
+
+  @Test
   void aCommandIsTakenOnceHoweverOftenItIsDelivered() throws Exception {
     DiscardBootstrap command = command("made", UUID.randomUUID().toString());
     send(COMMANDS, key("made"), codec.encode(command));
@@ -392,6 +420,16 @@ class ServiceTest {
     send(STATES, key("c"), new byte[] {1, 2, 3});
     assertThat(deadLetters(STATES, cluster, 3))
         .allSatisfy(headers -> assertThat(headers.get("dead-letter-reason")).isNotBlank());
+  }
+
+  private double countFailedSends() {
+    MetricName name =
+        new MetricName(
+            "record-error-total",
+            "producer-metrics",
+            "",
+            Map.of("client-id", "kafka-producer-events"));
+    return (double) kafka.getProducer("events").unwrap().metrics().get(name).metricValue();
   }
 
   private DiscardBootstrap command(String name, String id) {
