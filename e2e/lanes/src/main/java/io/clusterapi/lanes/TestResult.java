@@ -17,7 +17,7 @@ import org.xml.sax.SAXException;
  * One test in Surefire's reports.
  *
  * @param testClass the outermost class, named as in {@link TestClass}
- * @param message the first line of the failure or of the reason for the skip
+ * @param message the start of the failure or of the reason for the skip, on one line
  */
 record TestResult(String testClass, String method, State state, double seconds, String message) {
   private static final int LONGEST_MESSAGE = 300;
@@ -61,8 +61,11 @@ record TestResult(String testClass, String method, State state, double seconds, 
     for (String tag : List.of("skipped", "failure", "error")) {
       if (test.getElementsByTagName(tag).item(0) instanceof Element found) {
         state = tag.equals("skipped") ? State.SKIPPED : State.FAILED;
-        String text = found.getAttribute("message") + "\n" + found.getTextContent();
-        message = text.strip().lines().findFirst().orElse("");
+        String text =
+            found.getAttribute("message").isBlank()
+                ? found.getTextContent().strip().lines().findFirst().orElse("")
+                : found.getAttribute("message");
+        message = text.strip().replaceAll("\\s+", " ");
       }
     }
     String named = test.getAttribute("classname");

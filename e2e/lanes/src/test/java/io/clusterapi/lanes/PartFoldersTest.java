@@ -28,10 +28,10 @@ class PartFoldersTest {
   @Test
   void aFailedTestFailsThePartThoughMavenGoesOn() throws Exception {
     String fails =
-        "<testcase name='two(int)[1]' classname='io.clusterapi.ATest'><error message='boom'/></testcase>";
+        "<testcase name='two(int)[1]' classname='io.clusterapi.ATest'><error message='is:&#10;  21'/></testcase>";
 
     assertThat(folders().run(part(PASSES + fails, 0)).failures(Set.of()))
-        .containsExactly("ATest#two failed: boom");
+        .containsExactly("ATest#two failed: is: 21");
   }
 
   @Test
