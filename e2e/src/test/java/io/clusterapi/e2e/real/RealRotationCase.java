@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -174,7 +176,9 @@ abstract class RealRotationCase {
     assertThat(calls).containsKeys("api ok", "shop ok").doesNotContainKey("shop failed");
     // The Service "kubernetes" keeps a removed API server for some seconds, so a retry may hit it
     // too.
-    assertThat(calls.getOrDefault("api failed", 0L)).isLessThan(calls.get("api ok") / 200);
+    assertThat(calls.getOrDefault("api failed", 0L).doubleValue())
+        .as("calls that failed twice, of %s", calls)
+        .isLessThan(calls.get("api ok") / 200.0);
     assertThat(podLogs.values().stream().flatMap(String::lines))
         .filteredOn(line -> line.startsWith("curl: "))
         .noneMatch(REFUSAL.asPredicate());
@@ -284,8 +288,11 @@ abstract class RealRotationCase {
     try {
       for (ObjectNode pod :
           cluster.workload().list("v1", "Pod", RealCluster.NAMESPACE, "app=shop").items()) {
-        podLogs.put(
-            RealCluster.name(pod), cluster.readLog(RealCluster.NAMESPACE, RealCluster.name(pod)));
+        // The kubelet answers a short notice for a container that is gone.
+        podLogs.merge(
+            RealCluster.name(pod),
+            cluster.readLog(RealCluster.NAMESPACE, RealCluster.name(pod)),
+            BinaryOperator.maxBy(Comparator.comparingInt(String::length)));
       }
     } catch (RuntimeException notNow) {
       // A Pod has no log until it starts, and the first kubeconfig fails during Switch.
