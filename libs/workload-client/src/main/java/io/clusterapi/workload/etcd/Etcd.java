@@ -6,6 +6,7 @@ import io.clusterapi.workload.api.WorkloadException.Problem;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
+import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.Member;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
@@ -21,6 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The etcd cluster of a stacked control plane. Every call opens a session to the first member that
@@ -33,6 +36,13 @@ public final class Etcd {
           .setKey(ByteString.copyFromUtf8("/cluster-api/quorum"))
           .setCountOnly(true)
           .build();
+
+  /**
+   * Each API server renews a key here, named by its address, to stay in the Service "kubernetes".
+   */
+  private static final String API_SERVER_LEASES = "/registry/masterleases/";
+
+  private static final Pattern PEER_ADDRESS = Pattern.compile("https://\\[?([0-9a-f.:]+)]?:\\d+");
 
   /** The number of this alarm. These Java classes of the protocol have no name for it. */
   private static final int CORRUPT = 2;
@@ -233,6 +243,22 @@ public final class Etcd {
             throw refused;
           }
         });
+  }
+
+  /**
+   * Ends the lease of the API server beside a removed member, as that server would at a clean stop.
+   * kubeadm gives both the same address. A server that still reaches etcd makes a new lease.
+   *
+   * @param nodeNames as for {@link #view}
+   */
+  public void endApiServerLease(List<String> nodeNames, EtcdMember removed) {
+    removed.peerUrls().stream()
+        .map(PEER_ADDRESS::matcher)
+        .filter(Matcher::matches)
+        .findFirst()
+        .map(address -> ByteString.copyFromUtf8(API_SERVER_LEASES + address.group(1)))
+        .map(key -> DeleteRangeRequest.newBuilder().setKey(key).build())
+        .ifPresent(request -> callAnyMember(nodeNames, session -> session.delete(request)));
   }
 
   private static EtcdView view(EtcdSession session) {

@@ -7,6 +7,8 @@ import io.clusterapi.workload.api.WorkloadSettings;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DefragmentRequest;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
@@ -132,6 +134,14 @@ final class EtcdSession implements AutoCloseable {
             return 0L;
           }
         });
+  }
+
+  DeleteRangeResponse delete(DeleteRangeRequest request) {
+    return call(
+        "delete a key of etcd",
+        KVGrpc.newBlockingStub(channel),
+        callTimeout,
+        stub -> stub.deleteRange(request));
   }
 
   <T> T maintenance(String action, Function<MaintenanceGrpc.MaintenanceBlockingStub, T> call) {

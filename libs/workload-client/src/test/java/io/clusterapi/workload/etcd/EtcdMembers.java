@@ -6,6 +6,8 @@ import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
@@ -42,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -58,6 +61,7 @@ final class EtcdMembers implements AutoCloseable {
   private final AtomicLong leader = new AtomicLong();
   private final Set<Long> isolated = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean electing = new AtomicBoolean();
+  private final List<DeleteRangeRequest> deletions = new CopyOnWriteArrayList<>();
   private volatile boolean quorum = true;
 
   EtcdMembers(TestAuthority authority, String... nodeNames) {
@@ -87,6 +91,10 @@ final class EtcdMembers implements AutoCloseable {
 
   long leader() {
     return leader.get();
+  }
+
+  List<DeleteRangeRequest> deletions() {
+    return deletions;
   }
 
   void isolate(String nodeName) {
@@ -139,7 +147,7 @@ final class EtcdMembers implements AutoCloseable {
           .sslContext(tls)
           .addService(new Membership(id))
           .addService(new Upkeep(id))
-          .addService(new Reads(id))
+          .addService(new Keys(id))
           .build()
           .start();
     } catch (Exception e) {
@@ -226,11 +234,18 @@ final class EtcdMembers implements AutoCloseable {
     }
   }
 
-  private final class Reads extends KVGrpc.KVImplBase {
+  private final class Keys extends KVGrpc.KVImplBase {
     private final long id;
 
-    Reads(long id) {
+    Keys(long id) {
       this.id = id;
+    }
+
+    @Override
+    public void deleteRange(
+        DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> answer) {
+      deletions.add(request);
+      reply(answer, DeleteRangeResponse.getDefaultInstance());
     }
 
     @Override

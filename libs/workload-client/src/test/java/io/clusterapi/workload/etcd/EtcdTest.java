@@ -135,6 +135,22 @@ class EtcdTest {
     assertThat(etcd(authority).view(List.of("cp1")).members()).hasSize(2);
   }
 
+  @Test
+  void onlyTheLeaseOfTheRemovedMembersAddressEnds() {
+    for (String url :
+        List.of(
+            "https://10.0.0.7:2380", "https://[fd00::7]:2380", "https://cp3.example:2380", "")) {
+      etcd(authority)
+          .endApiServerLease(
+              List.of("cp1"), new EtcdMember(3, "cp3", List.of(url), List.of(), false));
+    }
+
+    assertThat(cluster.deletions())
+        .allMatch(request -> request.getRangeEnd().isEmpty())
+        .extracting(request -> request.getKey().toStringUtf8())
+        .containsExactly("/registry/masterleases/10.0.0.7", "/registry/masterleases/fd00::7");
+  }
+
   /** Taken at its word it would leave a member behind that counts for the quorum. */
   @Test
   void aMemberIsRemovedThoughTheOneThatIsAskedHasNotHeardOfItYet() {

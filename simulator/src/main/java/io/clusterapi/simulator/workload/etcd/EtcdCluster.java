@@ -311,6 +311,17 @@ public final class EtcdCluster {
     changed.run();
   }
 
+  /** Deletes exactly this key, and returns whether it existed. */
+  public synchronized boolean delete(byte[] key) {
+    requireQuorum();
+    boolean existed = keys.remove(text(key)) != null;
+    if (existed) {
+      revision++;
+      changed.run();
+    }
+    return existed;
+  }
+
   /** The value under exactly this key. */
   public synchronized Optional<byte[]> get(byte[] key) {
     return Optional.ofNullable(keys.get(text(key))).map(Base64.getDecoder()::decode);

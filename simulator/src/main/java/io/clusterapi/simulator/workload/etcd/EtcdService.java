@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.CompactionResponse;
 import io.etcd.jetcd.api.DefragmentResponse;
+import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -103,6 +104,14 @@ final class EtcdService {
           cluster.put(request.getKey().toByteArray(), request.getValue().toByteArray());
           return PutResponse.newBuilder().setHeader(header()).build();
         });
+    on(
+        server,
+        KVGrpc.getDeleteRangeMethod(),
+        request ->
+            DeleteRangeResponse.newBuilder()
+                .setDeleted(cluster.delete(request.getKey().toByteArray()) ? 1 : 0)
+                .setHeader(header())
+                .build());
     serveStorage(server);
     return server;
   }

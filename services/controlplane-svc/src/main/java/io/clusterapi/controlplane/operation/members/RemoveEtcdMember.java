@@ -18,6 +18,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jboss.logging.Logger;
 
 /**
  * Removes the etcd member of a deleted Machine, or a member without a Machine. It checks the quorum
@@ -25,6 +26,8 @@ import java.util.Set;
  */
 @ApplicationScoped
 class RemoveEtcdMember implements OperationHandler {
+  private static final Logger LOG = Logger.getLogger(RemoveEtcdMember.class);
+
   private final WorkloadVisits workload;
 
   RemoveEtcdMember(WorkloadVisits workload) {
@@ -81,7 +84,20 @@ class RemoveEtcdMember implements OperationHandler {
       handOver(etcd, nodes, successor);
     }
     etcd.removeMember(nodes, leaving.id());
+    withdrawApiServer(etcd, nodes.stream().filter(healthy::contains).toList(), leaving);
     return OperationResult.done();
+  }
+
+  /**
+   * The member's API server has lost its store, but gets the Pods' calls until its lease ends. That
+   * lease also expires within 15 s, so a failure here needs no second try.
+   */
+  private static void withdrawApiServer(Etcd etcd, List<String> nodes, EtcdMember removed) {
+    try {
+      etcd.endApiServerLease(nodes, removed);
+    } catch (WorkloadException e) {
+      LOG.debugf("The lease of API server %s must expire: %s", removed.name(), e.getMessage());
+    }
   }
 
   /** Only the leader can hand over. If it does not answer, the others elect a new leader. */
