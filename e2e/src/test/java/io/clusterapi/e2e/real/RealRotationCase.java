@@ -229,10 +229,11 @@ abstract class RealRotationCase {
                     + "kubectl --server %s --insecure-skip-tls-verify --token $(cat old.token) get --raw /api"
                         .formatted(cluster.workload().server())))
         .containsAnyOf(accepted ? new String[] {"APIVersions"} : refusals);
+    // TLS 1.3 refuses a certificate after the handshake, and curl may then miss the alert.
     assertThat(
             shell.run(
                 expect
-                    + "curl -sSk --noproxy '*' --cert old.crt --key old.key https://%s:2379/version"
+                    + "curl -sSk --tls-max 1.2 --noproxy '*' --cert old.crt --key old.key https://%s:2379/version"
                         .formatted(etcd)))
         .contains(accepted ? "etcdserver" : "alert");
   }
