@@ -8,6 +8,9 @@ import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.model.rollout.RolloutReport.State;
 import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.planning.Activity;
+import io.clusterapi.planning.Arbiter;
+import io.clusterapi.planning.Permit;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
@@ -17,8 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Decides whether an owner of Machines may replace them, and writes its {@link RolloutReport}. It
- * answers apart for the two causes: the edit of the spec, and a CredentialRotation.
+ * Asks the {@link Arbiter} whether an owner of Machines may replace them, and writes its {@link
+ * RolloutReport}. It answers apart for the two causes: the edit of the spec, and a
+ * CredentialRotation.
  */
 public final class RolloutGate {
   /** The gate of a Cluster without policy and window. */
@@ -130,10 +134,11 @@ public final class RolloutGate {
             .map(last -> last.rotation() == null ? State.Held : last.rotation().state())
             .map(State::moves)
             .orElse(true);
+    Permit permit = new Permit(cluster.admitsRotation(id, now));
     State state =
         moving && facts.rotation().halfway()
             ? State.Finishing
-            : cluster.admitsRotation(id, now) ? State.Rolling : State.Held;
+            : Arbiter.admits(Activity.Rotation, permit.obstacles()) ? State.Rolling : State.Held;
     boolean onlyRotated =
         facts.distance() == Distance.STARTING || facts.distance() == Distance.REACHED;
     return new RolloutGate(
@@ -183,7 +188,9 @@ public final class RolloutGate {
     if (halfway && ((same && last.state().moves()) || (returning && last.begun()))) {
       state = State.Finishing;
     } else {
-      state = admitted && cluster.isOpenAt(now) ? State.Rolling : State.Held;
+      Activity edit = facts.version() == null ? Activity.Replacement : Activity.Upgrade;
+      Permit permit = new Permit(admitted && cluster.isOpenAt(now));
+      state = Arbiter.admits(edit, permit.obstacles()) ? State.Rolling : State.Held;
     }
     boolean held = state == State.Held;
     return new RolloutGate(

@@ -7,6 +7,9 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.planning.Activity;
+import io.clusterapi.planning.Arbiter;
+import io.clusterapi.planning.Permit;
 import io.clusterapi.topology.extension.Hook;
 import io.clusterapi.topology.extension.HookCall;
 import java.util.ArrayList;
@@ -77,10 +80,15 @@ public final class TopologyHold {
     // The owners keep to the window on the way back too, but can then drop Machines that never
     // started.
     boolean open = !state.closed() || state.change().returning();
-    this.kept =
-        admitted && open ? List.of() : changed.stream().filter(part -> !mustFollow(part)).toList();
-    this.following =
-        admitted && open ? List.of() : changed.stream().filter(this::mustFollow).toList();
+    Activity edit = Activity.Replacement;
+    for (Part part : changed) {
+      if (!version(part.stored()).equals(version(part.owner()))) {
+        edit = Activity.Upgrade;
+      }
+    }
+    boolean goes = Arbiter.admits(edit, new Permit(admitted && open).obstacles());
+    this.kept = goes ? List.of() : changed.stream().filter(part -> !mustFollow(part)).toList();
+    this.following = goes ? List.of() : changed.stream().filter(this::mustFollow).toList();
     this.last = last;
   }
 

@@ -18,6 +18,7 @@ import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Arbiter;
 import io.clusterapi.planning.Obstacle;
+import io.clusterapi.planning.Permit;
 import io.clusterapi.topology.plan.TopologyLabels;
 import java.util.EnumSet;
 import java.util.List;
@@ -65,9 +66,7 @@ public final class Admittance {
         RunningSpecs.observe(
             controlPlane, removing ? List.of() : machines, declared, memory.running());
     this.gate = ControlPlaneHold.gate(controlPlane, machines, declared, running, snapshot);
-    if (gate.isHeld()) {
-      holds.add(Obstacle.NoPermit);
-    }
+    holds.addAll(new Permit(!gate.isHeld()).obstacles());
     if (ControlPlaneSpecs.isInitialized(controlPlane) && edit() == Activity.Upgrade) {
       findHoldOfUpgrade(machines, lacksSnapshot, snapshot).ifPresent(holds::add);
     }
@@ -124,9 +123,7 @@ public final class Admittance {
   private Set<Obstacle> holdsOfRotation() {
     Set<Obstacle> own = EnumSet.copyOf(holds);
     own.remove(Obstacle.NoPermit);
-    if (!gate.admitsRotation()) {
-      own.add(Obstacle.NoPermit);
-    }
+    own.addAll(new Permit(gate.admitsRotation()).obstacles());
     return own;
   }
 

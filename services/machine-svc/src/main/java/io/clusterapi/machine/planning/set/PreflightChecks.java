@@ -20,6 +20,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.planning.Activity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +57,7 @@ public final class PreflightChecks {
       return List.of();
     }
     Optional<String> restore = Obstacles.findRestore(snapshot);
-    if (restore.isPresent()) {
+    if (restore.isPresent() && !Obstacles.admit(Activity.Repair, set, snapshot)) {
       return List.of("EtcdRestore " + restore.get() + " is restoring the control plane");
     }
     Set<String> skipped = skipped(set, snapshot);
