@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.e2e.pairs.Action.Errand;
+import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.model.order.Orders;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The actions that change the cluster itself. A deletion of the cluster ends each of them. */
@@ -60,6 +62,7 @@ final class ClusterErrands {
   /** The remedy of a refused order is a new order. An imported one is released. */
   private static Errand order(Site site, String kind, String name, String spec, String... ends) {
     int[] tries = {0};
+    AtomicBoolean undone = new AtomicBoolean();
     return () -> {
       Optional<ObjectNode> cluster = site.cluster().cluster();
       Optional<ObjectNode> order = site.find(kind, name + "-" + tries[0]);
@@ -84,13 +87,29 @@ final class ClusterErrands {
       if (order.isEmpty() || !order.get().path("status").has("finishedAt")) {
         return order.isEmpty() && site.deleted;
       }
-      if (site.deleted || List.of(ends).contains(order.get().at("/status/phase").asText())) {
+      if (site.deleted
+          || undone.get()
+          || List.of(ends).contains(order.get().at("/status/phase").asText())) {
         return true;
       }
-      System.out.println(kind + " was refused: " + OperationObjects.describe(order.get()));
+      String refusal = OperationObjects.describe(order.get());
+      System.out.println(kind + " was refused: " + refusal);
+      if (refusal.contains("clusterctl upgrade undo")) {
+        undoUpgrades(site);
+        undone.set(true);
+        return false;
+      }
       assertThat(++tries[0]).as("refusals of one %s", kind).isLessThan(3);
       return false;
     };
+  }
+
+  /** The snapshot is two versions behind. Afterwards the user declares its version in Git too. */
+  private static void undoUpgrades(Site site) {
+    Commands.clusterctl(
+        site.plane.local().kubeconfig(), 0, "upgrade undo shop --snapshot base --yes");
+    site.upgrades = 0;
+    site.stopover = null;
   }
 
   /** A lone control-plane Machine is never remediated, so then a worker is chosen. */

@@ -26,8 +26,11 @@ final class SnapshotFit {
     if (ahead < 0 || ahead > 1) {
       throw refusal(
           "VersionMismatch",
-          "is of Kubernetes %s and the control plane of %s; name one of the same minor version or the one before"
-              .formatted(source.kubernetesVersion(), version));
+          "is of Kubernetes %s and the control plane of %s; name one of the same minor version or the one before%s"
+              .formatted(
+                  source.kubernetesVersion(),
+                  version,
+                  ahead > 1 ? ", or go back to its version with clusterctl upgrade undo" : ""));
     }
     if (Versions.of(source.etcdVersion()).isLowerThan(OLDEST_ETCD)) {
       throw refusal(
