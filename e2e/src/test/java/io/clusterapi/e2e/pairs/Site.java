@@ -10,6 +10,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.e2e.MachinePoolTest;
 import io.clusterapi.e2e.real.RestoreDrill;
 import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.CloudLedger.Entry;
 import io.clusterapi.e2e.stack.Invariants;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
@@ -23,9 +24,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /** One cluster, the plane that manages it at the moment, and the state that its user wants. */
 final class Site implements AutoCloseable {
@@ -55,6 +58,9 @@ final class Site implements AutoCloseable {
   final Stack first;
 
   private final List<Stack> later = new ArrayList<>();
+
+  /** The hosts that a lost plane made after its backup, and that the user removed. */
+  final Set<String> removedHosts = new HashSet<>();
 
   Stack plane;
   int controlPlane;
@@ -177,12 +183,19 @@ final class Site implements AutoCloseable {
         && cluster().cluster().filter(object -> is(object, "Available")).isPresent();
   }
 
+  /**
+   * The cloud's ledger. A host that the user removed belongs to no Machine of the restored plane.
+   */
+  List<Entry> history() {
+    return first.ledger().history(NAME).stream()
+        .filter(entry -> !(entry.isInstance() && removedHosts.contains(entry.id())))
+        .toList();
+  }
+
   /** A pool's instances share their name and owner. */
   void assertOneInstancePerMachine() {
     Invariants.oneInstancePerMachine(
-        first.ledger().history(NAME).stream()
-            .filter(entry -> !entry.name().startsWith(NAME + "-mp-"))
-            .toList());
+        history().stream().filter(entry -> !entry.name().startsWith(NAME + "-mp-")).toList());
   }
 
   static boolean is(JsonNode object, String condition) {

@@ -100,13 +100,13 @@ final class Story {
   /** All actions end while an upgrade stays held. Then the user lets the upgrade go. */
   private void finish() throws Exception {
     if (upgradeHeld) {
-      await(Site.VERSIONS.get(0));
+      await();
       upgradeHeld = false;
     }
-    await(site.version());
+    await();
   }
 
-  private void await(String version) throws Exception {
+  private void await() throws Exception {
     Instant deadline = Instant.now().plus(ENDS_WITHIN);
     // The cluster must rest for some looks, since a restore's wake comes late.
     for (int calm = 0; calm < 3; ) {
@@ -116,8 +116,12 @@ final class Story {
                 .formatted(lastRefusal, describeOrders(), site.cluster().description()));
       }
       pass(LOOK);
-      calm = advance() && (site.deleted || ask(() -> site.runs(version))) ? calm + 1 : 0;
+      calm = advance() && (site.deleted || ask(() -> site.runs(wantedVersion()))) ? calm + 1 : 0;
     }
+  }
+
+  private String wantedVersion() {
+    return upgradeHeld ? Site.VERSIONS.get(0) : site.version();
   }
 
   private void pass(Duration time) {
@@ -206,7 +210,7 @@ final class Story {
   }
 
   private void judge(List<Action> actions) throws Exception {
-    List<Entry> history = site.first.ledger().history(Site.NAME);
+    List<Entry> history = site.history();
     site.assertOneInstancePerMachine();
     if (site.deleted) {
       assertThat(site.first.ledger().live(Site.NAME)).as("remains in the cloud").isEmpty();
@@ -225,10 +229,10 @@ final class Story {
             actions.stream()
                 .mapToInt(action -> action == Action.REMEDIATE ? 1 : action.rounds * machines)
                 .sum());
-    if (!actions.contains(Action.RESTORE) && site.upgrades < 2 && random.nextInt(4) == 0) {
+    if (!actions.contains(Action.RESTORE) && random.nextInt(4) == 0) {
       // A cluster with a readable snapshot can be brought back.
       errands.add(Action.RESTORE.begin(site, "last"));
-      await(site.version());
+      await();
     }
     assertThat(workload().get("v1", "ConfigMap", NAMESPACE, "data")).isPresent();
     assertThat(isAccepted(firstKubeconfig))
