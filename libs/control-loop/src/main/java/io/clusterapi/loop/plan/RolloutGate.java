@@ -184,11 +184,11 @@ public final class RolloutGate {
             && (restart == null || cluster.admitted().contains(restart));
     boolean same = !edited && (restart == null || restart.equals(last.restart()));
 
+    Activity edit = facts.version() == null ? Activity.Replacement : Activity.Upgrade;
     State state;
     if (halfway && ((same && last.state().moves()) || (returning && last.begun()))) {
       state = State.Finishing;
     } else {
-      Activity edit = facts.version() == null ? Activity.Replacement : Activity.Upgrade;
       Permit permit = new Permit(admitted && cluster.isOpenAt(now));
       state = Arbiter.admits(edit, permit.obstacles()) ? State.Rolling : State.Held;
     }
@@ -205,7 +205,7 @@ public final class RolloutGate {
             last.origin(),
             last.begun() || !held,
             returning),
-        admitted);
+        Arbiter.admits(edit, new Permit(admitted).obstacles()));
   }
 
   /**
