@@ -108,6 +108,9 @@ class RotateClusterTest {
     String renewed = credential(home);
     assertThat(renewed.equals(personal)).as("serves the retired certificate").isFalse();
     assertThat(credential(home)).as("from the cache").isEqualTo(renewed);
+    assertThat(warningFor(leaked, home))
+        .contains("clusterctl get access rotated -n rotated --role view");
+    assertThat(warningFor(cluster.kubeconfig(), home)).isEmpty();
     assertThat(ask(cluster.kubeconfig())).isEqualTo(200);
     assertThat(cluster.keys().values()).doesNotContainAnyElementsOf(keys.values());
     cluster.keys().forEach((name, part) -> keys.put("new " + name, part));
@@ -161,15 +164,40 @@ class RotateClusterTest {
   /** The certificate that kubectl gets from the plug-in. */
   private String credential(Path home) throws IOException {
     StringWriter text = new StringWriter();
+    runPlugIn(home, "{}", text, text);
+    return Mapper.json().readTree(text.toString()).at("/status/clientCertificateData").asText();
+  }
+
+  /** The plug-in's warning to a kubectl that trusts the authorities of this kubeconfig. */
+  private String warningFor(String kubeconfig, Path home) {
+    ObjectNode call = Mapper.json().createObjectNode();
+    call.withObject("/spec/cluster")
+        .put("certificate-authority-data", Config.fromKubeconfig(kubeconfig).getCaCertData());
+    StringWriter warning = new StringWriter();
+    runPlugIn(home, call.toString(), new StringWriter(), warning);
+    return warning.toString();
+  }
+
+  private void runPlugIn(Path home, String call, StringWriter out, StringWriter err) {
     Map<String, String> environment =
-        Map.of("KUBECONFIG", stack.local().kubeconfig().toString(), "HOME", home.toString());
-    PrintWriter out = new PrintWriter(text, true);
+        Map.of(
+            "KUBECONFIG",
+            stack.local().kubeconfig().toString(),
+            "HOME",
+            home.toString(),
+            "KUBERNETES_EXEC_INFO",
+            call);
     Terminal terminal =
         new Terminal(
-            out, out, InputStream.nullInputStream(), false, environment, home, Clock.systemUTC());
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            InputStream.nullInputStream(),
+            false,
+            environment,
+            home,
+            Clock.systemUTC());
     assertThat(Clusterctl.run(terminal, "credential", "rotated", "-n", "rotated", "--duration=12h"))
         .isZero();
-    return Mapper.json().readTree(text.toString()).at("/status/clientCertificateData").asText();
   }
 
   private static List<String> hosts(List<ObjectNode> machines) {
