@@ -1,13 +1,19 @@
 package io.clusterapi.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.SimulatedRun;
+import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.simulation.Simulation;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +48,35 @@ class LifeTest {
     Commands.run(jvm);
 
     assertSame(live(seed), Files.readAllLines(journal));
+  }
+
+  /**
+   * Thousands of runs share a JVM. Libraries may keep the first, and the watchdog keeps the last.
+   */
+  @Tag("ci")
+  @Test
+  void anEndedSimulationLeavesTheHeap() throws Throwable {
+    startAndEnd("First");
+    WeakReference<Simulation> second = startAndEnd("Second");
+    startAndEnd("Last");
+
+    // Netty's finalizers can keep it for one more collection.
+    await()
+        .untilAsserted(
+            () -> {
+              System.gc();
+              assertThat(second.get()).isNull();
+            });
+  }
+
+  private WeakReference<Simulation> startAndEnd(String name) throws Throwable {
+    try (SimulatedRun run = new SimulatedRun(name, seed)) {
+      return run.inside(
+          () -> {
+            Stack.start(run.folder(), List.of("aws"), Map.of());
+            return new WeakReference<>(Simulation.current());
+          });
+    }
   }
 
   private static List<String> live(long seed) throws Throwable {

@@ -59,6 +59,12 @@ public final class SharedThreads {
     return own("Netty's resolvers", shared, () -> another(shared));
   }
 
+  /** It keeps each reader of a file, and so would keep every ended simulation. */
+  @ReplacesField("io.clusterapi.certificates.ReloadedFiles.READERS")
+  public static Object fileReaders(Object shared) {
+    return own("readers of files", shared, ConcurrentHashMap::new);
+  }
+
   private static Object another(Object singleton) {
     try {
       Constructor<?> hidden = singleton.getClass().getDeclaredConstructor();
