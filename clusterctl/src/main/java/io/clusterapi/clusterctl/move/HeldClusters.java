@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 
 /** Shows and releases the clusters that a restore has left behind the fence. */
 public final class HeldClusters {
+  private static final String KEEP_THE_QUORUM =
+      "If you remove a control-plane host, remove its etcd member first, or etcd may lose its quorum.";
+
   private final Plane plane;
   private final Consumer<String> out;
 
@@ -44,6 +47,7 @@ public final class HeldClusters {
     out.accept(
         "Nobody builds, repairs or deletes a held cluster. Make its objects and the cloud agree,");
     out.accept("then run clusterctl restore --release NAME.");
+    out.accept(KEEP_THE_QUORUM);
     return true;
   }
 
@@ -85,7 +89,7 @@ public final class HeldClusters {
     if (!problems.isEmpty()) {
       throw new Failure(
           "A release could double or end hosts:\n- " + String.join("\n- ", problems),
-          "Nothing was released. Remove the cause, or add --force.");
+          "Nothing was released. Remove the cause, or add --force.\n" + KEEP_THE_QUORUM);
     }
   }
 

@@ -137,7 +137,8 @@ class PlaneRestoreTest {
             "  made: aws i-3",
             "Held: team/web",
             "  made: aws i-2",
-            "  made: aws i-11");
+            "  made: aws i-11")
+        .anyMatch(line -> line.contains("remove its etcd member first"));
   }
 
   @Test

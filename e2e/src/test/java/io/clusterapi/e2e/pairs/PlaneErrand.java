@@ -4,23 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.e2e.stack.Commands;
-import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** Backs the plane up, loses it at once, restores it elsewhere, and releases a held cluster. */
 final class PlaneErrand implements Action.Errand {
   private static final int HELD = 3;
-
-  /** A pool takes its younger instances in, so they stay. */
-  private static final Pattern YOUNGER_HOST =
-      Pattern.compile("made: aws instance (\\S+) \\((?!shop-mp-)");
 
   private enum Step {
     BACK_UP,
@@ -31,12 +24,14 @@ final class PlaneErrand implements Action.Errand {
 
   private final Site site;
   private final Path file;
+  private final Action.Errand etcdRestore;
   private Step step = Step.BACK_UP;
   private String output = "";
 
   PlaneErrand(Site site, String name) {
     this.site = site;
     this.file = site.folder.resolve(name + ".capi");
+    this.etcdRestore = Action.RESTORE.begin(site, name);
   }
 
   @Override
@@ -45,7 +40,7 @@ final class PlaneErrand implements Action.Errand {
       backUpAndLose();
     } else if (step == Step.RESTORE) {
       int code = run("restore", file.toString());
-      removeYoungerHosts();
+      new YoungerHosts(site).remove(output);
       step = code == HELD ? Step.RELEASE : code == 0 ? Step.DONE : Step.RESTORE;
       site.changingHands = step != Step.DONE;
     } else if (step == Step.RELEASE
@@ -53,7 +48,7 @@ final class PlaneErrand implements Action.Errand {
       step = Step.DONE;
       site.changingHands = false;
     }
-    return step == Step.DONE;
+    return step == Step.DONE && (!site.lostEtcd || etcdRestore.advance());
   }
 
   private void backUpAndLose() throws Exception {
@@ -67,19 +62,6 @@ final class PlaneErrand implements Action.Errand {
     site.plane = fresh;
     site.changingHands = true;
     step = Step.RESTORE;
-  }
-
-  /** The manual's remedy for a host that the plane made between its backup and its loss. */
-  private void removeYoungerHosts() throws IOException, InterruptedException {
-    for (MatchResult host : YOUNGER_HOST.matcher(output).results().toList()) {
-      try (SimulatedClouds clouds = new SimulatedClouds(site.first)) {
-        clouds.callAws(
-            "eu-central-1",
-            "ec2",
-            "Action=TerminateInstances&Version=2016-11-15&InstanceId.1=" + host.group(1));
-      }
-      site.removedHosts.add(host.group(1));
-    }
   }
 
   private int run(String... arguments) throws IOException, InterruptedException {

@@ -68,6 +68,9 @@ final class Site implements AutoCloseable {
   int upgrades;
   boolean deleted;
 
+  /** Whether etcd's last member was on a removed host. */
+  boolean lostEtcd;
+
   /** The version that the user declares on the way to the wanted one; else null. */
   String stopover;
 

@@ -69,7 +69,11 @@ final class Story {
       }
     }
     finish();
-    judge(actions);
+    List<Action> done = new ArrayList<>(actions);
+    if (site.lostEtcd) {
+      done.add(Action.RESTORE);
+    }
+    judge(done);
   }
 
   private void prepare() throws Exception {
