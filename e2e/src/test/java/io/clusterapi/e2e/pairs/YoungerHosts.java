@@ -11,7 +11,10 @@ import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.etcd.Etcd;
 import io.clusterapi.workload.etcd.EtcdIdentity;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
@@ -37,12 +40,13 @@ record YoungerHosts(Site site) {
   private void removeHost(String id) throws Exception {
     try (KubernetesClient workload = WorkloadCluster.client(site.cluster());
         SimulatedClouds clouds = new SimulatedClouds(site.first)) {
+      List<Node> nodes = listNodes(workload);
       Optional<String> node =
-          workload.nodes().list().getItems().stream()
+          nodes.stream()
               .filter(one -> String.valueOf(one.getSpec().getProviderID()).endsWith("/" + id))
               .map(one -> one.getMetadata().getName())
               .findFirst();
-      site.lostEtcd |= node.isPresent() && !removeEtcdMember(node.get());
+      site.lostEtcd |= node.isPresent() && !removeEtcdMember(node.get(), nodes);
       clouds.callAws(
           "eu-central-1", "ec2", "Action=TerminateInstances&Version=2016-11-15&InstanceId.1=" + id);
       site.removedHosts.add(id);
@@ -51,12 +55,23 @@ record YoungerHosts(Site site) {
     }
   }
 
-  /** Returns false if younger hosts have replaced all members that the backup knows. */
-  private boolean removeEtcdMember(String node) throws GeneralSecurityException {
+  /** Empty while the cluster waits for a restore of etcd. */
+  private static List<Node> listNodes(KubernetesClient workload) {
+    try {
+      return workload.nodes().list().getItems();
+    } catch (KubernetesClientException down) {
+      return List.of();
+    }
+  }
+
+  /** Returns false if no other member is left. */
+  private boolean removeEtcdMember(String node, List<Node> nodes) throws GeneralSecurityException {
     List<String> others =
-        site.cluster().controlPlaneMachines().stream()
-            .map(machine -> machine.at("/status/nodeRef/name").asText())
-            .filter(name -> !name.isEmpty())
+        nodes.stream()
+            .map(Node::getMetadata)
+            .filter(one -> one.getLabels().containsKey("node-role.kubernetes.io/control-plane"))
+            .map(ObjectMeta::getName)
+            .filter(name -> !name.equals(node))
             .toList();
     try (WorkloadClients clients = WorkloadClients.create(WorkloadSettings.defaults());
         WorkloadConnection connection = clients.connect(Site.NAME, site.cluster().kubeconfig())) {
