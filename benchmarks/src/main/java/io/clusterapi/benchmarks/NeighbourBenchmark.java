@@ -16,6 +16,8 @@ import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -131,10 +133,13 @@ final class NeighbourBenchmark extends Benchmark {
     figures.add(label + ": load average", "", Measurement.percentile(loads, 50));
     double median = percentile(scalings, 50);
     figures.add(label + ": scaling, p50", "s", median);
+    figures.add(label + ": scaling, p90", "s", percentile(scalings, 90));
     figures.add(label + ": scaling, slowest", "s", percentile(scalings, 100));
     figures.add(label + ": p50 against alone", "", median / alone, 3);
     bench.say("  %s: %.1f s against %.1f s alone".formatted(label, median, alone));
     plotSteps(stack, label, scalings);
+    Scaling slowest = Collections.max(scalings, Comparator.comparingDouble(Scaling::seconds));
+    plotSteps(stack, label + ", slowest", List.of(slowest));
   }
 
   private static double percentile(List<Scaling> scalings, int percent) {

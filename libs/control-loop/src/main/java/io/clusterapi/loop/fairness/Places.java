@@ -9,7 +9,7 @@ import java.util.Map;
  * places, and each may wait long for a cloud. So the last eighth is kept for namespaces that hold
  * few places, and the last quarter for clusters that hold few. It is not safe for several threads.
  */
-public final class Places {
+public final class Places implements Limit {
   private final int reserve;
   private final int few;
   private final Map<String, Integer> ofNamespace = new HashMap<>();
@@ -34,19 +34,23 @@ public final class Places {
     return ofCluster.isEmpty();
   }
 
-  boolean areFull() {
+  @Override
+  public boolean isReached() {
     return free <= 0;
   }
 
-  boolean admitNamespace(String namespace) {
+  @Override
+  public boolean admitsNamespace(String namespace) {
     return free > reserve || ofNamespace.getOrDefault(namespace, 0) < few;
   }
 
-  boolean admitCluster(ClusterKey key) {
+  @Override
+  public boolean admitsCluster(ClusterKey key) {
     return free > 2 * reserve || ofCluster.getOrDefault(key, 0) < few;
   }
 
-  void take(ClusterKey key) {
+  @Override
+  public void take(ClusterKey key) {
     ofNamespace.merge(key.namespace(), 1, Integer::sum);
     ofCluster.merge(key, 1, Integer::sum);
     free--;

@@ -27,43 +27,45 @@ public final class QueueOrder<T> {
       new Lanes<>(NAMESPACES_ROTATE);
   private final Map<T, ClusterKey> waiting = new HashMap<>();
 
-  /** Adds a value. One that waits already keeps its place. */
-  public void add(T item, Rank rank) {
+  /** Adds a value, and answers whether it is new. One that waits already keeps its place. */
+  public boolean add(T item, Rank rank) {
     ClusterKey key = rank.cluster();
-    if (waiting.putIfAbsent(item, key) == null) {
-      Lanes<ClusterKey, Set<T>> clusters =
-          namespaces.open(key.namespace(), rank.seniority(), () -> new Lanes<>(CLUSTERS_ROTATE));
-      clusters.open(key, rank.seniority(), LinkedHashSet::new).add(item);
-      namespaces.setSeniority(key.namespace(), clusters.seniority());
+    if (waiting.putIfAbsent(item, key) != null) {
+      return false;
     }
+    Lanes<ClusterKey, Set<T>> clusters =
+        namespaces.open(key.namespace(), rank.seniority(), () -> new Lanes<>(CLUSTERS_ROTATE));
+    clusters.open(key, rank.seniority(), LinkedHashSet::new).add(item);
+    namespaces.setSeniority(key.namespace(), clusters.seniority());
+    return true;
   }
 
   /**
-   * Removes and answers the next value that all these places admit. Its cluster then holds one
-   * place of each, which the caller frees.
+   * Removes and answers the next value that all these limits admit. Its cluster then holds one
+   * place of each {@link Places}, which the caller frees.
    */
-  public Optional<T> poll(Places... places) {
-    if (Arrays.stream(places).anyMatch(Places::areFull)) {
+  public Optional<T> poll(Limit... limits) {
+    if (Arrays.stream(limits).anyMatch(Limit::isReached)) {
       return Optional.empty();
     }
     Optional<T> next =
         namespaces.offerTurn(
             (namespace, clusters) ->
-                Arrays.stream(places).allMatch(each -> each.admitNamespace(namespace))
-                    ? choose(clusters, places)
+                Arrays.stream(limits).allMatch(each -> each.admitsNamespace(namespace))
+                    ? choose(clusters, limits)
                     : Optional.empty());
     next.ifPresent(
         item -> {
-          Arrays.stream(places).forEach(each -> each.take(waiting.get(item)));
+          Arrays.stream(limits).forEach(each -> each.take(waiting.get(item)));
           remove(item);
         });
     return next;
   }
 
-  private Optional<T> choose(Lanes<ClusterKey, Set<T>> clusters, Places... places) {
+  private Optional<T> choose(Lanes<ClusterKey, Set<T>> clusters, Limit... limits) {
     return clusters.offerTurn(
         (key, items) ->
-            Arrays.stream(places).allMatch(each -> each.admitCluster(key))
+            Arrays.stream(limits).allMatch(each -> each.admitsCluster(key))
                 ? Optional.of(items.iterator().next())
                 : Optional.empty());
   }

@@ -1,8 +1,10 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.loop.fairness.Limit;
 import io.clusterapi.loop.fairness.Places;
 import io.clusterapi.loop.fairness.QueueOrder;
 import io.clusterapi.loop.fairness.Rank;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.plan.ClusterKey;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -20,6 +22,8 @@ import java.util.function.ToIntFunction;
  */
 final class OperationQueue<T> {
   private final Places places;
+  private final Storms storms;
+  private final Limit pace;
   private final ToIntFunction<String> atOnceOfType;
   private final Map<String, QueueOrder<T>> waiting = new LinkedHashMap<>();
   private final Map<String, Places> placesOfType = new HashMap<>();
@@ -27,20 +31,28 @@ final class OperationQueue<T> {
   /**
    * @param atOnce most that run at the same time
    * @param atOnceOfType most of one type among them
+   * @param poll polls this queue again after the pause of a storm
    */
-  OperationQueue(int atOnce, ToIntFunction<String> atOnceOfType) {
+  OperationQueue(int atOnce, ToIntFunction<String> atOnceOfType, Storms storms, Runnable poll) {
+    this.storms = storms;
+    this.pace = storms.pace(poll);
     this.places = new Places(atOnce);
     this.atOnceOfType = atOnceOfType;
   }
 
   void add(String type, T operation, Rank rank) {
-    waiting.computeIfAbsent(type, absent -> new QueueOrder<>()).add(operation, rank);
+    if (waiting.computeIfAbsent(type, absent -> new QueueOrder<>()).add(operation, rank)) {
+      storms.enter(rank.cluster());
+    }
   }
 
-  void remove(String type, T operation) {
+  void remove(String type, T operation, ClusterKey cluster) {
     QueueOrder<T> ofType = waiting.get(type);
-    if (ofType != null && ofType.remove(operation) && ofType.isEmpty()) {
-      waiting.remove(type);
+    if (ofType != null && ofType.remove(operation)) {
+      storms.leave(cluster);
+      if (ofType.isEmpty()) {
+        waiting.remove(type);
+      }
     }
   }
 
@@ -59,7 +71,7 @@ final class OperationQueue<T> {
       if (own == null) {
         own = new Places(atOnceOfType.applyAsInt(type));
       }
-      Optional<T> operation = ofType.poll(places, own);
+      Optional<T> operation = ofType.poll(places, own, pace);
       if (operation.isPresent()) {
         placesOfType.put(type, own);
         types.remove();
@@ -75,6 +87,7 @@ final class OperationQueue<T> {
 
   /** An operation of this type and cluster has ended. */
   void ended(String type, ClusterKey cluster) {
+    storms.leave(cluster);
     places.free(cluster);
     Places own = placesOfType.get(type);
     own.free(cluster);

@@ -4,6 +4,7 @@ import io.clusterapi.failure.PlainWords;
 import io.clusterapi.failure.ProductFault;
 import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.fairness.Rank;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.operation.CallNotes;
 import io.clusterapi.loop.operation.OperationFailure;
@@ -107,6 +108,7 @@ class OperationRunner {
       Vertx vertx,
       Clock clock,
       Seniority seniority,
+      Storms storms,
       Ownership ownership,
       FailedCalls failedCalls,
       CredentialChanges changes,
@@ -120,7 +122,7 @@ class OperationRunner {
     this.fence = fence;
     this.failedCalls = failedCalls;
     this.changes = changes;
-    this.waiting = new OperationQueue<>(atOnce, this::atOnceOf);
+    this.waiting = new OperationQueue<>(atOnce, this::atOnceOf, storms, this::next);
     Gauge.builder("capi.operations.in.flight", () -> size())
         .description("Operations begun and not ended")
         .register(metrics);
@@ -150,7 +152,7 @@ class OperationRunner {
     if (tried != null) {
       tried.forgotten = true;
       awaiting.remove(tried);
-      waiting.remove(tried.intent.type(), tried);
+      waiting.remove(tried.intent.type(), tried, tried.clusterKey);
       if (tried.timer >= 0) {
         vertx.cancelTimer(tried.timer);
       }

@@ -2,9 +2,12 @@ package io.clusterapi.loop.runtime;
 
 import io.clusterapi.loop.fairness.QueueOrder;
 import io.clusterapi.loop.fairness.Rank;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.snapshot.Seniority;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -17,7 +20,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  */
 @ApplicationScoped
 class Planners {
+  private final ThreadMXBean cpu = ManagementFactory.getThreadMXBean();
   private final Seniority seniority;
+  private final Storms storms;
   private final QueueOrder<Step> waiting = new QueueOrder<>();
   private final ThreadPoolExecutor threads;
 
@@ -26,8 +31,10 @@ class Planners {
    */
   Planners(
       Seniority seniority,
+      Storms storms,
       @ConfigProperty(name = "capi.reconcile.threads", defaultValue = "2") int count) {
     this.seniority = seniority;
+    this.storms = storms;
     this.threads =
         new ThreadPoolExecutor(
             count,
@@ -65,7 +72,10 @@ class Planners {
     synchronized (waiting) {
       next = waiting.poll().orElseThrow();
     }
+    long began = System.nanoTime();
+    long cpuBefore = cpu.getCurrentThreadCpuTime();
     next.task.run();
+    storms.notePlanning(cpu.getCurrentThreadCpuTime() - cpuBefore, System.nanoTime() - began);
   }
 
   /** No step equals another, even with the same task. */

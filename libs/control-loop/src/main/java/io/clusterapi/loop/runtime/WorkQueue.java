@@ -1,7 +1,9 @@
 package io.clusterapi.loop.runtime;
 
+import io.clusterapi.loop.fairness.Limit;
 import io.clusterapi.loop.fairness.Places;
 import io.clusterapi.loop.fairness.QueueOrder;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.messaging.Intake;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.JournalEntry;
@@ -45,6 +47,8 @@ public class WorkQueue implements Intake {
   private final Seniority seniority;
   private final int atOnce;
   private final Places urgentPlaces;
+  private final Storms storms;
+  private final Limit pace;
 
   private final Map<ClusterKey, QueuedCluster> queue = new HashMap<>();
   private final QueueOrder<QueuedCluster> urgent = new QueueOrder<>();
@@ -76,6 +80,7 @@ public class WorkQueue implements Intake {
       StateFilter filter,
       SharedReaders readers,
       Seniority seniority,
+      Storms storms,
       Commits commits,
       MeterRegistry metrics,
       @ConfigProperty(name = "capi.reconcile.at-once", defaultValue = "32") int atOnce) {
@@ -86,9 +91,15 @@ public class WorkQueue implements Intake {
     this.seniority = seniority;
     this.atOnce = atOnce;
     this.urgentPlaces = new Places(atOnce);
+    this.storms = storms;
+    this.pace = storms.pace(this::dispatch);
     commits.onCommit(this::committed);
     Gauge.builder("capi.reconcile.waiting", () -> waiting())
         .description("Clusters that wait for a reconciliation")
+        .register(metrics);
+    Gauge.builder("capi.storm.pause", () -> storms.pause().toNanos() / 1e9)
+        .baseUnit("seconds")
+        .description("Time between two starts of work for a namespace that yields to others")
         .register(metrics);
     Gauge.builder("capi.lanes.waiting", () -> waiting())
         .description("The former name of capi_reconcile_waiting")
@@ -208,6 +219,7 @@ public class WorkQueue implements Intake {
     queued.queued = true;
     queued.queuedUrgent = soon;
     if (soon) {
+      storms.enter(queued.key);
       urgent.add(queued, seniority.rank(queued.key));
     } else {
       background.add(queued);
@@ -221,7 +233,7 @@ public class WorkQueue implements Intake {
         if (!started || stopped || active >= atOnce) {
           return;
         }
-        queued = urgent.poll(urgentPlaces).orElseGet(this::pollBackground);
+        queued = urgent.poll(urgentPlaces, pace).orElseGet(this::pollBackground);
         if (queued == null) {
           return;
         }
@@ -263,6 +275,7 @@ public class WorkQueue implements Intake {
       if (queued.queuedUrgent) {
         activeUrgent--;
         urgentPlaces.free(queued.key);
+        storms.leave(queued.key);
       }
       while (!queued.inputs.isEmpty()
           && queued.inputs.get(0) instanceof Input.Viewed viewed

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.embedded.EmbeddedPostgres;
 import io.clusterapi.embedded.PostgresSettings;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
@@ -57,7 +58,15 @@ class BackgroundCheckTest {
       new ClusterStates(null, service, seniority, readers, AlwaysLeading.alone(), 10);
   private final WorkQueue queue =
       new WorkQueue(
-          new NotingReconciler(), clusters, null, readers, seniority, commits, metrics, 32);
+          new NotingReconciler(),
+          clusters,
+          null,
+          readers,
+          seniority,
+          new Storms(),
+          commits,
+          metrics,
+          32);
   private final List<String> plannedWhole = new CopyOnWriteArrayList<>();
   private volatile Set<String> stuck = Set.of();
   private Pool pool;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
@@ -47,7 +48,7 @@ class LeavingTest {
   private final SharedReaders readers = new SharedReaders();
   private final ClusterStates clusters =
       new ClusterStates(new Tables(), service, seniority, readers, AlwaysLeading.alone(), 10);
-  private final Planners planners = new Planners(seniority, 1);
+  private final Planners planners = new Planners(seniority, new Storms(), 1);
   private final WorkQueue queue =
       new WorkQueue(
           new Reconciler(
@@ -69,6 +70,7 @@ class LeavingTest {
           null,
           readers,
           seniority,
+          new Storms(),
           new Commits(null, null, null, null, null, metrics),
           metrics,
           2);

@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.fairness.Rank;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.plan.ClusterKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,8 @@ class OperationQueueTest {
   private static final Rank STORM = rank("a", "storm", 0);
 
   private final OperationQueue<String> queue =
-      new OperationQueue<>(4, type -> type.equals("keys") ? TWO_CORES : Integer.MAX_VALUE);
+      new OperationQueue<>(
+          4, type -> type.equals("keys") ? TWO_CORES : Integer.MAX_VALUE, new Storms(), () -> {});
 
   @Test
   void oneTypesCrowdDoesNotHoldUpAnother() {
@@ -62,10 +64,31 @@ class OperationQueueTest {
   }
 
   @Test
+  void operationsCountAsAStormUntilTheyEndOrAreForgotten() {
+    Storms storms = new Storms(() -> 0, (delay, task) -> {});
+    storms.notePlanning(5_000_000, 50_000_000);
+    OperationQueue<String> paced = new OperationQueue<>(64, type -> 64, storms, () -> {});
+    for (int i = 0; i < 100; i++) {
+      paced.add("subnet", "subnet " + i % 50, STORM);
+    }
+    paced.add("instance", "neighbour", rank("other", "young", 1_000));
+
+    assertThat(polled(paced)).containsExactly("subnet 0", "neighbour");
+
+    paced.ended("subnet", STORM.cluster());
+    for (int i = 0; i < 26; i++) {
+      paced.remove("subnet", "subnet " + i, STORM.cluster());
+    }
+    assertThat(polled(paced)).isEmpty();
+    paced.remove("subnet", "subnet 26", STORM.cluster());
+    assertThat(polled(paced)).hasSize(23);
+  }
+
+  @Test
   void whatWasForgottenIsNotTried() {
     add("subnet", 2);
-    queue.remove("subnet", "subnet 0");
-    queue.remove("gateway", "none");
+    queue.remove("subnet", "subnet 0", STORM.cluster());
+    queue.remove("gateway", "none", STORM.cluster());
     assertThat(polled()).containsExactly("subnet 1");
     queue.add("subnet", "last", STORM);
     queue.clear();
@@ -75,7 +98,8 @@ class OperationQueueTest {
   /** No try ends here, as when all of them wait for a cloud. */
   @Test
   void aStormLeavesPlacesForOtherClustersAndThoseForOtherNamespaces() {
-    OperationQueue<String> wide = new OperationQueue<>(64, type -> Integer.MAX_VALUE);
+    OperationQueue<String> wide =
+        new OperationQueue<>(64, type -> Integer.MAX_VALUE, new Storms(), () -> {});
     for (int i = 0; i < 2_000; i++) {
       wide.add("instance", "machine " + i, STORM);
     }
@@ -95,7 +119,7 @@ class OperationQueueTest {
 
   @Test
   void theSlowHooksOfOneNamespaceLeaveAPlaceOfTheirType() {
-    OperationQueue<String> hooks = new OperationQueue<>(64, type -> 8);
+    OperationQueue<String> hooks = new OperationQueue<>(64, type -> 8, new Storms(), () -> {});
     for (int i = 0; i < 500; i++) {
       hooks.add("hook", "hook " + i, rank("a", "c" + i, i));
     }

@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.credential.CredentialChanges;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.operation.OperationHandler;
@@ -67,6 +68,7 @@ class OperationRunnerTest {
             vertx,
             Clock.systemUTC(),
             new Seniority(),
+            new Storms(),
             AlwaysLeading.alone(),
             new FailedCalls(Clock.systemUTC()),
             changes,
@@ -124,6 +126,7 @@ class OperationRunnerTest {
             vertx,
             Clock.systemUTC(),
             new Seniority(),
+            new Storms(),
             AlwaysLeading.alone(),
             new FailedCalls(Clock.systemUTC()),
             changes,
@@ -167,6 +170,7 @@ class OperationRunnerTest {
             vertx,
             Clock.systemUTC(),
             new Seniority(),
+            new Storms(),
             AlwaysLeading.alone(),
             new FailedCalls(Clock.systemUTC()),
             changes,

@@ -3,6 +3,7 @@ package io.clusterapi.loop.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.snapshot.Seniority;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PlannersTest {
   @Test
   void aYoungClusterOfAnotherNamespaceWaitsForAtMostTwoStepsOfAStorm() {
-    Planners planners = new Planners(new Seniority(), 1);
+    Planners planners = new Planners(new Seniority(), new Storms(), 1);
     CompletableFuture<Void> busy = new CompletableFuture<>();
     AtomicInteger steps = new AtomicInteger();
     CompletableFuture<Integer> before = new CompletableFuture<>();
@@ -32,7 +33,7 @@ class PlannersTest {
   /** A commit may end after the stop, and Mutiny would log the refusal of its step as an error. */
   @Test
   void aStepAfterTheStopIsNoError() {
-    Planners planners = new Planners(new Seniority(), 1);
+    Planners planners = new Planners(new Seniority(), new Storms(), 1);
     Executor steps = planners.of(new ClusterKey("default", "demo"));
 
     planners.stop();

@@ -7,6 +7,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.Broker;
 import io.clusterapi.loop.database.Database;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.messaging.StatesConsumer;
 import io.clusterapi.loop.persistence.ClusterRows;
@@ -276,7 +277,7 @@ class RestartDeletionsTest {
             null,
             null,
             new Wakes(null, Clock.systemUTC()),
-            new Planners(seniority, 1),
+            new Planners(seniority, new Storms(), 1),
             level,
             List.of(),
             Clock.systemUTC(),
@@ -289,6 +290,7 @@ class RestartDeletionsTest {
             new StateFilter(definition, clusters, null, Clock.systemUTC(), Duration.ZERO),
             readers,
             seniority,
+            new Storms(),
             commits,
             metrics,
             1);

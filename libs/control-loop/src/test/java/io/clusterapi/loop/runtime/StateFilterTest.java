@@ -6,6 +6,7 @@ import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.Condition;
 import io.clusterapi.events.ConditionStatus;
 import io.clusterapi.events.Meta;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
@@ -183,6 +184,7 @@ class StateFilterTest {
         new StateFilter(service, clusters, wakes, Clock.systemUTC(), settle),
         readers,
         new Seniority(),
+        new Storms(),
         new Commits(null, null, null, null, null, metrics),
         metrics,
         1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.events.ClusterObserved;
 import io.clusterapi.events.Meta;
+import io.clusterapi.loop.fairness.Storms;
 import io.clusterapi.loop.leadership.AlwaysLeading;
 import io.clusterapi.loop.persistence.ClusterRows;
 import io.clusterapi.loop.persistence.Commits;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,7 @@ class WorkQueueTest {
           filter,
           readers,
           seniority,
+          new Storms(),
           new Commits(null, null, null, null, null, metrics),
           metrics,
           2);
@@ -194,6 +197,7 @@ class WorkQueueTest {
             filter,
             readers,
             seniority,
+            new Storms(),
             new Commits(null, null, null, null, null, metrics),
             metrics,
             8);
@@ -216,6 +220,7 @@ class WorkQueueTest {
             filter,
             readers,
             seniority,
+            new Storms(),
             new Commits(null, null, null, null, null, metrics),
             metrics,
             32);
@@ -229,6 +234,37 @@ class WorkQueueTest {
     wide.submit(neighbour, new Input.Replan());
 
     assertThat(reconciler.keys).hasSize(29).endsWith(neighbour);
+  }
+
+  @Test
+  void whileCpuIsShortAStormWaitsForItsPauseAndANeighbourDoesNot() {
+    AtomicLong nanos = new AtomicLong();
+    List<Runnable> timers = new ArrayList<>();
+    Storms storms = new Storms(nanos::get, (delay, task) -> timers.add(task));
+    storms.notePlanning(5_000_000, 50_000_000);
+    WorkQueue wide =
+        new WorkQueue(
+            reconciler,
+            clusters,
+            filter,
+            readers,
+            seniority,
+            storms,
+            new Commits(null, null, null, null, null, metrics),
+            metrics,
+            32);
+    reconciler.keys.clear();
+    for (int i = 0; i < 500; i++) {
+      wide.submit(new ClusterKey("storm", "c" + i), new Input.Replan());
+    }
+    wide.submit(new ClusterKey("other", "young"), new Input.Replan());
+
+    wide.start();
+    assertThat(reconciler.keys).extracting(ClusterKey::namespace).containsExactly("storm", "other");
+
+    nanos.addAndGet(storms.pause().toNanos());
+    timers.remove(0).run();
+    assertThat(reconciler.keys).hasSize(3);
   }
 
   /** The cluster leaves memory. */
