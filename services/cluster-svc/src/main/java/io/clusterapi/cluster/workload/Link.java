@@ -54,6 +54,7 @@ final class Link {
   private final Clock clock;
   private final Observations observations;
   private final ProbePace pace;
+  private final Ticks ticks;
 
   private WorkloadConnection connection;
   private NodeWatch watch;
@@ -97,6 +98,7 @@ final class Link {
     this.clock = clock;
     this.observations = observations;
     this.pace = pace;
+    this.ticks = new Ticks(Probes.Timers.of(vertx), System::nanoTime);
     this.restoring = watchRequest.restoring();
     this.kubeadmConfigPresent = watchRequest.known().kubeadmConfig();
     this.everConnected = watchRequest.known().answered();
@@ -268,7 +270,7 @@ final class Link {
       unansweredProbes = 0;
       lastSuccess = clock.instant();
       probes = createProbes(attempt);
-      pings = new Pings(attempt::ping, pace.ping(), Probes.Timers.of(vertx), probes::probeNow);
+      pings = new Pings(attempt::ping, pace.ping(), ticks, probes::probeNow);
       nodes = new UnconfirmedNodes();
       watch = attempt.watchNodes(new Listener(nodes, probes));
       probes.start();
@@ -304,7 +306,7 @@ final class Link {
         attempt::probe,
         pace,
         clusterKey.toString(),
-        Probes.Timers.of(vertx),
+        ticks,
         System::nanoTime,
         new Probes.Listener() {
           @Override
