@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
@@ -57,7 +58,7 @@ public final class Forwarding {
   private static final int IDLE_SECONDS = 3;
 
   /** Kubernetes' limit for a request that is not a watch. */
-  private static final long TIMEOUT_MILLIS = 60_000;
+  private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(60);
 
   /** Only a process that serves the API answers here, with 404. Others ask their leader. */
   private static final String PROBE_PATH = "/apis/probe";
@@ -79,16 +80,18 @@ public final class Forwarding {
   private final HttpClient watches;
   private final Vertx vertx;
   private final Duration watcherTimeout;
+  private final Duration ownerTimeout;
   private final Outages outages;
   private final OwnerWaits waits;
   private final OpenWatches openWatches = new OpenWatches();
 
   public Forwarding(Vertx vertx, InternalTls tls, Owners owners, InternalToken token) {
-    this(vertx, tls, owners, token, WatcherPace.TIMEOUT, System::nanoTime);
+    this(vertx, tls, owners, token, WatcherPace.TIMEOUT, OWNER_TIMEOUT, System::nanoTime);
   }
 
   /**
    * @param watcherTimeout how long a watcher may read nothing before the gateway closes its watch
+   * @param ownerTimeout how long an owner may be silent during any other request
    */
   public Forwarding(
       Vertx vertx,
@@ -96,14 +99,16 @@ public final class Forwarding {
       Owners owners,
       InternalToken token,
       Duration watcherTimeout,
+      Duration ownerTimeout,
       LongSupplier nanos) {
     this.token = token;
     this.owners = owners;
     this.vertx = vertx;
     this.watcherTimeout = watcherTimeout;
+    this.ownerTimeout = ownerTimeout;
     this.outages = new Outages(nanos);
     this.waits = new OwnerWaits(vertx, this::probe, nanos);
-    this.requests = tls.client(vertx, clientOptions(), poolOptions());
+    this.requests = tls.client(vertx, requestOptions(ownerTimeout), poolOptions());
     this.watches = tls.client(vertx, watchOptions(), poolOptions());
   }
 
@@ -112,6 +117,13 @@ public final class Forwarding {
         .setConnectTimeout(2_000)
         .setKeepAliveTimeout(IDLE_SECONDS)
         .setDecompressionSupported(false);
+  }
+
+  /** A replica that is cut off closes no connection, also in the middle of an answer. */
+  private static HttpClientOptions requestOptions(Duration timeout) {
+    return clientOptions()
+        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+        .setIdleTimeout(Math.toIntExact(timeout.toMillis()));
   }
 
   /** A process that stops ends its watches. The next watch must not use the same connection. */
@@ -200,7 +212,7 @@ public final class Forwarding {
       return Future.succeededFuture(Answer.of(refused));
     }
     options
-        .setTimeout(TIMEOUT_MILLIS)
+        .setTimeout(ownerTimeout.toMillis())
         .putHeader("Accept", ApiCall.JSON)
         .putHeader("User-Agent", call.agent());
     if (call.contentType() != null) {

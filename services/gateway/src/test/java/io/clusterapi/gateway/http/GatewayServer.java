@@ -171,6 +171,7 @@ final class GatewayServer implements AutoCloseable {
             known,
             token,
             Duration.ofMillis(500),
+            Duration.ofSeconds(60),
             () -> System.nanoTime() + elapsed.toNanos());
     hostClient =
         host.map(

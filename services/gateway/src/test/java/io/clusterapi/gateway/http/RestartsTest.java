@@ -70,7 +70,13 @@ class RestartsTest {
     OwnerClient calls = new OwnerClient(vertx, tls, owners, token);
     forwarding =
         new Forwarding(
-            vertx, tls, owners, token, PATIENCE, () -> System.nanoTime() + elapsed.toNanos());
+            vertx,
+            tls,
+            owners,
+            token,
+            PATIENCE,
+            PATIENCE,
+            () -> System.nanoTime() + elapsed.toNanos());
     Writes writes = new Writes(forwarding, Host.NONE);
     Gateway gateway =
         new Gateway(
