@@ -24,6 +24,8 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>signin</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></dependency>
+    <!-- The SDK finds this XML parser by itself. The JDK's parser takes a third of the provider's CPU at rest. -->
+    <dependency><groupId>com.fasterxml.woodstox</groupId><artifactId>woodstox-core</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>

@@ -10,7 +10,7 @@ import javax.xml.stream.XMLStreamWriter;
 
 /** Writes documents as XML: an object's fields are elements, a list's items are repeated ones. */
 final class XmlDocument {
-  private static final XMLOutputFactory FACTORY = XMLOutputFactory.newInstance();
+  private static final XMLOutputFactory FACTORY = XMLOutputFactory.newDefaultFactory();
 
   private XmlDocument() {}
 

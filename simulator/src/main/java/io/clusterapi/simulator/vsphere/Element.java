@@ -19,7 +19,7 @@ record Element(String name, String type, boolean reference, String text, List<El
   private static final XMLInputFactory INPUT = input();
 
   private static XMLInputFactory input() {
-    XMLInputFactory factory = XMLInputFactory.newInstance();
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     return factory;
