@@ -130,7 +130,7 @@ class BackgroundCheck {
   private void check(Next next) {
     long began = System.nanoTime();
     // As the cluster's first input, the reload plans all of it.
-    CompletableFuture<Void> step = queue.reload(List.of(next.key()));
+    CompletableFuture<Void> step = queue.reload(next.key());
     long limit = vertx.setTimer(LONGEST_STEP.toMillis(), timer -> step.complete(null));
     step.thenRun(
         () -> {

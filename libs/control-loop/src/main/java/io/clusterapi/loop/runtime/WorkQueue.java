@@ -28,8 +28,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -54,6 +56,7 @@ public class WorkQueue implements Intake {
   private final QueueOrder<QueuedCluster> urgent = new QueueOrder<>();
   private final Deque<QueuedCluster> background = new ArrayDeque<>();
   private final UncheckedClusters unchecked = new UncheckedClusters();
+  private final AtomicInteger reloadsUnderWay = new AtomicInteger();
   private int active;
   private int activeUrgent;
   private boolean started;
@@ -165,15 +168,24 @@ public class WorkQueue implements Intake {
     submit(clusterKey, new Input.Replan(), false);
   }
 
-  /** Reads the clusters again. Completes when all their earlier inputs are committed. */
+  /** Reads a cluster again. Completes when all its earlier inputs are committed. */
+  CompletableFuture<Void> reload(ClusterKey key) {
+    Input.Reload reload = new Input.Reload(new CompletableFuture<>());
+    submit(key, reload);
+    return reload.done();
+  }
+
+  /**
+   * Reloads the clusters of a move or a handover. They stand still until all are done, so no storm
+   * is paced meanwhile.
+   */
   CompletableFuture<Void> reload(Collection<ClusterKey> keys) {
-    List<CompletableFuture<Void>> all = new ArrayList<>();
-    for (ClusterKey key : keys) {
-      Input.Reload reload = new Input.Reload(new CompletableFuture<>());
-      all.add(reload.done());
-      submit(key, reload);
-    }
-    return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+    reloadsUnderWay.incrementAndGet();
+    return CompletableFuture.allOf(
+            keys.stream().map(this::reload).toArray(CompletableFuture[]::new))
+        .whenComplete((done, failure) -> reloadsUnderWay.decrementAndGet())
+        // A caller's timeout must not skip the step before.
+        .copy();
   }
 
   /** The clusters that are being reconciled or wait for it, also for their first check. */
@@ -233,7 +245,7 @@ public class WorkQueue implements Intake {
         if (!started || stopped || active >= atOnce) {
           return;
         }
-        queued = urgent.poll(urgentPlaces, pace).orElseGet(this::pollBackground);
+        queued = pollUrgent().orElseGet(this::pollBackground);
         if (queued == null) {
           return;
         }
@@ -247,6 +259,10 @@ public class WorkQueue implements Intake {
           .subscribe()
           .with(context, done -> ended(queued), e -> ended(queued));
     }
+  }
+
+  private Optional<QueuedCluster> pollUrgent() {
+    return reloadsUnderWay.get() > 0 ? urgent.poll(urgentPlaces) : urgent.poll(urgentPlaces, pace);
   }
 
   /**

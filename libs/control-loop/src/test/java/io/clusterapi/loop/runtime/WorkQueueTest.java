@@ -51,17 +51,7 @@ class WorkQueueTest {
   private final StateFilter filter =
       new StateFilter(service, clusters, null, Clock.systemUTC(), Duration.ZERO);
   private final HeldReconciler reconciler = new HeldReconciler();
-  private final WorkQueue queue =
-      new WorkQueue(
-          reconciler,
-          clusters,
-          filter,
-          readers,
-          seniority,
-          new Storms(),
-          new Commits(null, null, null, null, null, metrics),
-          metrics,
-          2);
+  private final WorkQueue queue = createQueue(new Storms(), 2);
   private Supplier<List<ClusterRows.ViewRow>> whileRead = List::of;
   private long revision;
 
@@ -190,17 +180,7 @@ class WorkQueueTest {
 
   @Test
   void besideAClusterWithChangesRestingClustersGetOnePlace() {
-    WorkQueue wide =
-        new WorkQueue(
-            reconciler,
-            clusters,
-            filter,
-            readers,
-            seniority,
-            new Storms(),
-            new Commits(null, null, null, null, null, metrics),
-            metrics,
-            8);
+    WorkQueue wide = createQueue(new Storms(), 8);
     List.of("a", "b", "c").forEach(name -> wide.replan(new ClusterKey("default", name)));
     wide.submit(KEY, new Input.Replan());
 
@@ -213,17 +193,7 @@ class WorkQueueTest {
 
   @Test
   void aStormOfOlderClustersLeavesAPlaceForAnotherNamespace() {
-    WorkQueue wide =
-        new WorkQueue(
-            reconciler,
-            clusters,
-            filter,
-            readers,
-            seniority,
-            new Storms(),
-            new Commits(null, null, null, null, null, metrics),
-            metrics,
-            32);
+    WorkQueue wide = createQueue(new Storms(), 32);
     wide.start();
     reconciler.keys.clear();
     for (int i = 0; i < 500; i++) {
@@ -241,30 +211,40 @@ class WorkQueueTest {
     AtomicLong nanos = new AtomicLong();
     List<Runnable> timers = new ArrayList<>();
     Storms storms = new Storms(nanos::get, (delay, task) -> timers.add(task));
-    storms.notePlanning(5_000_000, 50_000_000);
-    WorkQueue wide =
-        new WorkQueue(
-            reconciler,
-            clusters,
-            filter,
-            readers,
-            seniority,
-            storms,
-            new Commits(null, null, null, null, null, metrics),
-            metrics,
-            32);
-    reconciler.keys.clear();
-    for (int i = 0; i < 500; i++) {
-      wide.submit(new ClusterKey("storm", "c" + i), new Input.Replan());
-    }
-    wide.submit(new ClusterKey("other", "young"), new Input.Replan());
 
-    wide.start();
+    startStormBesideANeighbour(storms);
     assertThat(reconciler.keys).extracting(ClusterKey::namespace).containsExactly("storm", "other");
 
     nanos.addAndGet(storms.pause().toNanos());
     timers.remove(0).run();
     assertThat(reconciler.keys).hasSize(3);
+  }
+
+  @Test
+  void aHandoverDoesNotWaitForThePausesOfAStorm() {
+    WorkQueue wide = startStormBesideANeighbour(new Storms(() -> 0, (delay, task) -> {}));
+
+    assertThat(wide.reload(wide.busy())).isNotDone();
+
+    assertThat(reconciler.keys).hasSize(28);
+  }
+
+  private WorkQueue startStormBesideANeighbour(Storms storms) {
+    storms.notePlanning(5_000_000, 50_000_000);
+    WorkQueue wide = createQueue(storms, 32);
+    reconciler.keys.clear();
+    for (int i = 0; i < 500; i++) {
+      wide.submit(new ClusterKey("storm", "c" + i), new Input.Replan());
+    }
+    wide.submit(new ClusterKey("other", "young"), new Input.Replan());
+    wide.start();
+    return wide;
+  }
+
+  private WorkQueue createQueue(Storms storms, int atOnce) {
+    Commits commits = new Commits(null, null, null, null, null, metrics);
+    return new WorkQueue(
+        reconciler, clusters, filter, readers, seniority, storms, commits, metrics, atOnce);
   }
 
   /** The cluster leaves memory. */
