@@ -16,8 +16,6 @@ import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -138,8 +136,6 @@ final class NeighbourBenchmark extends Benchmark {
     figures.add(label + ": p50 against alone", "", median / alone, 3);
     bench.say("  %s: %.1f s against %.1f s alone".formatted(label, median, alone));
     plotSteps(stack, label, scalings);
-    Scaling slowest = Collections.max(scalings, Comparator.comparingDouble(Scaling::seconds));
-    plotSteps(stack, label + ", slowest", List.of(slowest));
   }
 
   private static double percentile(List<Scaling> scalings, int percent) {
