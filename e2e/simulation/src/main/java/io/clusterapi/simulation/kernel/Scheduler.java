@@ -67,7 +67,9 @@ public final class Scheduler {
     this.seed = seed;
     this.epochNanos = begin.getEpochSecond() * 1_000_000_000L + begin.getNano();
     // Libraries keep readings of nanoTime in static fields, so it never goes back.
-    this.nanoOrigin = Math.max(lastNanoTime, System.nanoTime()) + Duration.ofDays(1).toNanos();
+    // It begins on a whole day, so that timers which are aligned to it repeat with the seed.
+    long day = Duration.ofDays(1).toNanos();
+    this.nanoOrigin = (Math.floorDiv(Math.max(lastNanoTime, System.nanoTime()), day) + 2) * day;
     this.test = newProcess("test", System.getenv());
     Watchdog.watch(this);
   }
