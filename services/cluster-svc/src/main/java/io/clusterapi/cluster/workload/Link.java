@@ -13,7 +13,6 @@ import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.NodeWatch;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,7 +49,7 @@ final class Link {
   private final ServiceClient secrets;
   private final WorkloadClients clients;
   private final ExecutorService workers;
-  private final Vertx vertx;
+  private final Probes.Timers timers;
   private final Clock clock;
   private final Observations observations;
   private final ProbePace pace;
@@ -84,7 +83,7 @@ final class Link {
       ServiceClient secrets,
       WorkloadClients clients,
       ExecutorService workers,
-      Vertx vertx,
+      Probes.Timers timers,
       Clock clock,
       Observations observations,
       ProbePace pace) {
@@ -94,11 +93,11 @@ final class Link {
     this.secrets = secrets;
     this.clients = clients;
     this.workers = workers;
-    this.vertx = vertx;
+    this.timers = timers;
     this.clock = clock;
     this.observations = observations;
     this.pace = pace;
-    this.ticks = new Ticks(Probes.Timers.of(vertx), System::nanoTime);
+    this.ticks = new Ticks(timers, System::nanoTime);
     this.restoring = watchRequest.restoring();
     this.kubeadmConfigPresent = watchRequest.known().kubeadmConfig();
     this.everConnected = watchRequest.known().answered();
@@ -363,7 +362,7 @@ final class Link {
 
   private void scheduleRetry() {
     Duration delay = backoff.next(!everConnected || restoring);
-    vertx.setTimer(delay.toMillis(), timer -> reopen());
+    timers.after(delay, this::reopen);
   }
 
   private void reopen() {

@@ -10,6 +10,7 @@ import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.loop.runtime.WatchRequestListener;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.api.WorkloadSettings;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Startup;
@@ -41,7 +42,7 @@ class Links implements WatchRequestListener {
   private static final int FAILURES = 5;
 
   private final ServiceClient secrets;
-  private final Vertx vertx;
+  private final Probes.Timers timers;
   private final Clock clock;
   private final Instance<Observations> observations;
   private final ExecutorService workers;
@@ -78,7 +79,13 @@ class Links implements WatchRequestListener {
       @ConfigProperty(name = "capi.workload.ping-interval", defaultValue = "5S")
           Duration pingInterval) {
     this.secrets = secrets;
-    this.vertx = vertx;
+    Counter postponed =
+        Counter.builder("capi.links.postponed")
+            .description(
+                "Probes, pings and reconnects that waited, since this process was overloaded")
+            .register(metrics);
+    this.timers =
+        new YieldingTimers(Probes.Timers.of(vertx), System::nanoTime, postponed::increment);
     this.clock = clock;
     this.observations = observations;
     this.workers =
@@ -137,7 +144,7 @@ class Links implements WatchRequestListener {
               secrets,
               clients,
               workers,
-              vertx,
+              timers,
               clock,
               observations.get(),
               pace);

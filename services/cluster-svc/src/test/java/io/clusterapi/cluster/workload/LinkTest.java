@@ -325,7 +325,7 @@ class LinkTest {
         },
         clients,
         workers,
-        vertx,
+        Probes.Timers.of(vertx),
         ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
         new Observations(null) {
           @Override
