@@ -1,7 +1,6 @@
 package io.clusterapi.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
@@ -60,13 +59,13 @@ class LifeTest {
     WeakReference<Simulation> second = startAndEnd("Second");
     startAndEnd("Last");
 
-    // Netty's finalizers can keep it for one more collection.
-    await()
-        .untilAsserted(
-            () -> {
-              System.gc();
-              assertThat(second.get()).isNull();
-            });
+    // Netty's finalizers can keep it for one more collection. The test counts collections, since
+    // one of this heap can take many seconds on a busy machine.
+    for (int i = 0; i < 5 && second.get() != null; i++) {
+      System.gc();
+      System.runFinalization();
+    }
+    assertThat(second.get()).isNull();
   }
 
   private WeakReference<Simulation> startAndEnd(String name) throws Throwable {
