@@ -161,11 +161,16 @@ public final class ApiConnection implements AutoCloseable {
     return request;
   }
 
+  /** For deadlines and retries that must not count this process's own delays against the server. */
+  public Timers timers() {
+    return new YieldingTimers(Timers.of(vertx), System::nanoTime, () -> {});
+  }
+
   /** Requests {@code /}. If no answer comes in time, the next request gets a new connection. */
   public CompletionStage<Void> probe() {
     String action = "probe " + cluster;
     return new BoundedRead("/", MAX_PROBE_BYTES, settings.probeTimeout(), piece -> {})
-        .send(action, vertx, endpoint.open(request("/", Map.of())))
+        .send(action, timers(), endpoint.open(request("/", Map.of())))
         .handle(
             (done, failure) -> {
               if (failure == null) {
@@ -180,7 +185,7 @@ public final class ApiConnection implements AutoCloseable {
 
   /** Completes with true if the server was silent and its connection was closed. */
   public CompletionStage<Boolean> ping() {
-    return endpoint.ping(PING_TIMEOUT);
+    return endpoint.ping(timers(), PING_TIMEOUT);
   }
 
   /** Runs a call of fabric8 and classifies its failure. */

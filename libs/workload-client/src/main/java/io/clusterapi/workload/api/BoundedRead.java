@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer<Buffer> sink) {
   /** Sends the request, and waits. */
   void await(Vertx vertx, Future<HttpClientRequest> opened) {
-    send(describe(), vertx, opened).join();
+    send(describe(), Timers.of(vertx), opened).join();
   }
 
   /**
@@ -27,12 +27,10 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
    *
    * @param action for messages
    */
-  CompletableFuture<Void> send(String action, Vertx vertx, Future<HttpClientRequest> opened) {
+  CompletableFuture<Void> send(String action, Timers timers, Future<HttpClientRequest> opened) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    long timer =
-        vertx.setTimer(
-            Math.max(1, timeout.toMillis()),
-            id -> done.completeExceptionally(new TimeoutException()));
+    Runnable cancelDeadline =
+        timers.after(timeout, () -> done.completeExceptionally(new TimeoutException()));
     opened
         .onFailure(done::completeExceptionally)
         .onSuccess(
@@ -47,7 +45,7 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
             });
     return done.whenComplete(
         (read, failure) -> {
-          vertx.cancelTimer(timer);
+          cancelDeadline.run();
           if (failure != null) {
             opened.onSuccess(HttpClientRequest::reset);
           }

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -223,29 +223,30 @@ final class EndpointClient {
    *
    * @return completes with true if it reconnected
    */
-  CompletableFuture<Boolean> ping(Duration timeout) {
+  CompletableFuture<Boolean> ping(Timers timers, Duration timeout) {
     CompletableFuture<Boolean> reconnected = CompletableFuture.completedFuture(false);
     for (HttpConnection connection : http2Connections) {
-      reconnected = reconnected.thenCombine(ping(connection, timeout), Boolean::logicalOr);
+      reconnected = reconnected.thenCombine(ping(connection, timers, timeout), Boolean::logicalOr);
     }
     return reconnected;
   }
 
-  private CompletableFuture<Boolean> ping(HttpConnection connection, Duration timeout) {
+  private CompletableFuture<Boolean> ping(
+      HttpConnection connection, Timers timers, Duration timeout) {
     // Vert.x registers for the answer after the write. From another thread it may be too late.
     Promise<Buffer> answer = Promise.promise();
     ((ConnectionBase) connection)
         .channel()
         .eventLoop()
         .execute(() -> connection.ping(Buffer.buffer(new byte[8])).onComplete(answer));
-    return answer
-        .future()
-        .toCompletionStage()
-        .toCompletableFuture()
-        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (pong, failure) ->
-                failure != null && http2Connections.remove(connection) && reconnect());
+    CompletableFuture<Buffer> answered = answer.future().toCompletionStage().toCompletableFuture();
+    Runnable cancelDeadline =
+        timers.after(timeout, () -> answered.completeExceptionally(new TimeoutException()));
+    return answered.handle(
+        (pong, failure) -> {
+          cancelDeadline.run();
+          return failure != null && http2Connections.remove(connection) && reconnect();
+        });
   }
 
   /**

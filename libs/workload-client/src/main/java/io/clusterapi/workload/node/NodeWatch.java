@@ -47,7 +47,7 @@ public final class NodeWatch implements AutoCloseable {
   private Attempt current;
 
   private Duration pause = FIRST_PAUSE;
-  private long timer = -1;
+  private Runnable cancelRetry = () -> {};
   private boolean closed;
 
   private NodeWatch(ApiConnection connection, Listener listener) {
@@ -76,7 +76,7 @@ public final class NodeWatch implements AutoCloseable {
       pause = FIRST_PAUSE;
     }
     // First, so that nothing below can prevent the next try.
-    timer = connection.vertx().setTimer(pause.toMillis(), id -> begin());
+    cancelRetry = connection.timers().after(pause, this::begin);
     Duration doubled = pause.multipliedBy(2);
     pause = doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
     endAttempt();
@@ -96,7 +96,7 @@ public final class NodeWatch implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    connection.vertx().cancelTimer(timer);
+    cancelRetry.run();
     endAttempt();
   }
 

@@ -9,6 +9,7 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
+import io.clusterapi.workload.api.Timers;
 import io.clusterapi.workload.api.WorkloadException;
 import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.NodeWatch;
@@ -49,7 +50,7 @@ final class Link {
   private final ServiceClient secrets;
   private final WorkloadClients clients;
   private final ExecutorService workers;
-  private final Probes.Timers timers;
+  private final Timers timers;
   private final Clock clock;
   private final Observations observations;
   private final ProbePace pace;
@@ -83,7 +84,7 @@ final class Link {
       ServiceClient secrets,
       WorkloadClients clients,
       ExecutorService workers,
-      Probes.Timers timers,
+      Timers timers,
       Clock clock,
       Observations observations,
       ProbePace pace) {

@@ -1,5 +1,6 @@
 package io.clusterapi.cluster.workload;
 
+import io.clusterapi.workload.api.Timers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,11 +13,11 @@ import java.util.Map;
 final class LinkTurns {
   private static final Duration PAUSE = Duration.ofMillis(25);
 
-  private final Probes.Timers timers;
+  private final Timers timers;
   private final Map<String, Runnable> waiting = new LinkedHashMap<>();
   private boolean ticking;
 
-  LinkTurns(Probes.Timers timers) {
+  LinkTurns(Timers timers) {
     this.timers = timers;
   }
 

@@ -9,7 +9,9 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.loop.runtime.WatchRequestListener;
 import io.clusterapi.workload.WorkloadClients;
+import io.clusterapi.workload.api.Timers;
 import io.clusterapi.workload.api.WorkloadSettings;
+import io.clusterapi.workload.api.YieldingTimers;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -42,7 +44,7 @@ class Links implements WatchRequestListener {
   private static final int FAILURES = 5;
 
   private final ServiceClient secrets;
-  private final Probes.Timers timers;
+  private final Timers timers;
   private final Clock clock;
   private final Instance<Observations> observations;
   private final ExecutorService workers;
@@ -84,8 +86,7 @@ class Links implements WatchRequestListener {
             .description(
                 "Probes, pings and reconnects that waited, since this process was overloaded")
             .register(metrics);
-    this.timers =
-        new YieldingTimers(Probes.Timers.of(vertx), System::nanoTime, postponed::increment);
+    this.timers = new YieldingTimers(Timers.of(vertx), System::nanoTime, postponed::increment);
     this.clock = clock;
     this.observations = observations;
     this.workers =
@@ -102,7 +103,7 @@ class Links implements WatchRequestListener {
             vertx,
             workers,
             WorkloadSettings.defaults().withDnsServers(dnsServers.orElse(List.of())));
-    this.turns = new LinkTurns(Probes.Timers.of(vertx));
+    this.turns = new LinkTurns(Timers.of(vertx));
     Gauge.builder("capi.links.waiting", turns::size)
         .description(
             "Workload clusters not checked since the start; their stored state counts until then")

@@ -1,5 +1,6 @@
 package io.clusterapi.cluster.workload;
 
+import io.clusterapi.workload.api.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 final class Pings {
   private final Supplier<CompletionStage<Boolean>> ping;
   private final Duration interval;
-  private final Probes.Timers timers;
+  private final Timers timers;
   private final Runnable onReconnect;
 
   private Runnable cancelTimer = () -> {};
@@ -27,7 +28,7 @@ final class Pings {
   Pings(
       Supplier<CompletionStage<Boolean>> ping,
       Duration interval,
-      Probes.Timers timers,
+      Timers timers,
       Runnable onReconnect) {
     this.ping = ping;
     this.interval = interval;

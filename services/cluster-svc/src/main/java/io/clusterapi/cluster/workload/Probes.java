@@ -1,6 +1,6 @@
 package io.clusterapi.cluster.workload;
 
-import io.vertx.core.Vertx;
+import io.clusterapi.workload.api.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,19 +24,6 @@ final class Probes {
      * @return whether to continue probing
      */
     boolean onFailure(Throwable failure, int inARow);
-  }
-
-  /** Runs actions after a delay. */
-  interface Timers {
-    /** Returns an action that cancels the timer. */
-    Runnable after(Duration delay, Runnable action);
-
-    static Timers of(Vertx vertx) {
-      return (delay, action) -> {
-        long timer = vertx.setTimer(delay.toMillis(), fired -> action.run());
-        return () -> vertx.cancelTimer(timer);
-      };
-    }
   }
 
   private final Supplier<CompletionStage<Void>> probe;

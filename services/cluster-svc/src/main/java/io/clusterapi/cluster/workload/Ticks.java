@@ -1,5 +1,6 @@
 package io.clusterapi.cluster.workload;
 
+import io.clusterapi.workload.api.Timers;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -7,19 +8,19 @@ import java.util.function.LongSupplier;
  * Moves timers to the nearest common instant, so that many links probe and ping together. A single
  * probe spends most of its CPU on waking threads and on cold caches.
  */
-final class Ticks implements Probes.Timers {
+final class Ticks implements Timers {
   static final Duration TICK = Duration.ofMillis(500);
 
   /** A shorter delay would change by too large a part. */
   private static final Duration SHORTEST_MOVED = TICK.multipliedBy(2);
 
-  private final Probes.Timers timers;
+  private final Timers timers;
   private final LongSupplier nanos;
 
   /**
    * @param nanos a monotonic clock
    */
-  Ticks(Probes.Timers timers, LongSupplier nanos) {
+  Ticks(Timers timers, LongSupplier nanos) {
     this.timers = timers;
     this.nanos = nanos;
   }

@@ -12,6 +12,7 @@ import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.loop.runtime.Observations;
 import io.clusterapi.workload.WorkloadClients;
+import io.clusterapi.workload.api.Timers;
 import io.clusterapi.workload.api.WorkloadSettings;
 import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.NodeWatch;
@@ -325,7 +326,7 @@ class LinkTest {
         },
         clients,
         workers,
-        Probes.Timers.of(vertx),
+        Timers.of(vertx),
         ((InstantSource) () -> now).withZone(ZoneOffset.UTC),
         new Observations(null) {
           @Override

@@ -3,6 +3,7 @@ package io.clusterapi.cluster.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.workload.api.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ class ProbesTest {
           Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(1), 5, Duration.ZERO);
 
   /** Time that passes when it is told to, an API server, and the link that has it asked. */
-  private static final class World implements Probes.Timers, Probes.Listener {
+  private static final class World implements Timers, Probes.Listener {
     private record Timer(long at, Runnable act) {}
 
     private final PriorityQueue<Timer> timers =

@@ -1,14 +1,14 @@
-package io.clusterapi.cluster.workload;
+package io.clusterapi.workload.api;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Postpones a timer that fires late, since its event loop is overloaded. A probe that began then
- * would time out and close a healthy connection. Each new TLS handshake would add to the overload,
- * until all links had failed.
+ * Postpones a timer that fires late, since this process is overloaded or was paused. A late
+ * deadline would close a healthy connection, and a late probe or retry would add work. The TLS
+ * handshakes of thousands of links then keep the process overloaded.
  */
-final class YieldingTimers implements Probes.Timers {
+public final class YieldingTimers implements Timers {
   /** A ping waits 3 s for its answer, and needs several turns of the loop. */
   static final Duration LATE = Duration.ofMillis(500);
 
@@ -18,14 +18,14 @@ final class YieldingTimers implements Probes.Timers {
   /** A process that was frozen for minutes must soon look at its clusters again. */
   static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
-  private final Probes.Timers timers;
+  private final Timers timers;
   private final LongSupplier nanos;
   private final Runnable onPostponed;
 
   /**
    * @param nanos a monotonic clock
    */
-  YieldingTimers(Probes.Timers timers, LongSupplier nanos, Runnable onPostponed) {
+  public YieldingTimers(Timers timers, LongSupplier nanos, Runnable onPostponed) {
     this.timers = timers;
     this.nanos = nanos;
     this.onPostponed = onPostponed;

@@ -1,4 +1,4 @@
-package io.clusterapi.cluster.workload;
+package io.clusterapi.workload.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,12 +15,12 @@ class YieldingTimersTest {
 
   private final Loop loop = new Loop();
   private final AtomicInteger postponed = new AtomicInteger();
-  private final Probes.Timers timers =
+  private final Timers timers =
       new YieldingTimers(loop, () -> loop.now.toNanos(), postponed::incrementAndGet);
   private final List<Duration> ran = new ArrayList<>();
 
   /** One thread that runs its timers in order, each when the work before it has ended. */
-  private static final class Loop implements Probes.Timers {
+  private static final class Loop implements Timers {
     private record Task(Duration due, Runnable action) {}
 
     private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparing(Task::due));
@@ -92,7 +92,7 @@ class YieldingTimersTest {
   }
 
   /** Returns the longest time from a probe until the loop reads its answer. */
-  private Duration probeTenThousand(Probes.Timers chosen) {
+  private Duration probeTenThousand(Timers chosen) {
     List<Duration> waits = new ArrayList<>();
     for (int link = 0; link < 10_000; link++) {
       probeAfter(Duration.ofMillis(3L * link), chosen, waits);
@@ -102,7 +102,7 @@ class YieldingTimersTest {
     return waits.stream().max(Comparator.naturalOrder()).orElseThrow();
   }
 
-  private void probeAfter(Duration delay, Probes.Timers chosen, List<Duration> waits) {
+  private void probeAfter(Duration delay, Timers chosen, List<Duration> waits) {
     chosen.after(
         delay,
         () -> {
