@@ -51,6 +51,7 @@ public final class Bench implements Runnable {
           .usageMessage()
           .description(each.measures());
     }
+    command.addSubcommand("copies", new CopiesCommand());
     command.addSubcommand("page", new PageCommand());
     command.setExecutionExceptionHandler(Bench::failed);
     System.exit(command.execute(arguments));
@@ -103,6 +104,7 @@ public final class Bench implements Runnable {
                     .with(each -> each.parameters().toString().replaceAll("[{}]", "")))));
     say("");
     say("One of them with its options: ./capi bench NAME --help");
+    say("A large fleet for growth or compare: ./capi bench copies --help");
     say("The page of all results anew: ./capi bench page");
   }
 

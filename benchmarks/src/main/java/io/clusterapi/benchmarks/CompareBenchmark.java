@@ -1,6 +1,5 @@
 package io.clusterapi.benchmarks;
 
-import io.clusterapi.benchmarks.ClustersBenchmark.Keys;
 import io.clusterapi.benchmarks.clusters.ClusterBatch;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
 import io.clusterapi.benchmarks.clusters.Fleet;
@@ -210,20 +209,7 @@ final class CompareBenchmark extends Benchmark {
   /** Returns whether clusters were missing. */
   private boolean growFleet(LaunchedStack launched) {
     try (BenchStack stack = launched.open()) {
-      Fleet clusters =
-          new Fleet(
-              stack.api(),
-              count ->
-                  new Shape(
-                      "aws",
-                      Fleet.NAMESPACE,
-                      Fleet.PREFIX,
-                      count,
-                      1,
-                      0,
-                      Keys.ecdsa.algorithm(),
-                      16,
-                      false));
+      Fleet clusters = new Fleet(stack.api(), Fleet::smallest);
       return !clusters.growTo(fleet, PATIENCE.multipliedBy(3)).ready().isEmpty();
     }
   }

@@ -6,6 +6,7 @@ import io.clusterapi.benchmarks.clusters.ClusterBatch.Creation;
 import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
 import io.clusterapi.benchmarks.clusters.Fleet;
 import io.clusterapi.benchmarks.clusters.KeyPools;
+import io.clusterapi.benchmarks.clusters.Replicas;
 import io.clusterapi.benchmarks.http.ListLoad;
 import io.clusterapi.benchmarks.http.ListLoad.Form;
 import io.clusterapi.benchmarks.observation.Memory;
@@ -18,6 +19,7 @@ import io.clusterapi.benchmarks.stack.BenchStack;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.local.Component;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ final class GrowthBenchmark extends Benchmark {
   private static final int IDLE_MILLIS = 5_000;
   private static final int WARM_UP = 16;
   private static final int LISTS = 5;
+  private static final int CHANGES = 5;
 
   @Option(
       names = {"-N", "--clusters"},
@@ -75,7 +78,7 @@ final class GrowthBenchmark extends Benchmark {
       paramLabel = "SECONDS",
       defaultValue = "0",
       description =
-          "How long the stack is watched at rest at the end of each run, before its Clusters are listed (default: ${DEFAULT-VALUE}).")
+          "How long the stack is watched at rest at the end of each run, before its Clusters are listed and some are scaled (default: ${DEFAULT-VALUE}).")
   private int rest;
 
   @Mixin private ClusterOptions each = new ClusterOptions();
@@ -138,7 +141,7 @@ final class GrowthBenchmark extends Benchmark {
         if (rest > 0) {
           bench.show(
               IdleBenchmark.once(rest).measure(bench, choice, probe, clusters.all()), choice);
-          bench.show(list(bench, choice, stack, clusters.all()), choice);
+          bench.show(use(bench, choice, stack, probe, clusters.all()), choice);
         }
         if (restarts > 0) {
           restart(bench, choice, stack, probe, clusters, restarted);
@@ -183,7 +186,13 @@ final class GrowthBenchmark extends Benchmark {
       warmUp(stack);
     } else {
       bench.say("  %d clusters are in place.".formatted(earlier));
-      RestartBenchmark.awaitAllCaughtUp(stack, probe, System.nanoTime());
+      long start = System.nanoTime();
+      RestartBenchmark.awaitAllCaughtUp(stack, probe, start);
+      probe.awaitQuiet(Duration.ofSeconds(patience));
+      bench.say("  The stack rests after %.0f s.".formatted((System.nanoTime() - start) / 1e9));
+    }
+    if (earlier >= steps.get(steps.size() - 1)) {
+      return new InPlace(earlier, Fleet.PREFIX, earlier);
     }
     probe.awaitQuiet(QUIET);
     Reading atRest = probe.read();
@@ -223,19 +232,27 @@ final class GrowthBenchmark extends Benchmark {
     }
   }
 
-  private Result list(Bench bench, StackChoice choice, BenchStack stack, int count)
-      throws IOException, InterruptedException {
+  private Result use(Bench bench, StackChoice choice, BenchStack stack, StackProbe probe, int count)
+      throws IOException, InterruptedException, SQLException {
     Samples figures = new Samples();
+    figures.add("available clusters", "", probe.countAvailable());
     ListLoad load = new ListLoad(stack);
     for (Form form : List.of(Form.STORED, Form.TABLE)) {
       for (int i = 0; i < LISTS; i++) {
         figures.add("list " + form.words(), "ms", load.list(Fleet.NAMESPACE, form));
       }
     }
+    for (int i = 0; i < CHANGES; i++) {
+      String cluster = shape(Fleet.PREFIX, count).name(i * count / CHANGES);
+      Replicas workers = Replicas.ofWorkers(Fleet.NAMESPACE, cluster);
+      int more = workers.read(stack.api()) + 1;
+      figures.add(
+          "a new worker", "s", workers.scale(stack.api(), more, Duration.ofSeconds(patience)));
+    }
     return new Result(
         "growth-list-%04d".formatted(count),
         name(),
-        "Lists of all Clusters through the gateway and TLS, one after another.",
+        "Lists of all Clusters through the gateway and TLS, one after another. Then some clusters gain a worker in turn.",
         Map.of("clusters", Integer.toString(count)),
         bench.environment(choice),
         figures.measurements(),

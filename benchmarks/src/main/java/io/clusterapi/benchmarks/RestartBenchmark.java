@@ -31,6 +31,8 @@ final class RestartBenchmark extends Benchmark {
   /** A look at the offsets and metrics costs CPU, which the restarted service needs. */
   private static final Duration POLL = Duration.ofMillis(500);
 
+  private static final int PAUSE_PER_LOOK = 5;
+
   private static final String NAMESPACE = "benchmark";
   private static final String PREFIX = "kept";
 
@@ -237,11 +239,12 @@ final class RestartBenchmark extends Benchmark {
 
   private static void await(long start, BooleanSupplier reached, String otherwise)
       throws InterruptedException {
-    while (!reached.getAsBoolean()) {
+    for (long look = System.nanoTime(); !reached.getAsBoolean(); look = System.nanoTime()) {
       if (since(start) > PATIENCE.toSeconds()) {
         throw new Failure(otherwise, "");
       }
-      Thread.sleep(POLL.toMillis());
+      // The metrics of a large fleet take long to write.
+      Thread.sleep(Math.max(POLL.toMillis(), (long) (PAUSE_PER_LOOK * since(look) * 1000)));
     }
   }
 

@@ -5,6 +5,7 @@ import io.clusterapi.benchmarks.clusters.ClusterBatch.Shape;
 import io.clusterapi.clusterctl.ApiClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** A growing set of clusters. It includes the clusters that an earlier run has left. */
@@ -26,6 +27,11 @@ public final class Fleet {
     this.api = api;
     this.shape = shape;
     this.size = findSize(api, shape.apply(0));
+  }
+
+  /** A batch of AWS clusters with ECDSA keys and no workers. */
+  public static Shape smallest(int count) {
+    return new Shape("aws", NAMESPACE, PREFIX, count, 1, 0, Optional.of("ECDSA-P256"), 16, false);
   }
 
   // A binary search over the names, since a list of 10,000 Clusters would fill the heap.

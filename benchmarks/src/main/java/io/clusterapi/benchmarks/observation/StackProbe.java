@@ -76,6 +76,16 @@ public final class StackProbe implements AutoCloseable {
     }
   }
 
+  /** The number of Clusters that are available. A list of 10,000 would fill this JVM's heap. */
+  public int countAvailable() throws SQLException {
+    return (int)
+        number(
+            """
+            select count(*) from cluster_svc.resource where kind = 'Cluster.cluster.x-k8s.io'
+            and object::jsonb @> '{"status": {"conditions": [{"type": "Available", "status": "True"}]}}'
+            """);
+  }
+
   /** The locks that the services hold in the database, each with the session that holds it. */
   public Set<String> locks() throws SQLException {
     Set<String> locks = new TreeSet<>();
