@@ -12,7 +12,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +33,10 @@ public final class Lanes {
       """;
   private static final List<String> FLAGS = List.of("--full-size", "--again", "--record");
 
-  /** A CI run may take 90 minutes. The rest is room for a part that is slower than its row. */
+  /** A CI run may take 90 minutes. It stops its parts earlier, so that it can print its results. */
+  private static final Duration DEADLINE = Duration.ofMinutes(85);
+
+  /** The time until the deadline is room for a long part that is slower than its row. */
   private static final Duration LAST_END = Duration.ofMinutes(70);
 
   /** A machine of a slower pace might not end the usual run within 90 minutes. */
@@ -52,7 +57,10 @@ public final class Lanes {
     this.tables = Tables.read(root);
     this.parts = new Parts(classes, fullSize, options);
     this.folders =
-        new PartFolders(root, root.resolve("target/lanes").resolve(fullSize ? "full" : "small"));
+        new PartFolders(
+            root,
+            root.resolve("target/lanes").resolve(fullSize ? "full" : "small"),
+            new CompletableFuture<>());
   }
 
   /** Takes {@code ci} and the second at which the run began, or {@code all} and its options. */
@@ -85,14 +93,16 @@ public final class Lanes {
       throw new IOException(String.join("\n", problems));
     }
     if (command.equals("ci")) {
-      lanes.ci(turn, Instant.ofEpochSecond(Long.parseLong(words.get(0))).plus(LAST_END));
+      lanes.ci(turn, Instant.ofEpochSecond(Long.parseLong(words.get(0))));
     } else {
       lanes.all(words);
     }
     return lanes.summarize() ? 0 : 1;
   }
 
-  private void ci(Turn turn, Instant end) throws IOException, InterruptedException {
+  private void ci(Turn turn, Instant began) throws IOException, InterruptedException {
+    long left = Duration.between(Instant.now(), began.plus(DEADLINE)).toSeconds();
+    folders.deadline().completeOnTimeout(null, left, TimeUnit.SECONDS);
     PartFolders.delete(folders.folder());
     if (!build(parts.daily())) {
       return;
@@ -100,18 +110,13 @@ public final class Lanes {
     // The daily part shows how much slower this machine is than the one that measured the rows.
     double pace = Math.max(1, (double) outcomes.get(Parts.DAILY).seconds() / seconds(Parts.DAILY));
     boolean slow = pace > SLOW_PACE;
-    Parts sized = slow ? parts.withSmallerSamples() : parts;
-    List<Part> queue = new ArrayList<>(sized.simulation());
-    queue.addAll(slow ? turn.rotate(sized.pairs()).subList(0, 1) : sized.pairs());
-    queue.add(sized.archives());
-    queue.addAll(sized.ci());
     if (slow) {
-      queue.removeIf(part -> part.name().equals(Parts.REAL_NODES));
       System.out.printf(
           "This machine is slow. The tests take smaller samples, and .ci/all must run %s.%n",
           Parts.REAL_NODES);
     }
-    Workers.run(queue, part -> true, this::runPart);
+    Workers.run(slow ? CiPlan.slow(parts, turn) : CiPlan.usual(parts), part -> true, this::runPart);
+    Instant end = began.plus(LAST_END);
     // Long parts wait for the simulation, which would get no idle time beside them.
     Workers.run(
         turn.rotate(parts.longParts().values()),
@@ -122,9 +127,8 @@ public final class Lanes {
   private void all(List<String> words) throws IOException, InterruptedException {
     List<String> names = words.stream().filter(word -> !word.startsWith("-")).toList();
     List<Part> all = new ArrayList<>(List.of(parts.daily()));
-    all.addAll(parts.simulation());
-    all.addAll(parts.pairs());
-    all.addAll(parts.ci());
+    all.addAll(CiPlan.usual(parts));
+    all.remove(parts.archives());
     // The longest first, so that both workers end together.
     parts.longParts().values().stream()
         .sorted(Comparator.comparing(Part::needs).thenComparing(part -> -seconds(part.name())))
@@ -164,25 +168,25 @@ public final class Lanes {
   }
 
   /** Returns whether the programs are built. Failed tests do not hold up the other parts. */
-  private boolean build(Part part) throws IOException, InterruptedException {
+  private boolean build(Part part) throws IOException {
     runPart(part);
     return outcomes.get(part.name()).exitCode() == 0;
   }
 
-  private void runPart(Part part) throws IOException, InterruptedException {
+  private void runPart(Part part) throws IOException {
     Outcome outcome = folders.run(part);
     outcomes.put(part.name(), outcome);
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s %5d s %5d tests  %s"
+        "%-7s %5d s %5d tests  %s"
             .formatted(
-                passed(outcome) ? "passed" : "FAILED",
+                !passed(outcome) ? "FAILED" : outcome.stopped() ? "stopped" : "passed",
                 outcome.seconds(),
                 outcome.tests().size(),
                 part.name()));
     if (!passed(outcome)) {
       lines.addAll(outcome.failures(tables.allowedSkips().keySet()));
-      if (outcome.count(State.FAILED) == 0) {
+      if (outcome.count(State.FAILED) == 0 && Files.exists(folders.log(part))) {
         List<String> log =
             new String(Files.readAllBytes(folders.log(part)), StandardCharsets.UTF_8)
                 .lines()

@@ -70,7 +70,7 @@ final class Parts {
         Needs.ALL_WORKERS);
   }
 
-  private Part dailyEndToEnd() {
+  Part dailyEndToEnd() {
     return new Part(
         DAILY + "." + E2E,
         command(surefire(E2E), LEAVE_DAILY, dailySize()),
@@ -82,13 +82,6 @@ final class Parts {
     return fullSize ? "-Plong" : "-Dtest.lane=daily";
   }
 
-  /** The same parts, whose tests take a quarter of their usual seeds and sampled cases. */
-  Parts withSmallerSamples() {
-    List<String> more = new ArrayList<>(options);
-    more.add("-Dcapi.test.thinning=4");
-    return new Parts(classes, fullSize, more);
-  }
-
   /** Takes the place of {@link #daily} in a run that resumes after it. */
   Part build() {
     return new Part(
@@ -98,13 +91,19 @@ final class Parts {
   /** Fault tests start services all the time, and class-data archives halve each start. */
   Part archives() {
     List<String> command = command(MAVEN, "-Pci", "-pl", E2E, "exec:exec@class-data-archives");
-    return new Part("archives", command, List.of(), Needs.ONE_WORKER);
+    return new Part("archives", command, List.of(), Needs.ALL_WORKERS);
   }
 
-  /** The tests in the simulation, except the pairs. They give way to all other parts. */
+  /** The simulated classes of the README's test command, with all their tests. */
+  Part dailySimulation() {
+    return simulated(DAILY, names(TestClass::dailyInSimulation));
+  }
+
+  /** The other tests in the simulation, except the pairs. They give way to all other parts. */
   List<Part> simulation() {
     Map<Boolean, List<String>> byStories =
-        names(test -> test.has(SIMULATED) && !test.name().equals(PAIRS)).stream()
+        names(test -> test.has(SIMULATED) && !test.dailyInSimulation()).stream()
+            .filter(name -> !name.equals(PAIRS))
             .collect(Collectors.partitioningBy(name -> name.matches(STORIES)));
     return List.of(
         simulated("features", byStories.get(false)), simulated("stories", byStories.get(true)));
@@ -134,17 +133,21 @@ final class Parts {
         SIMULATED + "." + name, command, names, fullSize ? Needs.ONE_WORKER : Needs.IDLE_TIME);
   }
 
-  /**
-   * The other tests of each CI run: a part for each module, two for e2e, and one for real nodes.
-   */
-  List<Part> ci() {
+  /** The tests of e2e with the tag ci that run on real processes. */
+  Part endToEnd() {
+    return ciOf(E2E, false);
+  }
+
+  Part realNodes() {
+    return ciOf(E2E, true);
+  }
+
+  /** A part for each other module that has tests with the tag ci. */
+  List<Part> modules() {
     Set<String> modules = new TreeSet<>();
     classes.stream().filter(TestClass::ci).forEach(test -> modules.add(test.module()));
     modules.remove(E2E);
-    return Stream.concat(
-            modules.stream().map(module -> ciOf(module, false)),
-            Stream.of(dailyEndToEnd(), ciOf(E2E, true), ciOf(E2E, false)))
-        .toList();
+    return modules.stream().map(module -> ciOf(module, false)).toList();
   }
 
   private Part ciOf(String module, boolean real) {

@@ -56,6 +56,15 @@ record Summary(List<TestClass> classes, Collection<Outcome> outcomes, Set<String
         counts.entrySet().stream()
             .map(entry -> entry.getKey() + " " + entry.getValue())
             .collect(Collectors.joining(", ", "Of " + classes.size() + " test classes: ", ".")));
+    String stopped =
+        outcomes.stream()
+            .filter(Outcome::stopped)
+            .map(outcome -> outcome.part().name())
+            .sorted()
+            .collect(Collectors.joining(" "));
+    if (!stopped.isEmpty()) {
+      lines.add("The deadline left tests unrun. Run them with: .ci/all " + stopped);
+    }
     failures().stream().limit(MOST_FAILURES).forEach(lines::add);
     lines.add(
         "tests: %d passed, %d failed, %d skipped"

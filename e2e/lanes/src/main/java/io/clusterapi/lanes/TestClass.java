@@ -22,6 +22,11 @@ record TestClass(String module, String name, Set<String> tags, Set<String> metho
     return tags.isEmpty() && methodTags.isEmpty();
   }
 
+  /** Whether the README's test command runs tests of it in the simulation. */
+  boolean dailyInSimulation() {
+    return tags.equals(Set.of(SIMULATED));
+  }
+
   /** Whether it has tests that each CI run takes after the daily part, outside the simulation. */
   boolean ci() {
     return has(CI) && !tags.contains(LONG) && !has(SIMULATED);

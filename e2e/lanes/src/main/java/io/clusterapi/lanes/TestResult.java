@@ -1,6 +1,7 @@
 package io.clusterapi.lanes;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,12 +32,28 @@ record TestResult(String testClass, String method, State state, double seconds, 
   /** Reads all reports in a folder. */
   static List<TestResult> read(Path folder) throws IOException {
     List<TestResult> results = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(any -> any.toString().endsWith(".xml")).sorted().toList()) {
+    for (Path file : reports(folder)) {
+      results.addAll(readReport(file));
+    }
+    return results;
+  }
+
+  /** Reads the reports of a part that still runs, and may be writing another report. */
+  static List<TestResult> readSoFar(Path folder) throws IOException {
+    List<TestResult> results = new ArrayList<>();
+    for (Path file : reports(folder)) {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      if (text.stripTrailing().endsWith("</testsuite>")) {
         results.addAll(readReport(file));
       }
     }
     return results;
+  }
+
+  private static List<Path> reports(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(any -> any.toString().endsWith(".xml")).sorted().toList();
+    }
   }
 
   private static List<TestResult> readReport(Path file) throws IOException {

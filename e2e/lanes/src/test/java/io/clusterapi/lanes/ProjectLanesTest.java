@@ -8,11 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** No test of this project is out of reach. */
 class ProjectLanesTest {
@@ -32,22 +31,50 @@ class ProjectLanesTest {
     assertThat(problemsWith()).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aPartMustReportEachClass(boolean slowMachine) {
-    Parts usual = new Parts(classes, false, List.of());
-    Parts parts = slowMachine ? usual.withSmallerSamples() : usual;
+  @Test
+  void aPartMustReportEachClass() {
+    Parts parts = parts();
     Stream<Part> all =
-        Stream.of(
-                List.of(parts.daily()),
-                parts.simulation(),
-                parts.pairs(),
-                parts.ci(),
-                parts.longParts().values())
+        Stream.of(List.of(parts.daily()), CiPlan.usual(parts), parts.longParts().values())
             .flatMap(some -> some.stream());
 
-    assertThat(all.flatMap(part -> part.classes().stream()))
-        .containsAll(classes.stream().map(TestClass::name).toList());
+    assertThat(classesOf(all)).containsAll(classes.stream().map(TestClass::name).toList());
+  }
+
+  @Test
+  void eachPartMustEndOnAUsualMachine() {
+    assertThat(CiPlan.usual(parts())).noneMatch(Part::optional);
+  }
+
+  @Test
+  void theTestsOfTheReadmeMustEndOnASlowMachine() {
+    Stream<Part> required =
+        Stream.concat(Stream.of(parts().daily()), CiPlan.slow(parts(), new Turn(1)).stream())
+            .filter(part -> !part.optional());
+
+    assertThat(classesOf(required))
+        .contains("e2e.scenario.LifeTest", "e2e.scenario.SeedsTest")
+        .containsAll(classes.stream().filter(TestClass::daily).map(TestClass::name).toList());
+  }
+
+  @Test
+  void aSlowMachinePlansEachClassExceptThoseOnRealNodes() {
+    List<Part> usual = new ArrayList<>(CiPlan.usual(parts()));
+    usual.remove(parts().realNodes());
+
+    assertThat(classesOf(CiPlan.slow(parts(), new Turn(1)).stream()))
+        .hasSameElementsAs(classesOf(usual.stream()));
+  }
+
+  @Test
+  void eachModuleComesLastInSomeTurnOfASlowMachine() {
+    List<String> modules = parts().modules().stream().map(Part::name).toList();
+
+    assertThat(
+            IntStream.range(0, modules.size())
+                .mapToObj(turn -> CiPlan.slow(parts(), new Turn(turn)))
+                .map(queue -> queue.get(queue.size() - 1).name()))
+        .containsExactlyInAnyOrderElementsOf(modules);
   }
 
   @Test
@@ -78,10 +105,18 @@ class ProjectLanesTest {
   void rowsWithoutAClassAreNamed() {
     Tables stale = new Tables(Map.of("e2e.GoneTest", 1), Map.of("e2e.GoneTest#one", "reason"));
 
-    assertThat(new Parts(classes, false, List.of()).problems(stale))
+    assertThat(parts().problems(stale))
         .contains(
             "e2e.GoneTest has no long tests. Remove its row.",
             "e2e.GoneTest#one is gone. Remove it from .ci/allowed-skips.txt");
+  }
+
+  private static Parts parts() {
+    return new Parts(classes, false, List.of());
+  }
+
+  private static List<String> classesOf(Stream<Part> parts) {
+    return parts.flatMap(part -> part.classes().stream()).toList();
   }
 
   private static List<String> problemsWith(TestClass... more) {
