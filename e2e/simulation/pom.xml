@@ -30,6 +30,8 @@
       <exclusions><exclusion><groupId>org.jboss.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-vsphere</artifactId><version>${project.version}</version>
       <exclusions><exclusion><groupId>org.jboss.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <finalName>capi-simulation</finalName>

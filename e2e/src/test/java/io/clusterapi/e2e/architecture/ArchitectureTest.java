@@ -2,6 +2,7 @@ package io.clusterapi.e2e.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -236,6 +237,21 @@ class ArchitectureTest {
         .flatMap(module -> sourcesBelow(module + "/src/main/java"))
         .as("sources of the product")
         .noneMatch(file -> read(file).matches("(?s).*(capi|clusterapi)\\.simulation.*"));
+  }
+
+  @Test
+  void simulatedCodeUsesOnlyThreadsThatTheSimulationSchedules() {
+    noClasses()
+        .that(
+            describe(
+                "run in the simulation",
+                type -> !Set.of("benchmarks", SIMULATION).contains(moduleOf.get(type.getName()))))
+        .should()
+        .dependOnClassesThat(nameMatching(".*(ForkJoin|VirtualThread).*"))
+        .orShould()
+        .callMethodWhere(target(nameMatching("newWorkStealingPool|ofVirtual|.*VirtualThread.*")))
+        .because("such threads would run outside the simulation's order and time")
+        .check(classes);
   }
 
   @Test

@@ -60,14 +60,18 @@ public final class Agent {
     addToBootLoader(jvm, kernel);
     open(Object.class.getModule(), "sun.nio.ch", initialize(kernel.keySet()));
 
-    Redirects redirects = new Redirects();
-    kernel.values().forEach(redirects::read);
-    readPackage(REPLACEMENTS).values().forEach(redirects::read);
-    Rewriter rewriter = new Rewriter(redirects);
+    Rewriter rewriter = new Rewriter(readRedirects());
     // This also loads all that the rewriter needs. It cannot load those classes while it runs.
     Class<?>[] loaded = findAffected(jvm, rewriter);
     jvm.addTransformer(rewriter, true);
     jvm.retransformClasses(loaded);
+  }
+
+  static Redirects readRedirects() throws IOException, URISyntaxException {
+    Redirects redirects = new Redirects();
+    readPackage(KERNEL).values().forEach(redirects::read);
+    readPackage(REPLACEMENTS).values().forEach(redirects::read);
+    return redirects;
   }
 
   /** Lets a module reflect on a package. */

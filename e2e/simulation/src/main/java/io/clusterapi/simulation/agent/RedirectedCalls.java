@@ -1,6 +1,7 @@
 package io.clusterapi.simulation.agent;
 
 import io.clusterapi.simulation.agent.Redirects.Redirect;
+import java.util.Set;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -8,12 +9,23 @@ import org.objectweb.asm.Type;
 
 /** Applies the {@link Redirects} to the code of one method. */
 final class RedirectedCalls extends MethodVisitor {
+  private static final String FORK_JOIN_POOL = "Ljava/util/concurrent/ForkJoinPool;";
+
+  /**
+   * In JDK 25, the pool of CompletableFuture is a ForkJoinPool, which has no replacement. These
+   * methods use it as a plain Executor. The others use it for timers, which the kernel replaces.
+   */
+  static final Set<String> USERS_OF_AN_EXECUTOR =
+      Set.of("supplyAsync", "runAsync", "defaultExecutor");
+
   private final String caller;
+  private final String method;
   private final Redirects redirects;
 
-  RedirectedCalls(MethodVisitor code, String caller, Redirects redirects) {
+  RedirectedCalls(MethodVisitor code, String caller, String method, Redirects redirects) {
     super(Opcodes.ASM9, code);
     this.caller = caller;
+    this.method = method;
     this.redirects = redirects;
   }
 
@@ -39,8 +51,13 @@ final class RedirectedCalls extends MethodVisitor {
   public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
     super.visitFieldInsn(opcode, owner, name, descriptor);
     Redirect redirect = opcode == Opcodes.GETSTATIC ? redirects.ofField(caller, owner, name) : null;
-    if (redirect != null) {
+    if (redirect == null) {
+      return;
+    }
+    if (!descriptor.equals(FORK_JOIN_POOL)) {
       call(redirect, Type.getType(descriptor));
+    } else if (USERS_OF_AN_EXECUTOR.contains(method)) {
+      call(redirect, Type.getObjectType("java/util/concurrent/Executor"));
     }
   }
 

@@ -26,6 +26,7 @@ final class Redirects {
     String name;
     String descriptor;
     String replacedOwner;
+    String replacedName;
     String callers = "";
     boolean withCaller;
     boolean ofField;
@@ -80,13 +81,16 @@ final class Redirects {
           default -> {
             int member = text.lastIndexOf('/');
             redirect.replacedOwner = text.substring(0, member);
-            byName
-                .computeIfAbsent(text.substring(member + 1), any -> new ArrayList<>())
-                .add(redirect);
+            redirect.replacedName = text.substring(member + 1);
+            byName.computeIfAbsent(redirect.replacedName, any -> new ArrayList<>()).add(redirect);
           }
         }
       }
     };
+  }
+
+  List<Redirect> all() {
+    return byName.values().stream().flatMap(List::stream).toList();
   }
 
   /** The replacement of a call in a class; null if there is none. */

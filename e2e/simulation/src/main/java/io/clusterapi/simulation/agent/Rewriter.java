@@ -87,7 +87,7 @@ final class Rewriter implements ClassFileTransformer {
               return null;
             }
             code = notifying(code, name, thread, method + descriptor);
-            return calls ? new RedirectedCalls(code, name, redirects) : code;
+            return calls ? new RedirectedCalls(code, name, method, redirects) : code;
           }
         };
     reader.accept(
