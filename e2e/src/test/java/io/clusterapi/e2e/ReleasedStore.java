@@ -105,6 +105,11 @@ final class ReleasedStore implements AutoCloseable {
     return options.state().root().resolve("data/snapshots");
   }
 
+  /** The names of the stored objects of a kind. */
+  List<String> listNames(String kind) {
+    return stored.stream().filter(row -> row.kind().equals(kind)).map(Stored::name).toList();
+  }
+
   int countObjects() {
     return stored.size();
   }

@@ -7,39 +7,60 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
+import io.clusterapi.e2e.UnfinishedWork.Release;
 import io.clusterapi.e2e.stack.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** {@code ./capi upgrade} on the data that each release stored: clusters in all four clouds. */
 @Tag("ci")
 class ReleasedStoreTest {
-  private static final String LAST_RELEASE = "86deccd";
-  private static final int LAST_CLUSTERS = 5;
+  private static final Release NEWEST =
+      new Release("e9adfd5", 141, "main", Instant.parse("2027-11-30T20:26:48Z"));
+  static final List<Release> EARLIER =
+      List.of(new Release("86deccd", 139, "nightly", Instant.parse("2027-11-27T19:05:05Z")));
+  private static final int CLUSTERS = 5;
 
   @TempDir Path folder;
 
   @Test
-  void clustersOfTheLastReleaseLiveOnAndFinishTheirWork() throws Exception {
-    try (ReleasedStore store = new ReleasedStore(LAST_RELEASE, UnfinishedWork.LAST_DAY, folder)) {
-      ApiClient api = upgradeAndUse(store, 139, LAST_CLUSTERS, 13, false);
-      UnfinishedWork work = new UnfinishedWork(store, api);
+  void clustersOfTheNewestReleaseLiveOnAndFinishTheirWork() throws Exception {
+    clustersLiveOnAndFinishTheirWork(NEWEST);
+  }
+
+  @Test
+  void aBackupOfTheNewestReleaseIsRestored() throws Exception {
+    aBackupIsRestored(NEWEST);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @FieldSource("EARLIER")
+  void clustersLiveOnAndFinishTheirWork(Release release) throws Exception {
+    try (ReleasedStore store = release.unpack(folder)) {
+      ApiClient api = upgradeAndUse(store, release.objects(), CLUSTERS, 13, false);
+      UnfinishedWork work = new UnfinishedWork(release, store, api);
       work.assertKept(folder);
-      work.finish();
-      ReleasedStore.awaitAvailable(api, LAST_CLUSTERS);
+      work.finish(folder);
+      ReleasedStore.awaitAvailable(api, CLUSTERS);
       store.deleteAllAndCheck(api);
     }
   }
 
-  @Test
-  void aBackupOfTheLastReleaseIsRestored() throws Exception {
-    try (ReleasedStore store = new ReleasedStore(LAST_RELEASE, UnfinishedWork.LAST_DAY, folder)) {
+  @Tag("long")
+  @ParameterizedTest
+  @FieldSource("EARLIER")
+  void aBackupIsRestored(Release release) throws Exception {
+    try (ReleasedStore store = release.unpack(folder)) {
       store.startEmptyPlane();
       Path passphrase = Files.writeString(folder.resolve("passphrase"), "a simulated installation");
 
@@ -50,8 +71,8 @@ class ReleasedStoreTest {
       // A restore lets no deletion go on by itself.
       assertThat(report).containsOnlyOnce("Held: ").contains("Held: default/maas", "requested: ");
       ApiClient api = store.connect();
-      ReleasedStore.awaitAvailable(api, LAST_CLUSTERS);
-      new UnfinishedWork(store, api).assertKept(folder);
+      ReleasedStore.awaitAvailable(api, CLUSTERS);
+      new UnfinishedWork(release, store, api).assertKept(folder);
       // The empty plane has made its own Namespace "default".
       store.assertSameObjects(api, "Namespace");
       assertThat(store.findNewMachines(api)).isEmpty();
@@ -66,7 +87,7 @@ class ReleasedStoreTest {
     "e64ac5d, 2027-12-17, 132, 5, 13, false",
     "091a5b9, 2027-12-19, 146, 6, 16, false"
   })
-  void clustersOfAnEarlierReleaseLiveOn(
+  void clustersOfAReleaseWithoutBackupsLiveOn(
       String commit,
       LocalDate lastDay,
       int objects,

@@ -16,25 +16,38 @@ import io.clusterapi.model.operations.Protection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 
-/** What each cluster in the store of release 0.4 is in the middle of. Its README has the list. */
+/** The work that rests in the store of a release since 0.4. The store's README has the list. */
 final class UnfinishedWork {
-  /** The next day, the cluster {@code maas} is due for deletion. */
-  static final LocalDate LAST_DAY = LocalDate.of(2027, 11, 26);
+  /**
+   * @param deleteAt when the cluster {@code maas} is due for deletion
+   */
+  record Release(String commit, int objects, String snapshotFolder, Instant deleteAt) {
+    ReleasedStore unpack(Path folder) throws Exception {
+      return new ReleasedStore(
+          commit, LocalDate.ofInstant(deleteAt, ZoneOffset.UTC).minusDays(1), folder);
+    }
+  }
 
   private static final String OPERATIONS = "operations.clusterapi.io/v1alpha1";
   private static final String NAMESPACE = "default";
-  private static final String ROTATION = "vsphere-20261229-110416";
-  private static final String REQUEST = "maas-b43e2ca6";
   private static final String UPGRADE = "v1.35.3";
 
   private final ReleasedStore store;
   private final ApiClient api;
+  private final Release release;
+  private final String rotationName;
+  private final String requestName;
 
-  UnfinishedWork(ReleasedStore store, ApiClient api) {
+  UnfinishedWork(Release release, ReleasedStore store, ApiClient api) {
+    this.release = release;
+    this.rotationName = store.listNames("CredentialRotation").get(0);
+    this.requestName = store.listNames("DeletionRequest").get(0);
     this.store = store;
     this.api = api;
   }
@@ -42,16 +55,19 @@ final class UnfinishedWork {
   /** Checks that all of it rests where the release left it. */
   void assertKept(Path folder) throws IOException {
     assertSnapshotsOpen(folder);
+    for (String restore : store.listNames("EtcdRestore")) {
+      assertThat(read("EtcdRestore", restore).at("/status/phase").asText()).isEqualTo("Completed");
+    }
 
     assertThat(store.clusterctl(5, "rollout status")).contains("shop");
     assertThat(listVersions("shop")).hasSize(2).doesNotContain(UPGRADE);
 
-    JsonNode rotation = read("CredentialRotation", ROTATION).path("status");
+    JsonNode rotation = read("CredentialRotation", rotationName).path("status");
     assertThat(rotation.path("phase").asText()).isEqualTo("Trust");
     assertThat(rotation.path("step").asText()).isEqualTo("Done");
 
-    assertThat(read("DeletionRequest", REQUEST).at("/status/deleteAt").asText())
-        .isEqualTo("2027-11-27T19:05:05Z");
+    assertThat(read("DeletionRequest", requestName).at("/status/deleteAt").asText())
+        .isEqualTo(release.deleteAt().toString());
 
     assertThatThrownBy(() -> api.delete(CORE, "Cluster", NAMESPACE, "azure"))
         .hasMessageContaining(Protection.ANNOTATION);
@@ -59,11 +75,12 @@ final class UnfinishedWork {
 
   private void assertSnapshotsOpen(Path folder) throws IOException {
     Path keys = Files.writeString(folder.resolve("keys"), readSecret("snapshot-keys", "keys"));
-    for (String name : List.of("demo-20261229-1103-rbjgtnkx", "demo-20261229-110358")) {
+    Path files = store.snapshots().resolve(release.snapshotFolder());
+    assertThat(store.listNames("EtcdSnapshot")).isNotEmpty();
+    for (String name : store.listNames("EtcdSnapshot")) {
       ObjectNode snapshot = read("EtcdSnapshot", name);
       assertThat(hasCondition(snapshot, "Ready", "True")).as("%s", snapshot).isTrue();
-      Path sealed =
-          store.snapshots().resolve("nightly").resolve(snapshot.at("/status/path").asText());
+      Path sealed = files.resolve(snapshot.at("/status/path").asText());
       Path plain = folder.resolve(name);
       store.clusterctl(0, "snapshot decrypt %s --keys %s -o %s".formatted(sealed, keys, plain));
       assertThat(plain).hasDigest("SHA-256", snapshot.at("/status/sha256").asText());
@@ -71,18 +88,36 @@ final class UnfinishedWork {
   }
 
   /** Brings all of it to an end, so that each cluster may be deleted. */
-  void finish() {
+  void finish(Path folder) throws IOException {
+    // The snapshots of release 0.4's simulator hold no objects.
+    if (store.listNames("EtcdSnapshot").contains("stored")) {
+      restoreStoredSnapshot(folder);
+    }
     store.clusterctl(0, "snapshot take shop");
     store.clusterctl(0, "rollout approve fleet canary");
     endRotation();
     eventually(() -> listVersions("shop").equals(List.of(UPGRADE, UPGRADE)));
 
     assertThat(store.clusterctl(0, "delete cluster maas --cancel")).contains("is called off");
-    eventually(() -> api.get(OPERATIONS, "DeletionRequest", NAMESPACE, REQUEST).isEmpty());
+    eventually(() -> api.get(OPERATIONS, "DeletionRequest", NAMESPACE, requestName).isEmpty());
 
     ObjectNode unprotected = JsonNodeFactory.instance.objectNode();
     unprotected.withObject("/metadata/annotations").putNull(Protection.ANNOTATION);
     api.patch(CORE, "Cluster", NAMESPACE, "azure", unprotected);
+  }
+
+  private void restoreStoredSnapshot(Path folder) throws IOException {
+    Path kubeconfig =
+        Files.writeString(
+            folder.resolve("demo.kubeconfig"), readSecret("demo-kubeconfig", "value"));
+    assertThat(ApiClient.of(kubeconfig).delete("v1", "ConfigMap", NAMESPACE, "precious")).isTrue();
+
+    store.clusterctl(
+        0,
+        "snapshot restore demo --snapshot stored --yes --timeout "
+            + Settings.limit(Settings.patience()).toSeconds());
+
+    assertThat(ApiClient.of(kubeconfig).get("v1", "ConfigMap", NAMESPACE, "precious")).isPresent();
   }
 
   /** The seed chooses between finishing and undoing. */
@@ -95,7 +130,7 @@ final class UnfinishedWork {
           "rotate cluster vsphere --to %s --timeout %d"
               .formatted(goal, Settings.patience().toSeconds()));
     }
-    assertThat(read("CredentialRotation", ROTATION).at("/status/phase").asText())
+    assertThat(read("CredentialRotation", rotationName).at("/status/phase").asText())
         .isEqualTo(undo ? "Undone" : "Completed");
     assertThat(readSecret("vsphere-ca", "tls.crt")).containsOnlyOnce("BEGIN CERTIFICATE");
     assertThat(readSecret("vsphere-ca", "tls.key").equals(oldKey))
