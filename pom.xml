@@ -126,7 +126,13 @@
     <spotless-plugin.version>2.46.1</spotless-plugin.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <error-prone.overrides></error-prone.overrides>
+    <!-- The linter. Its errors and these of its warnings fail the build. One line: javac takes it as one argument. -->
+    <error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepDisableAllWarnings -Xep:ArgumentSelectionDefectChecker:ERROR -Xep:AssertionFailureIgnored:ERROR -Xep:BigDecimalEquals:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:DefaultCharset:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:DuplicateBranches:ERROR -Xep:EmptyCatch:ERROR -Xep:EqualsGetClass:ERROR -Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:HidingField:ERROR -Xep:IntLongMath:ERROR -Xep:InvalidLink:ERROR -Xep:JavaDurationGetSecondsToToSeconds:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:MissingOverride:ERROR -Xep:MixedMutabilityReturnType:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:NullOptional:ERROR -Xep:OptionalMapToOptional:ERROR -Xep:RedundantControlFlow:ERROR -Xep:ReturnAtTheEndOfVoidFunction:ERROR -Xep:StaticAssignmentOfThrowable:ERROR -Xep:StaticGuardedByInstance:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringCharset:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadLocalUsage:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:UndefinedEquals:ERROR -Xep:UnnecessaryParentheses:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedTypeParameter:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</error-prone>
+    <!-- The quick tier runs no linter and packages no service. javac refuses an empty argument, but ignores this one. -->
+    <linter>-XDnoLinter</linter>
+    <quick>true</quick>
+    <spotless.check.skip>${quick}</spotless.check.skip>
+    <quarkus.build.skip>${quick}</quarkus.build.skip>
     <!-- Filled in by plug-ins (Quarkus) before the tests start. -->
     <argLine></argLine>
     <!-- Tests are short-lived JVMs that spend most of their time loading classes. The first compiler tier and the serial
@@ -136,11 +142,16 @@
     <surefire.heap>512m</surefire.heap>
     <surefire.pages></surefire.pages>
     <!-- A test that waits for ever fails, with the stacks of all threads: a method after 8 minutes, a module's tests
-         after these seconds. The longest module but e2e takes under 3 minutes on two busy cores. -->
-    <surefire.timeout>900</surefire.timeout>
+         after these seconds. Both limits leave room for a slow and busy machine. -->
+    <surefire.timeout>2700</surefire.timeout>
     <surefire.method.timeout>8 m</surefire.method.timeout>
-    <!-- The three lanes of tests are daily, and the profiles "ci" and "long". A lane leaves out tags and sets sizes.
+    <!-- The tests of the quick tier. The profiles "daily", "ci" and "long" take all classes, leave out tags and set sizes.
          Tests with the tag "real" need a container engine: e2e/real-lane runs them. -->
+    <test.classes>
+      io/clusterapi/model/**/*Test, io/clusterapi/schemas/**/*Test, io/clusterapi/topology/**/*Test,
+      **/planning/**/*Test, **/lifecycle/*Test, **/loop/plan/*Test, **/provider/part/*Test,
+      ArchitectureTest, AgentTargetsTest, LifeTest, SeedsTest, MachineServiceTest
+    </test.classes>
     <test.lane>daily</test.lane>
     <test.left-out>ci | long | real</test.left-out>
     <!-- Selects the seeds that the CI lane plays. .ci/run counts the commits for it. -->
@@ -243,13 +254,14 @@
             <compilerArgs><arg>-Xlint:deprecation,unchecked,rawtypes</arg>
               <!-- Each "a" + b of its own shape is a class made at run time otherwise: 300 of them in a service's first minute. -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- The linter. Its errors and these of its warnings fail the build. One line: javac takes it as one argument. -->
+              <!-- Error Prone needs these two. -->
               <arg>-XDcompilePolicy=simple</arg><arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepDisableAllWarnings -Xep:ArgumentSelectionDefectChecker:ERROR -Xep:AssertionFailureIgnored:ERROR -Xep:BigDecimalEquals:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:DefaultCharset:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:DuplicateBranches:ERROR -Xep:EmptyCatch:ERROR -Xep:EqualsGetClass:ERROR -Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:HidingField:ERROR -Xep:IntLongMath:ERROR -Xep:InvalidLink:ERROR -Xep:JavaDurationGetSecondsToToSeconds:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:MissingOverride:ERROR -Xep:MixedMutabilityReturnType:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:NullOptional:ERROR -Xep:OptionalMapToOptional:ERROR -Xep:RedundantControlFlow:ERROR -Xep:ReturnAtTheEndOfVoidFunction:ERROR -Xep:StaticAssignmentOfThrowable:ERROR -Xep:StaticGuardedByInstance:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringCharset:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadLocalUsage:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:UndefinedEquals:ERROR -Xep:UnnecessaryParentheses:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedTypeParameter:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR ${error-prone.overrides}</arg>
+              <arg>${linter}</arg>
             </compilerArgs></configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire-plugin.version}</version>
           <configuration>
             <argLine>@{argLine} ${surefire.argLine}</argLine>
+            <includes><include>${test.classes}</include></includes>
             <excludedGroups>${test.left-out}</excludedGroups>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -305,22 +317,38 @@
     </plugins>
   </build>
   <profiles>
+    <profile><id>daily</id>
+      <properties><quick>false</quick><linter>${error-prone}</linter><test.classes>*Test</test.classes></properties></profile>
     <profile><id>ci</id>
-      <properties><test.lane>ci</test.lane><test.left-out>long | real</test.left-out>
-        <surefire.timeout>2700</surefire.timeout></properties></profile>
+      <properties><quick>false</quick><linter>${error-prone}</linter><test.classes>*Test</test.classes>
+        <test.lane>ci</test.lane><test.left-out>long | real</test.left-out></properties></profile>
     <profile><id>long</id>
-      <properties><test.lane>long</test.lane><test.left-out>real</test.left-out>
+      <properties><quick>false</quick><linter>${error-prone}</linter><test.classes>*Test</test.classes>
+        <test.lane>long</test.lane><test.left-out>real</test.left-out>
         <!-- A fault scenario keeps every record of its run. -->
         <surefire.heap>2g</surefire.heap>
         <surefire.timeout>28800</surefire.timeout><surefire.method.timeout>90 m</surefire.method.timeout></properties></profile>
+    <!-- A build without tests is made for its programs. -->
+    <profile><id>without-tests</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><quarkus.build.skip>false</quarkus.build.skip></properties></profile>
+    <!-- The simulation starts a service without its package, and reads this list of its libraries. -->
+    <profile><id>service</id>
+      <activation><file><exists>src/main/resources/application.properties</exists></file></activation>
+      <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions><execution><id>list-libraries</id><phase>process-test-resources</phase><goals><goal>list</goal></goals>
+          <configuration><includeScope>runtime</includeScope><includeGroupIds>io.clusterapi</includeGroupIds>
+            <outputFile>${project.build.directory}/libraries.txt</outputFile></configuration></execution></executions></plugin></plugins></build></profile>
     <!-- A part of .ci/run or .ci/all. Two parts of one module may run at once, so each has folders of its own. -->
     <profile><id>part</id>
       <activation><property><name>env.CAPI_TEST_PART</name></property></activation>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration><reportsDirectory>${env.CAPI_TEST_REPORTS}</reportsDirectory><tempDir>surefire-${env.CAPI_TEST_PART}</tempDir></configuration></plugin></plugins></build></profile>
-    <!-- The build of ./capi: no linter and no tests. maven.test.skip would also drop the test jars, which modules resolve. -->
+        <configuration><reportsDirectory>${env.CAPI_TEST_REPORTS}</reportsDirectory><tempDir>surefire-${env.CAPI_TEST_PART}</tempDir></configuration></plugin>
+        <!-- The top folder "target" has the run's own results. -->
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><inherited>false</inherited>
+          <configuration><skip>true</skip></configuration></plugin></plugins></build></profile>
+    <!-- The build of ./capi compiles no tests. maven.test.skip would also drop the test jars, which modules resolve. -->
     <profile><id>programs</id>
-      <properties><error-prone.overrides>-XepDisableAllChecks</error-prone.overrides></properties>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
         <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions></plugin></plugins></build></profile>
     <profile><id>containers</id>

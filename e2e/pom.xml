@@ -73,12 +73,6 @@
   </plugins></build>
   <profiles>
     <profile>
-      <!-- .ci/run builds this module with the others, and runs its tests in later parts. -->
-      <id>skip-tests</id>
-      <activation><property><name>e2e.skipTests</name></property></activation>
-      <properties><skipTests>true</skipTests></properties>
-    </profile>
-    <profile>
       <!-- Most tests wait much of their time. Two JVMs, each with its own stack, take the classes in turn. -->
       <id>ci</id>
       <properties><e2e.forks>2</e2e.forks><e2e.archives.skip>false</e2e.archives.skip></properties>

@@ -33,7 +33,7 @@ class FirstHourTest {
 
   /** What only a clone can do. A build runs this test, so it cannot run a build. */
   private static final List<String> OF_A_CLONE =
-      List.of("./capi quickstart", "mvn verify", "./capi package");
+      List.of("./capi quickstart", "mvn verify", "mvn clean verify -Pdaily", "./capi package");
 
   /** A line that shows what a command prints. */
   private static final String PRINTED = "Cluster default/demo is Ready: ";

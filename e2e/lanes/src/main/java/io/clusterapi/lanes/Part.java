@@ -1,46 +1,56 @@
 package io.clusterapi.lanes;
 
+import io.clusterapi.lanes.TestResult.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One command that runs tests, or prepares them.
+ * One command that runs tests.
  *
  * @param classes the test classes that must appear in its reports
- * @param optional whether a run may pass although its deadline stopped this part
+ * @param alone whether it needs the whole machine
  */
-record Part(
-    String name, List<String> command, List<String> classes, Needs needs, boolean optional) {
-
-  Part(String name, List<String> command, List<String> classes, Needs needs) {
-    this(name, command, classes, needs, false);
-  }
-
-  /** The same part with further options for Maven. */
-  Part with(String... options) {
-    List<String> longer = Stream.concat(command.stream(), Stream.of(options)).toList();
-    return new Part(name, longer, classes, needs, optional);
-  }
-
-  Part asOptional() {
-    return new Part(name, command, classes, needs, true);
-  }
-
-  /** The share of the machine that a part needs. */
-  enum Needs {
-    /** A simulation has its own time, so it can wait for the processor without harm. */
-    IDLE_TIME(0),
-    ONE_WORKER(1),
-    ALL_WORKERS(Workers.COUNT);
-
-    final int workers;
-
-    Needs(int workers) {
-      this.workers = workers;
+record Part(String name, String command, List<TestClass> classes, boolean alone) {
+  /** Runs the command, and answers its exit code. The folder gets the log and the reports. */
+  int run(Path folder, List<String> options) throws IOException, InterruptedException {
+    try (Stream<Path> earlier = Files.list(Files.createDirectories(folder))) {
+      for (Path file : earlier.toList()) {
+        Files.delete(file);
+      }
     }
+    ProcessBuilder builder = new ProcessBuilder(command.split(" "));
+    builder.command().addAll(options);
+    // The root pom.xml reads both.
+    builder.environment().put("CAPI_TEST_REPORTS", folder.toAbsolutePath().toString());
+    builder.environment().put("CAPI_TEST_PART", name);
+    builder.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
+    Process process = builder.start();
+    process.getOutputStream().close();
+    return process.waitFor();
+  }
 
-    static Needs aloneIf(boolean alone) {
-      return alone ? ALL_WORKERS : ONE_WORKER;
+  /** A part passes if this is empty. A skip or a missing report is a failure too. */
+  List<String> judge(int exitCode, List<TestResult> tests, List<String> allowedSkips) {
+    List<String> failures = new ArrayList<>();
+    for (TestResult test : tests) {
+      String fullName = test.testClass() + "#" + test.method();
+      boolean maySkip = allowedSkips.contains(test.testClass()) || allowedSkips.contains(fullName);
+      if (test.state() == State.FAILED || (test.state() == State.SKIPPED && !maySkip)) {
+        failures.add("%s %s: %s".formatted(test.state(), fullName, test.message()));
+      }
     }
+    if (exitCode != 0) {
+      failures.add("The part %s ended with exit code %d.".formatted(name, exitCode));
+      return failures;
+    }
+    classes.stream()
+        .filter(wanted -> !allowedSkips.contains(wanted.name()))
+        .filter(wanted -> tests.stream().noneMatch(test -> test.testClass().equals(wanted.name())))
+        .forEach(wanted -> failures.add(wanted.name() + " ran no test."));
+    return failures;
   }
 }

@@ -1,38 +1,69 @@
 package io.clusterapi.lanes;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A class with tests, as its source describes it.
  *
- * @param module the folder of its module, such as {@code libs/topology}
  * @param name its name below {@code io.clusterapi}, such as {@code e2e.fault.KillTest}
- * @param tags the tags of the class and of its superclasses
- * @param methodTags the tags that single methods have
+ * @param tags the tags of the class, its superclasses and their methods
  */
-record TestClass(String module, String name, Set<String> tags, Set<String> methodTags) {
+record TestClass(String module, String name, Set<String> tags) {
   static final String PACKAGE = "io.clusterapi.";
-  static final String CI = "ci";
-  static final String LONG = "long";
-  static final String REAL = "real";
-  static final String SIMULATED = "simulated";
+  private static final String TEST =
+      "(?m)^ +@(Test(Factory|Template)?|(Parameterized|Repeated)Test|Property|Example)\\b";
 
-  /** Whether the daily part runs all of its tests. */
-  boolean daily() {
-    return tags.isEmpty() && methodTags.isEmpty();
+  /** Finds the test classes of all modules. It relies on the formatter's indentation. */
+  static List<TestClass> findAll(Path root) throws IOException {
+    Map<Path, String> modules = new TreeMap<>();
+    for (String module : find("<module>([^<]+)", Files.readString(root.resolve("pom.xml")))) {
+      Path folder = root.resolve(module + "/src/test/java");
+      try (Stream<Path> files = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
+        files.filter(Files::isRegularFile).forEach(file -> modules.put(file, module));
+      }
+    }
+    Map<String, Path> byName = new TreeMap<>();
+    modules.keySet().forEach(file -> byName.put(nameOf(file), file));
+    List<TestClass> classes = new ArrayList<>();
+    for (Path file : modules.keySet()) {
+      String text = readWithParents(file, byName).replace("\n@Simulated", "\n@Tag(\"simulated\")");
+      if (!find("(?m)^((public |final )*class) ", Files.readString(file)).isEmpty()
+          && !find(TEST, text).isEmpty()) {
+        List<String> tags = find("(?m)^ *@[a-z.]*Tag\\(\"?([^\")]+)", text);
+        classes.add(new TestClass(modules.get(file), nameOf(file), Set.copyOf(tags)));
+      }
+    }
+    return classes;
   }
 
-  /** Whether the README's test command runs tests of it in the simulation. */
-  boolean dailyInSimulation() {
-    return tags.equals(Set.of(SIMULATED));
+  private static String readWithParents(Path file, Map<String, Path> byName) throws IOException {
+    String text = file != null && Files.exists(file) ? Files.readString(file) : "";
+    for (String parent : find("(?m)^(?:\\w+ )*class \\w+(?:<[^{]*?>)?\\s+extends (\\w+)", text)) {
+      List<String> imported = find("import " + PACKAGE + "([\\w.]+\\." + parent + ");", text);
+      Path sibling = file.resolveSibling(parent + ".java");
+      text += readWithParents(imported.isEmpty() ? sibling : byName.get(imported.get(0)), byName);
+    }
+    return text;
   }
 
-  /** Whether it has tests that each CI run takes after the daily part, outside the simulation. */
-  boolean ci() {
-    return has(CI) && !tags.contains(LONG) && !has(SIMULATED);
+  private static String nameOf(Path file) {
+    return file.toString().replaceAll(".*/java/io/clusterapi/|\\.java$", "").replace('/', '.');
+  }
+
+  private static List<String> find(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
   }
 
   boolean has(String tag) {
-    return tags.contains(tag) || methodTags.contains(tag);
+    return tags.contains(tag);
   }
 }

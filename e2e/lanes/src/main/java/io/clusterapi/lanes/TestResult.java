@@ -1,12 +1,11 @@
 package io.clusterapi.lanes;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -20,7 +19,7 @@ import org.xml.sax.SAXException;
  * @param testClass the outermost class, named as in {@link TestClass}
  * @param message the start of the failure or of the reason for the skip, on one line
  */
-record TestResult(String testClass, String method, State state, double seconds, String message) {
+record TestResult(String testClass, String method, State state, String message) {
   private static final int LONGEST_MESSAGE = 300;
 
   enum State {
@@ -32,28 +31,12 @@ record TestResult(String testClass, String method, State state, double seconds, 
   /** Reads all reports in a folder. */
   static List<TestResult> read(Path folder) throws IOException {
     List<TestResult> results = new ArrayList<>();
-    for (Path file : reports(folder)) {
-      results.addAll(readReport(file));
-    }
-    return results;
-  }
-
-  /** Reads the reports of a part that still runs, and may be writing another report. */
-  static List<TestResult> readSoFar(Path folder) throws IOException {
-    List<TestResult> results = new ArrayList<>();
-    for (Path file : reports(folder)) {
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      if (text.stripTrailing().endsWith("</testsuite>")) {
+    try (DirectoryStream<Path> reports = Files.newDirectoryStream(folder, "*.xml")) {
+      for (Path file : reports) {
         results.addAll(readReport(file));
       }
     }
     return results;
-  }
-
-  private static List<Path> reports(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(any -> any.toString().endsWith(".xml")).sorted().toList();
-    }
   }
 
   private static List<TestResult> readReport(Path file) throws IOException {
@@ -87,16 +70,10 @@ record TestResult(String testClass, String method, State state, double seconds, 
     }
     String named = test.getAttribute("classname");
     String testClass = named.startsWith(TestClass.PACKAGE) ? named : suite;
-    String time = test.getAttribute("time").replace(",", "");
     return new TestResult(
         testClass.replace(TestClass.PACKAGE, "").replaceAll("\\$.*", ""),
         test.getAttribute("name").replaceAll("[(\\[{].*", ""),
         state,
-        time.isEmpty() ? 0 : Double.parseDouble(time),
         message.substring(0, Math.min(LONGEST_MESSAGE, message.length())));
-  }
-
-  String fullName() {
-    return testClass + "#" + method;
   }
 }

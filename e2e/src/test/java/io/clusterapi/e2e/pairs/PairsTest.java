@@ -28,7 +28,7 @@ class PairsTest {
   static Stream<Arguments> stories() {
     int triples = Integer.getInteger("capi.simulation.triples", 0);
     return triples == 0
-        ? pairs().map(pair -> Arguments.of(pair, Settings.seed()))
+        ? pairs().map(pair -> Arguments.of(pair, Settings.turningSeed()))
         : LongStream.range(0, triples)
             .map(run -> Settings.seed() + run)
             .mapToObj(seed -> Arguments.of(chooseThree(seed), seed));
@@ -38,26 +38,17 @@ class PairsTest {
     String only = System.getProperty("capi.simulation.only", ".*");
     return ALL.stream()
         .flatMap(first -> ALL.stream().map(second -> List.of(first, second)))
-        .filter(pair -> isInQuarter(pair) && hasItsTurn(pair) && name(pair).matches(only));
+        .filter(pair -> isInShare(pair) && name(pair).matches(only));
   }
 
   private static List<Action> chooseThree(long seed) {
     return new SplittableRandom(seed).ints(3, 0, ALL.size()).mapToObj(ALL::get).toList();
   }
 
-  /**
-   * CI runs each quarter in a JVM of its own. There each action comes twice first, and twice
-   * second.
-   */
-  private static boolean isInQuarter(List<Action> pair) {
-    int own = 1 + (pair.get(0).ordinal() + pair.get(1).ordinal()) % 4;
-    return Integer.getInteger("capi.simulation.quarter", own) == own;
-  }
-
-  /** A slow machine takes a part of one quarter. That part moves on every fourth turn. */
-  private static boolean hasItsTurn(List<Action> pair) {
-    long turn = Long.getLong("capi.test.turn", 0);
-    return (pair.get(0).ordinal() + turn / 4) % Settings.thinning() == 0;
+  /** In a share, each action comes once first and once second. Eight shares have all pairs. */
+  private static boolean isInShare(List<Action> pair) {
+    int own = pair.get(0).ordinal() + pair.get(1).ordinal();
+    return (Integer.getInteger("capi.simulation.share", own) - own) % ALL.size() == 0;
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")

@@ -23,10 +23,15 @@ class LifeTest {
   private final long seed = Settings.seed();
 
   @Test
+  void aLifeKeepsTheInvariants() throws Throwable {
+    assertThat(live(seed)).hasSizeGreaterThan(200);
+  }
+
+  @Tag("ci")
+  @Test
   void theSameSeedGivesTheSameJournalAndAnotherSeedAnother() throws Throwable {
     List<String> first = live(seed);
 
-    assertThat(first).hasSizeGreaterThan(200);
     assertSame(live(seed), first);
     assertThat(live(seed + 1)).isNotEqualTo(first);
     for (int i = 0; i < Integer.getInteger("capi.simulation.lives", 0); i++) {

@@ -27,9 +27,7 @@ class SeedsTest {
 
   /** {@code capi.simulation.seeds} says how many. */
   static LongStream seeds() {
-    int count =
-        Integer.getInteger(
-            "capi.simulation.seeds", Settings.byLane(1, 8 / Settings.thinning(), 1000));
+    int count = Integer.getInteger("capi.simulation.seeds", Settings.byLane(1, 8, 1000));
     return LongStream.range(0, count).map(number -> Settings.turningSeed() + number);
   }
 

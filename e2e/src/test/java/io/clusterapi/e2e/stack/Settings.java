@@ -65,11 +65,6 @@ public final class Settings {
     return "long".equals(System.getProperty("capi.test.lane"));
   }
 
-  /** On a slow machine, CI divides the numbers of seeds and pairs by this. */
-  public static int thinning() {
-    return Integer.getInteger("capi.test.thinning", 1);
-  }
-
   /** The number for the lane of this run. */
   public static int byLane(int daily, int ci, int full) {
     return switch (System.getProperty("capi.test.lane", "daily")) {

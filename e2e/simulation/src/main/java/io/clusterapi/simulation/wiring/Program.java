@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  * @param defaults the settings of the libraries, and above them {@code application.properties}
  */
 public record Program(List<Class<?>> classes, Map<String, String> defaults) {
-  private static final Pattern LIBRARY = Pattern.compile("io.clusterapi.capi-([a-z-]+)-\\d.*");
+  private static final Pattern LIBRARY = Pattern.compile("io.clusterapi:capi-([a-z-]+):");
   private static final List<String> MARKS =
       List.of(
           "Ljakarta/enterprise/",
@@ -68,19 +67,16 @@ public record Program(List<Class<?>> classes, Map<String, String> defaults) {
         : name.equals(pattern);
   }
 
-  /** The folders of the project's libraries that the service's package holds, then its own. */
+  /** The folders of the project's libraries that Maven lists for a service, then its own. */
   private static List<Path> modules(Path project, Path service) {
-    try (Stream<Path> jars = Files.list(service.resolve("target/quarkus-app/lib/main"))) {
-      Stream<Path> libraries =
-          jars.map(jar -> LIBRARY.matcher(jar.getFileName().toString()))
-              .filter(Matcher::matches)
-              .map(jar -> project.resolve("libs").resolve(jar.group(1)))
-              .filter(Files::isDirectory)
-              .sorted();
-      return Stream.concat(libraries, Stream.of(service)).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException("Package " + service + " first.", e);
-    }
+    Stream<Path> libraries =
+        LIBRARY
+            .matcher(text(service.resolve("target/libraries.txt")))
+            .results()
+            .map(library -> project.resolve("libs").resolve(library.group(1)))
+            .filter(Files::isDirectory)
+            .sorted();
+    return Stream.concat(libraries, Stream.of(service)).toList();
   }
 
   private static List<String> findMarked(Path module) {

@@ -13,9 +13,6 @@ import java.util.SplittableRandom;
 public final class Samples {
   private static final int TURN = Integer.getInteger("capi.test.turn", 0);
 
-  /** On a slow machine, CI lets each case wait so many times as long for its turn. */
-  private static final int THINNING = Integer.getInteger("capi.test.thinning", 1);
-
   private Samples() {}
 
   /** Whether all cases run. */
@@ -40,6 +37,6 @@ public final class Samples {
   public static boolean hasTurn(String name, int turns) {
     return allRun()
         || turns == 1
-        || new SplittableRandom((long) TURN << 32 ^ name.hashCode()).nextInt(turns * THINNING) == 0;
+        || new SplittableRandom((long) TURN << 32 ^ name.hashCode()).nextInt(turns) == 0;
   }
 }

@@ -1,0 +1,83 @@
+package io.clusterapi.lanes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No test of this project is out of reach, and no failure passes. */
+class LanesTest {
+  private static final Path ROOT = Path.of(System.getProperty("capi.root", "../.."));
+  private static Plan plan;
+
+  @BeforeAll
+  static void read() throws IOException {
+    plan = new Plan(TestClass.findAll(ROOT), "java");
+  }
+
+  @Test
+  void eachClassHasANameAndTagsThatMavenFinds() throws IOException {
+    assertThat(plan.classes())
+        .contains(new TestClass("services/provider-maas", "maas.MaasInheritanceTest", Set.of("ci")))
+        .allMatch(test -> Set.of("ci", "long", "real", "simulated").containsAll(test.tags()))
+        .map(TestClass::name)
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.endsWith("Test"))
+        .containsAll(Lanes.readAllowedSkips(ROOT).stream().map(row -> row.split("#")[0]).toList());
+  }
+
+  @Test
+  void consecutiveTurnsReachEachClassThatIsNotLong() {
+    List<TestClass> leftOut = new ArrayList<>(plan.classes());
+    for (int turn = 100; turn < 100 + Plan.SHARES; turn++) {
+      List<TestClass> taken = Lanes.listClasses(plan.ci(turn));
+      assertThat(taken)
+          .map(TestClass::name)
+          .contains("e2e.ReleasedStoreTest", "e2e.real.RealClusterTest", "e2e.pairs.PairsTest");
+      leftOut.removeAll(taken);
+    }
+    assertThat(leftOut).isNotEmpty().allMatch(test -> test.has("long") && !test.has("ci"));
+  }
+
+  @Test
+  void aReleaseTakesEachClassAndAPatternItsOwn() {
+    assertThat(Lanes.listClasses(plan.all(List.of(), false))).containsAll(plan.classes());
+    assertThat(Lanes.listClasses(plan.all(List.of("^lanes", "RealSt.ry"), false)))
+        .map(TestClass::name)
+        .containsExactlyInAnyOrder("lanes.LanesTest", "e2e.real.RealStoryTest");
+    assertThatThrownBy(() -> plan.all(List.of("Nonsense"), false)).hasMessageContaining("Nonsense");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "A$In, one,         '',                         0, ''",
+    "A,    one(int)[1], <error message='is&#10;2'/>, 0, FAILED A#one: is 2",
+    "A,    one,         <skipped message='no go'/>, 0, SKIPPED A#one: no go",
+    "A,    optional,    <skipped/>,                 0, ''",
+    "B,    one,         '',                         0, A ran no test.",
+    "A,    one,         '',                         3, The part a ended with exit code 3."
+  })
+  void onlyAPassedPartIsRememberedForTheSameSources(
+      String type, String method, String result, int exitCode, String failure, @TempDir Path folder)
+      throws Exception {
+    String report =
+        "<testsuite><testcase classname='io.clusterapi.%s' name='%s'>%s</testcase></testsuite>";
+    String script = "echo \"$0\" >\"$CAPI_TEST_REPORTS/TEST-a.xml\"; exit " + exitCode;
+    List<String> options = List.of(script, report.formatted(type, method, result));
+    Part part = new Part("a", "sh -c", List.of(new TestClass("m", "A", Set.of())), false);
+    Run run = new Run(folder, "sources", options, List.of("A#optional"));
+
+    assertThat(String.join("", run.runAll(List.of(part)).get(0).failures())).isEqualTo(failure);
+    assertThat(run.hasPassed(part)).isEqualTo(failure.isEmpty());
+    assertThat(new Run(folder, "edited", options, List.of()).hasPassed(part)).isFalse();
+  }
+}
