@@ -159,7 +159,7 @@ class ReplicasTest {
   static List<Rule> withoutFence() {
     String leadership = "io.clusterapi.loop.leadership.";
     return List.of(
-        new Rule("trust", leadership + "Permit", "isValid()", "AT ENTRY", "TRUE", "RETURN true"),
+        new Rule("trust", leadership + "LockLease", "isValid()", "AT ENTRY", "TRUE", "RETURN true"),
         new Rule(
             "go on",
             leadership + "Leadership",

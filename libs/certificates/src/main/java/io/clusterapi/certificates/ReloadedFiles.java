@@ -1,7 +1,7 @@
 package io.clusterapi.certificates;
 
-import io.clusterapi.failure.Duty;
 import io.clusterapi.failure.Explained;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.PlainWords;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +100,8 @@ public final class ReloadedFiles<T> implements Supplier<T> {
    *
    * @param settings the service's value of a setting
    */
-  public static List<Duty.Trouble> troubles(Function<String, Optional<String>> settings) {
+  public static List<HealthIndicator.Trouble> troubles(
+      Function<String, Optional<String>> settings) {
     return READERS.entrySet().stream()
         .filter(
             reader ->
@@ -109,16 +110,16 @@ public final class ReloadedFiles<T> implements Supplier<T> {
                     .filter(file -> Path.of(file).equals(reader.getKey().file()))
                     .isPresent())
         .flatMap(reader -> reader.getValue().trouble().stream())
-        .sorted(Comparator.comparing(Duty.Trouble::job))
+        .sorted(Comparator.comparing(HealthIndicator.Trouble::job))
         .toList();
   }
 
-  private Optional<Duty.Trouble> trouble() {
+  private Optional<HealthIndicator.Trouble> trouble() {
     reloadIfChanged();
     return Optional.ofNullable(unusable)
         .map(
             why ->
-                new Duty.Trouble(
+                new HealthIndicator.Trouble(
                     key,
                     "The service still uses what it read earlier, because %s. Mend the file before a restart."
                         .formatted(why.plainWords())));

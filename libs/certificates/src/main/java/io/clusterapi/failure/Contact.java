@@ -26,5 +26,5 @@ public interface Contact {
    *
    * @param alone whether another process of this service reaches it
    */
-  Optional<Duty.Trouble> trouble(String peer, boolean alone);
+  Optional<HealthIndicator.Trouble> trouble(String peer, boolean alone);
 }

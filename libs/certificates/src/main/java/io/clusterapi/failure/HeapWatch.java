@@ -24,7 +24,7 @@ import javax.management.openmbean.CompositeData;
  * <p>The process stays ready and live. It may be the only replica, and after a restart it would
  * load the same objects again.
  */
-public final class HeapWatch implements Duty, AutoCloseable {
+public final class HeapWatch implements HealthIndicator, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(HeapWatch.class.getName());
 
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);

@@ -3,7 +3,7 @@ package io.clusterapi.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ class ReloadedFilesTest {
     assertThat(troubles(file)).isEmpty();
   }
 
-  private List<Duty.Trouble> troubles(Path setting) {
+  private List<HealthIndicator.Trouble> troubles(Path setting) {
     nanos.addAndGet(Duration.ofSeconds(6).toNanos());
     return ReloadedFiles.troubles(key -> Optional.of(setting.toString()));
   }

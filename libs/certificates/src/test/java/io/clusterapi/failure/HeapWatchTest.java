@@ -48,7 +48,8 @@ class HeapWatchTest {
       while (heard < collections && HEARD.tryAcquire(20, TimeUnit.SECONDS)) {
         heard++;
       }
-      System.out.println(when + ": " + watch.trouble().map(Duty.Trouble::text).orElse("healthy"));
+      System.out.println(
+          when + ": " + watch.trouble().map(HealthIndicator.Trouble::text).orElse("healthy"));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.clusterapi.http;
 
 import io.clusterapi.failure.Contact;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.model.Owner;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -92,10 +92,10 @@ class ServiceContact implements Contact {
 
   /** A service that is away for all is no trouble: any tenant can name a provider that is down. */
   @Override
-  public Optional<Duty.Trouble> trouble(String peer, boolean alone) {
+  public Optional<HealthIndicator.Trouble> trouble(String peer, boolean alone) {
     return alone
         ? Optional.of(
-            new Duty.Trouble(
+            new HealthIndicator.Trouble(
                 "services",
                 "This process does not reach %s, so another one does its work. Check the network between the two."
                     .formatted(peer)))

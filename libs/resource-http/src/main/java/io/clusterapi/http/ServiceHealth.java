@@ -1,6 +1,6 @@
 package io.clusterapi.http;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.smallrye.health.api.Wellness;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -16,15 +16,15 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 @Wellness
 @ApplicationScoped
 class ServiceHealth implements HealthCheck {
-  private final Duties duties;
+  private final HealthIndicators indicators;
 
-  ServiceHealth(Duties duties) {
-    this.duties = duties;
+  ServiceHealth(HealthIndicators indicators) {
+    this.indicators = indicators;
   }
 
   @Override
   public HealthCheckResponse call() {
-    List<Duty.Trouble> troubles = duties.troubles();
+    List<HealthIndicator.Trouble> troubles = indicators.troubles();
     HealthCheckResponseBuilder answer = HealthCheckResponse.named("duties");
     troubles.forEach(trouble -> answer.withData(trouble.job(), trouble.text()));
     return answer.status(troubles.isEmpty()).build();

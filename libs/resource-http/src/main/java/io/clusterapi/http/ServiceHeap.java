@@ -1,6 +1,6 @@
 package io.clusterapi.http;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.HeapWatch;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,7 +11,7 @@ import org.eclipse.microprofile.config.Config;
 
 /** Makes a service or the gateway unhealthy while it is short of heap. */
 @Singleton
-public class ServiceHeap implements Duty {
+public class ServiceHeap implements HealthIndicator {
   private final HeapWatch watch;
 
   public ServiceHeap(Config config, MeterRegistry metrics) {

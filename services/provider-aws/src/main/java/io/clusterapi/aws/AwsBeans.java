@@ -1,7 +1,7 @@
 package io.clusterapi.aws;
 
-import io.clusterapi.aws.cloud.AwsCensus;
 import io.clusterapi.aws.cloud.AwsDrivers;
+import io.clusterapi.aws.cloud.AwsHostInventory;
 import io.clusterapi.aws.cloud.AwsInheritance;
 import io.clusterapi.aws.cloud.AwsReader;
 import io.clusterapi.aws.cloud.client.AwsCalls;
@@ -101,7 +101,7 @@ public class AwsBeans {
             blocking,
             Clock.systemUTC()));
     all.add(new OwnRoleDriver(calls, settings.rolePolicies().orElse(List.of())));
-    return new PartDrivers(all, new AwsInheritance(calls), new AwsCensus(calls));
+    return new PartDrivers(all, new AwsInheritance(calls), new AwsHostInventory(calls));
   }
 
   @Produces

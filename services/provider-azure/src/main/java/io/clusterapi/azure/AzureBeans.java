@@ -1,8 +1,8 @@
 package io.clusterapi.azure;
 
 import io.clusterapi.azure.cloud.ArmCalls;
-import io.clusterapi.azure.cloud.AzureCensus;
 import io.clusterapi.azure.cloud.AzureDrivers;
+import io.clusterapi.azure.cloud.AzureHostInventory;
 import io.clusterapi.azure.cloud.AzureHttp;
 import io.clusterapi.azure.cloud.AzureInheritance;
 import io.clusterapi.azure.cloud.AzureReader;
@@ -65,7 +65,7 @@ public class AzureBeans {
     return new PartDrivers(
         AzureDrivers.all(calls, bootstrap, credentials, Secrets.over(services), clock),
         new AzureInheritance(calls),
-        new AzureCensus(calls));
+        new AzureHostInventory(calls));
   }
 
   @Produces

@@ -2,8 +2,8 @@ package io.clusterapi.docker;
 
 import io.clusterapi.docker.cloud.Connections;
 import io.clusterapi.docker.cloud.ContainerEvents;
-import io.clusterapi.docker.cloud.DockerCensus;
 import io.clusterapi.docker.cloud.DockerDrivers;
+import io.clusterapi.docker.cloud.DockerHostInventory;
 import io.clusterapi.docker.cloud.DockerReader;
 import io.clusterapi.docker.cloud.DockerSettings;
 import io.clusterapi.docker.cloud.Subnet;
@@ -75,7 +75,7 @@ public class DockerBeans {
             forDrivers(settings),
             bootstrap,
             new WorkloadNodes(services::secret, workloads, blocking)),
-        new DockerCensus(engine));
+        new DockerHostInventory(engine));
   }
 
   private static Subnet addresses(String range) {

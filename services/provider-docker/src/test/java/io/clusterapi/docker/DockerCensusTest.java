@@ -2,24 +2,24 @@ package io.clusterapi.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.docker.cloud.DockerCensus;
+import io.clusterapi.docker.cloud.DockerHostInventory;
 import io.clusterapi.docker.engine.Engine;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.part.PartState;
 import org.junit.jupiter.api.Test;
 
-class DockerCensusTest extends OnSimulator<DockerFixture> {
-  DockerCensusTest() {
+class DockerHostInventoryTest extends OnSimulator<DockerFixture> {
+  DockerHostInventoryTest() {
     super(new DockerFixture());
   }
 
   @Test
   void itNamesTheContainersAsTheirOwnersRememberThem() {
     ProviderRun run = provisioned(DockerFixture.cluster(), DockerFixture.template());
-    DockerCensus census = new DockerCensus(fixture.engine(run.surroundings()));
+    DockerHostInventory hostInventory = new DockerHostInventory(fixture.engine(run.surroundings()));
 
-    assertThat(census.list(Engine.ACCOUNT))
+    assertThat(hostInventory.list(Engine.ACCOUNT))
         .singleElement()
         .satisfies(
             found -> {
@@ -30,6 +30,6 @@ class DockerCensusTest extends OnSimulator<DockerFixture> {
                   .contains(found.id());
             });
     run.delete();
-    assertThat(census.list(Engine.ACCOUNT)).isEmpty();
+    assertThat(hostInventory.list(Engine.ACCOUNT)).isEmpty();
   }
 }

@@ -2,9 +2,9 @@ package io.clusterapi.maas;
 
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.loop.credential.Logins;
-import io.clusterapi.maas.cloud.MaasCensus;
 import io.clusterapi.maas.cloud.MaasClient;
 import io.clusterapi.maas.cloud.MaasDrivers;
+import io.clusterapi.maas.cloud.MaasHostInventory;
 import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasReader;
 import io.clusterapi.maas.cloud.MaasSettings;
@@ -75,7 +75,7 @@ public class MaasBeans {
             settings.markFailedBroken(),
             new SteadyClock(Clock.systemUTC())),
         new MaasInheritance(client),
-        new MaasCensus(client, MaasClusterController.ACCOUNT));
+        new MaasHostInventory(client, MaasClusterController.ACCOUNT));
   }
 
   @Produces

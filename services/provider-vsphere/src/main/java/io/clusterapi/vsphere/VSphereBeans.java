@@ -13,8 +13,8 @@ import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.provider.secret.KeptCredentials;
 import io.clusterapi.provider.secret.SecretValues;
 import io.clusterapi.provider.service.PartDrivers;
-import io.clusterapi.vsphere.cloud.VSphereCensus;
 import io.clusterapi.vsphere.cloud.VSphereDrivers;
+import io.clusterapi.vsphere.cloud.VSphereHostInventory;
 import io.clusterapi.vsphere.cloud.VSphereInheritance;
 import io.clusterapi.vsphere.cloud.VSphereReader;
 import io.clusterapi.vsphere.cloud.client.Credentials;
@@ -99,7 +99,7 @@ public class VSphereBeans {
     return new PartDrivers(
         VSphereDrivers.all(calls, bootstrap, Clock.systemUTC(), new SteadyClock(Clock.systemUTC())),
         new VSphereInheritance(calls),
-        new VSphereCensus(calls, Clock.systemUTC()));
+        new VSphereHostInventory(calls, Clock.systemUTC()));
   }
 
   @Produces

@@ -1,7 +1,7 @@
 package io.clusterapi.loop.contact;
 
 import io.clusterapi.failure.Contact;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Announcements;
 import io.clusterapi.loop.leadership.Locks;
 import io.clusterapi.loop.leadership.Ownership;
@@ -24,7 +24,7 @@ import org.jboss.logging.Logger;
  * for all, nobody gives anything up.
  */
 @Singleton
-public class Isolation implements Duty {
+public class Isolation implements HealthIndicator {
   private static final Logger LOG = Logger.getLogger(Isolation.class);
   private static final Duration PAUSE = Duration.ofSeconds(2);
 

@@ -1,7 +1,7 @@
 package io.clusterapi.loop.contact;
 
 import io.clusterapi.failure.Contact;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,13 +82,13 @@ final class LostPeers {
     return !cuts().isEmpty();
   }
 
-  Optional<Duty.Trouble> trouble() {
+  Optional<HealthIndicator.Trouble> trouble() {
     return lost.entrySet().stream()
         .flatMap(entry -> trouble(entry.getKey(), entry.getValue()).stream())
         .findFirst();
   }
 
-  private Optional<Duty.Trouble> trouble(String peer, Loss loss) {
+  private Optional<HealthIndicator.Trouble> trouble(String peer, Loss loss) {
     return loss.cutFor() > 0 || loss.failures() >= ROUNDS_UNTIL_TROUBLE
         ? findContact(peer).flatMap(contact -> contact.trouble(peer, loss.cutFor() > 0))
         : Optional.empty();

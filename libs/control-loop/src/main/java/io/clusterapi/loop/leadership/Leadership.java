@@ -1,6 +1,6 @@
 package io.clusterapi.loop.leadership;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.quarkus.runtime.Quarkus;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,13 +13,13 @@ import org.jboss.logging.Logger;
  * leader has a higher term than the one before, and its writes show that term to the database.
  */
 @ApplicationScoped
-public class Leadership implements Duty {
+public class Leadership implements HealthIndicator {
   private static final Logger LOG = Logger.getLogger(Leadership.class);
 
   private static final Duration SHORT_OUTAGE = Duration.ofSeconds(10);
 
   private final Runnable exit;
-  private final Permit permit = new Permit();
+  private final LockLease lease = new LockLease();
   private volatile long term;
   private volatile boolean serving;
   private volatile boolean ended;
@@ -61,12 +61,12 @@ public class Leadership implements Duty {
 
   /** Whether this process may act: no other one can have its locks. */
   public boolean isHeld() {
-    return permit.isValid();
+    return lease.isValid();
   }
 
   /** Completes when this process may act. That is at once, unless its session is lost. */
   public Uni<Void> held() {
-    return permit.await();
+    return lease.await();
   }
 
   /** Whether this process was often or long held up of late; see {@link Strain}. */
@@ -113,7 +113,7 @@ public class Leadership implements Duty {
   synchronized boolean end() {
     boolean first = !ended;
     ended = true;
-    permit.withdraw();
+    lease.withdraw();
     return first;
   }
 
@@ -132,18 +132,18 @@ public class Leadership implements Duty {
    */
   synchronized void confirm(long asked) {
     if (!ended) {
-      permit.grant(asked);
+      lease.grant(asked);
     }
   }
 
   /** How long ago the last confirmation ran out; negative while it stands. */
   Duration overdue() {
-    return permit.overdue();
+    return lease.overdue();
   }
 
   /** Answers whether this begins an outage. */
   boolean loseDatabase() {
-    permit.withdraw();
+    lease.withdraw();
     boolean begins = awaySince == null && !ended;
     if (begins) {
       awaySince = System.nanoTime();

@@ -25,8 +25,8 @@ final class LockSession {
   static final Duration SILENCE = Duration.ofSeconds(6);
 
   /**
-   * The same for an overloaded process. Its {@link Permit} lasts no longer than usual, so it only
-   * keeps others from acting while it cannot act itself.
+   * The same for an overloaded process. Its {@link LockLease} lasts no longer than usual, so it
+   * only keeps others from acting while it cannot act itself.
    */
   static final Duration SILENCE_IN_OVERLOAD = Duration.ofSeconds(20);
 

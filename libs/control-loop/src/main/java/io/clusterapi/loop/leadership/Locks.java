@@ -28,7 +28,7 @@ import org.jboss.logging.Logger;
 public class Locks {
   private static final Logger LOG = Logger.getLogger(Locks.class);
 
-  /** How often a process at rest sends a statement. Its {@link Permit} outlasts two of them. */
+  /** How often a process at rest sends a statement. Its {@link LockLease} outlasts two of them. */
   private static final Duration KEEP = Duration.ofSeconds(2);
 
   /** How often a process asks for a lock that another one is about to free. */

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  */
 @Singleton
 public class Ownership {
-  /** The tenure of a cluster that another replica plans. No partition has this term. */
+  /** The term of a cluster that another replica plans. No partition has this term. */
   public static final long ELSEWHERE = -1;
 
   private static final long NOT_JOINED = -1;
@@ -68,9 +68,9 @@ public class Ownership {
 
   /**
    * Changes whenever another replica may have planned the cluster. What this process remembers of a
-   * cluster is valid for one tenure only.
+   * cluster is valid for one term only.
    */
-  public long tenure(ClusterKey key) {
+  public long partitionTerm(ClusterKey key) {
     Claim claim = claims.get(partitionOf(key));
     return claim == null || claim.phase() == Phase.CLAIMED || claim.phase() == Phase.CLOSED
         ? ELSEWHERE

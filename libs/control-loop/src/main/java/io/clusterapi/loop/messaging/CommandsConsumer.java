@@ -1,6 +1,6 @@
 package io.clusterapi.loop.messaging;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.CommandHandler;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -29,7 +29,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * queue decides which cluster goes first, not the order of the topic.
  */
 @ApplicationScoped
-public class CommandsConsumer implements Duty {
+public class CommandsConsumer implements HealthIndicator {
   /** Commands that may wait in the work queue before the consumer stops reading. */
   static final int MOST_AT_ONCE = 2_000;
 

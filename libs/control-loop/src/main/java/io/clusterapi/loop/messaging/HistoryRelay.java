@@ -1,7 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.events.ObjectChanged;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.history.ChangeRecords;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.Journal;
@@ -38,7 +38,7 @@ import org.jboss.logging.Logger;
  * again.
  */
 @ApplicationScoped
-public class HistoryRelay implements Duty {
+public class HistoryRelay implements HealthIndicator {
   static final String CHANNEL = "changes";
 
   private static final Logger LOG = Logger.getLogger(HistoryRelay.class);

@@ -1,7 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.failure.Contact;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Ownership;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.inject.Singleton;
@@ -106,9 +106,9 @@ class KafkaContact implements Contact {
   }
 
   @Override
-  public Optional<Duty.Trouble> trouble(String peer, boolean alone) {
+  public Optional<HealthIndicator.Trouble> trouble(String peer, boolean alone) {
     return Optional.of(
-        new Duty.Trouble(
+        new HealthIndicator.Trouble(
             "kafka",
             alone
                 ? "This process does not reach Kafka, so another one does its work. Check the network between this process and the brokers."

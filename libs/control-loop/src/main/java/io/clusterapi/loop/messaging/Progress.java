@@ -1,6 +1,6 @@
 package io.clusterapi.loop.messaging;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.ProductFault;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public final class Progress {
   private String end;
 
   /**
-   * @param job see {@link Duty.Trouble}
+   * @param job see {@link HealthIndicator.Trouble}
    * @param work what waits, as in "publish its changes to Kafka"
    */
   public Progress(String job, String work) {
@@ -85,17 +85,17 @@ public final class Progress {
     }
   }
 
-  public synchronized Optional<Duty.Trouble> trouble() {
+  public synchronized Optional<HealthIndicator.Trouble> trouble() {
     if (end != null) {
       return Optional.of(
-          new Duty.Trouble(
+          new HealthIndicator.Trouble(
               job, "The service can no longer %s: %s. Restart it.".formatted(work, end)));
     }
     if (waitingSince == null || nanos.getAsLong() - waitingSince <= PATIENCE.toNanos()) {
       return Optional.empty();
     }
     return Optional.of(
-        new Duty.Trouble(
+        new HealthIndicator.Trouble(
             job,
             "The service could not %s for more than %d s. Check that Kafka and the database answer."
                 .formatted(work, PATIENCE.toSeconds())));

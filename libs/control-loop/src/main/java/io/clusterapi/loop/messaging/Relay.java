@@ -1,6 +1,6 @@
 package io.clusterapi.loop.messaging;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.JournalEntry;
@@ -38,7 +38,7 @@ import org.jboss.logging.Logger;
  * id (commands). While Kafka is away, writes go on, and the relay catches up from the table later.
  */
 @ApplicationScoped
-public class Relay implements Duty {
+public class Relay implements HealthIndicator {
   private static final Logger LOG = Logger.getLogger(Relay.class);
   private static final int CHUNK = 500;
   private static final long SAVE_BEHIND_MS = 2000;

@@ -1,6 +1,6 @@
 package io.clusterapi.loop.messaging;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.contact.Isolation;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.plan.ServiceDefinition;
@@ -31,7 +31,7 @@ import org.jboss.logging.Logger;
  * covers both. It takes the place of the two channels, with their settings and their offsets.
  */
 @ApplicationScoped
-public class ReplicaConsumer implements Duty {
+public class ReplicaConsumer implements HealthIndicator {
   private static final Logger LOG = Logger.getLogger(ReplicaConsumer.class);
   private static final Duration TRY_AGAIN = Duration.ofMillis(300);
   private static final Duration LEAVE = Duration.ofSeconds(1);

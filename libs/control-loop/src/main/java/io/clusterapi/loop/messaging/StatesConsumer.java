@@ -1,7 +1,7 @@
 package io.clusterapi.loop.messaging;
 
 import io.clusterapi.events.Meta;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.persistence.ReceivedStates;
 import io.clusterapi.loop.persistence.ReceivedStates.ReceivedState;
@@ -39,7 +39,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * anyway, and the tables name the owners that are gone.
  */
 @ApplicationScoped
-public class StatesConsumer implements Duty {
+public class StatesConsumer implements HealthIndicator {
   /** Records that may wait for their statement before the consumer stops reading. */
   private static final int MOST_AT_ONCE = 500;
 

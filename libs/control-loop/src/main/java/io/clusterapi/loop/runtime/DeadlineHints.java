@@ -52,7 +52,7 @@ class DeadlineHints {
 
   private void save() {
     Set<ClusterKey> keys = takeUnsaved();
-    keys.removeIf(key -> ownership.tenure(key) == Ownership.ELSEWHERE);
+    keys.removeIf(key -> ownership.partitionTerm(key) == Ownership.ELSEWHERE);
     if (keys.isEmpty()) {
       return;
     }

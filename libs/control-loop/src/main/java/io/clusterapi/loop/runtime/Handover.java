@@ -86,7 +86,7 @@ class Handover {
 
   /** An object has joined a cluster of another replica, so no planner here sees it again. */
   private void stopObservingIfMoved(JournalEntry entry) {
-    if (entry.isResource() && ownership.tenure(entry.clusterKey()) == Ownership.ELSEWHERE) {
+    if (entry.isResource() && ownership.partitionTerm(entry.clusterKey()) == Ownership.ELSEWHERE) {
       String uid = entry.resource().uid();
       watched.findCluster(uid).ifPresent(key -> stopObserving(uid, key));
     }

@@ -158,7 +158,7 @@ class Reconciler {
     ClusterKey key = attempts.key;
     if (clusters.isElsewhere(key)) {
       attempts.take(queue);
-      // The cluster may have come back, and inputs of its new tenure with it.
+      // The cluster may have come back, and inputs of its new term with it.
       if (clusters.isElsewhere(key)) {
         return Uni.createFrom().voidItem();
       }
@@ -287,7 +287,7 @@ class Reconciler {
     List<Input> inputs = attempts.inputs;
     ReconcileInputs taken =
         ReconcileInputs.take(state, inputs, fresh, attempts.anew, clusters, queue);
-    if (state.tenure() == Ownership.ELSEWHERE) {
+    if (state.partitionTerm() == Ownership.ELSEWHERE) {
       // Another replica plans these shared objects, and collects their dependants.
       state.forgetGoneOwners();
       return Uni.createFrom().voidItem();

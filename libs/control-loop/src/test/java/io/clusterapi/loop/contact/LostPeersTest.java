@@ -3,7 +3,7 @@ package io.clusterapi.loop.contact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.failure.Contact;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -155,8 +155,8 @@ class LostPeersTest {
     }
 
     @Override
-    public Optional<Duty.Trouble> trouble(String peer, boolean alone) {
-      return Optional.of(new Duty.Trouble(peer, alone ? "alone" : "for all"));
+    public Optional<HealthIndicator.Trouble> trouble(String peer, boolean alone) {
+      return Optional.of(new HealthIndicator.Trouble(peer, alone ? "alone" : "for all"));
     }
   }
 }

@@ -98,7 +98,7 @@ class LeadershipTest {
                     + holdersOf(leaderLock)
                     + ")"))
         .isOne();
-    assertThat(standby.ownership.tenure(CLUSTER)).isEqualTo(Ownership.ELSEWHERE);
+    assertThat(standby.ownership.partitionTerm(CLUSTER)).isEqualTo(Ownership.ELSEWHERE);
     assertThat(standby.leadership.isHeld()).isFalse();
   }
 
@@ -149,14 +149,14 @@ class LeadershipTest {
   @Test
   void aLostConnectionEndsNoTermWhileNobodyElseLeads() throws Exception {
     HandReplica only = lead(process());
-    long tenure = only.ownership.tenure(CLUSTER);
+    long partitionTerm = only.ownership.partitionTerm(CLUSTER);
 
     cutTheSession();
 
     until(() -> count(holdersOf("partition_lock(0)")) == 1);
     get(only.ownership.held());
     assertThat(count(holdersOf(leaderLock))).isOne();
-    assertThat(only.ownership.tenure(CLUSTER)).isEqualTo(tenure);
+    assertThat(only.ownership.partitionTerm(CLUSTER)).isEqualTo(partitionTerm);
     assertThat(only.ended).isFalse();
   }
 

@@ -95,7 +95,7 @@ class PartitionFenceTest {
 
   @Test
   void aPartitionChangesHandsOnlyAfterItsLastTry() {
-    long tenure = first.ownership.tenure(CLUSTER);
+    long partitionTerm = first.ownership.partitionTerm(CLUSTER);
     first.lastTry = new CompletableFuture<>();
     second.ownership.want(ALL, 1);
     until(() -> first.ownership.disputed().equals(ALL));
@@ -103,12 +103,12 @@ class PartitionFenceTest {
 
     assertThat(first.ownership.mayAct(CLUSTER)).isFalse();
     get(first.commits.commit(add("c", "outcome"), CLUSTER));
-    assertThat(second.ownership.tenure(CLUSTER)).isEqualTo(Ownership.ELSEWHERE);
+    assertThat(second.ownership.partitionTerm(CLUSTER)).isEqualTo(Ownership.ELSEWHERE);
 
     first.lastTry.complete(null);
     until(() -> second.ownership.mayAct(CLUSTER));
-    assertThat(second.ownership.tenure(CLUSTER)).isGreaterThan(tenure);
-    assertThat(first.ownership.tenure(CLUSTER)).isEqualTo(Ownership.ELSEWHERE);
+    assertThat(second.ownership.partitionTerm(CLUSTER)).isGreaterThan(partitionTerm);
+    assertThat(first.ownership.partitionTerm(CLUSTER)).isEqualTo(Ownership.ELSEWHERE);
     assertThat(first.ended).isFalse();
   }
 
@@ -133,13 +133,13 @@ class PartitionFenceTest {
 
   @Test
   void aReplicaThatLostOnlyItsSessionKeepsItsTerm() {
-    long tenure = first.ownership.tenure(CLUSTER);
+    long partitionTerm = first.ownership.partitionTerm(CLUSTER);
     cutTheLock();
     until(() -> count(locks()) == 1);
 
     get(first.ownership.held());
     get(first.commits.commit(add("c", "later"), CLUSTER));
-    assertThat(first.ownership.tenure(CLUSTER)).isEqualTo(tenure);
+    assertThat(first.ownership.partitionTerm(CLUSTER)).isEqualTo(partitionTerm);
     assertThat(first.ended).isFalse();
   }
 

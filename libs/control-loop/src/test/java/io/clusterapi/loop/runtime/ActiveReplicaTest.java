@@ -103,7 +103,7 @@ class ActiveReplicaTest {
   @Test
   void onlyTheShareOfAnotherReplicaLeavesAndComesBack() throws Exception {
     List<ClusterKey> keys = List.of(clusterIn(0), clusterIn(1));
-    List<Long> tenures = keys.stream().map(ownership::tenure).toList();
+    List<Long> partitionTerms = keys.stream().map(ownership::partitionTerm).toList();
     List<String> ids =
         keys.stream()
             .map(key -> create(key, "busy", Map.of("operation", "never")).uid() + "/never")
@@ -120,7 +120,7 @@ class ActiveReplicaTest {
     command(kept);
     until(() -> find(kept, "sent").isPresent() && !peer.keys.isEmpty());
 
-    assertThat(ownership.tenure(kept)).isEqualTo(tenures.get(1 - left));
+    assertThat(ownership.partitionTerm(kept)).isEqualTo(partitionTerms.get(1 - left));
     assertThat(ownership.share()).isEqualTo(0.5);
     assertThat(clusters.inMemory()).contains(kept).doesNotContain(gone);
     assertThat(peer.keys).allMatch(key -> key.startsWith(gone + "/"));

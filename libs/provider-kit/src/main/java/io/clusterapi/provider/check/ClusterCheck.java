@@ -172,7 +172,7 @@ public final class ClusterCheck {
   }
 
   private boolean isRefused(Site site, Parts parts) {
-    Optional<String> refusal = site.draft().refusal().apply(parts);
+    Optional<String> refusal = site.dryRun().refusal().apply(parts);
     refusal.ifPresent(
         message -> {
           boolean ofIdentity = site.group().isEmpty() && message.contains("Identity");

@@ -72,7 +72,7 @@ final class Rehearsal {
       // As in a stored object, a part that waits for another is known with its parameters.
       Map<String, PartState> known = new TreeMap<>(parts);
       wanted.forEach(spec -> known.putIfAbsent(spec.key(), PartState.absent(spec)));
-      wanted = site.draft().desired().apply(stored.with(known)).parts();
+      wanted = site.dryRun().desired().apply(stored.with(known)).parts();
       wanted.forEach(spec -> seen.put(spec.key(), spec));
       List<PartSpec> next = wanted.stream().filter(this::isDue).toList();
       if (next.isEmpty()) {
@@ -163,7 +163,7 @@ final class Rehearsal {
         .map(parts::get)
         .forEach(
             part -> inputs.put(part.key(), new PartRequest.Input(part.id(), part.attributes())));
-    PartOwner owner = site.draft().owner();
+    PartOwner owner = site.dryRun().owner();
     return new PartTry(
         new ClusterKey(owner.namespace(), owner.cluster()),
         new PartRequest(

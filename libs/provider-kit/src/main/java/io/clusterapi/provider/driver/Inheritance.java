@@ -1,9 +1,9 @@
 package io.clusterapi.provider.driver;
 
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ public interface Inheritance {
   Inheritance NONE =
       new Inheritance() {
         @Override
-        public List<Named> findNamed(Heir heir) {
+        public List<Named> findNamed(UpstreamObject upstreamObject) {
           throw refusal("this provider cannot take over what upstream has made");
         }
 
@@ -43,14 +43,15 @@ public interface Inheritance {
    *
    * @throws CloudException when one is missing, or is not the cluster's
    */
-  List<Named> findNamed(Heir heir);
+  List<Named> findNamed(UpstreamObject upstreamObject);
 
   /**
    * The resource of a wanted part, with the attributes that other parts read.
    *
    * @param driver of the part
    */
-  default Optional<PartOutcome> find(Heir heir, PartTry attempt, PartDriver driver) {
+  default Optional<PartOutcome> find(
+      UpstreamObject upstreamObject, PartTry attempt, PartDriver driver) {
     return findAsUsual(attempt, driver);
   }
 
@@ -60,7 +61,7 @@ public interface Inheritance {
   }
 
   /** Describes the object's resources that no part stands for. A deletion would leave them. */
-  default List<String> findOthers(Heir heir, Parts parts) {
+  default List<String> findOthers(UpstreamObject upstreamObject, Parts parts) {
     return List.of();
   }
 

@@ -4,13 +4,13 @@ import io.clusterapi.loop.move.Surveyor.Survey;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.provider.part.DesiredParts;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.PartRequest;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.smallrye.mutiny.TimeoutException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,13 +27,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Walks the parts that an heir's controller wants, and finds a resource for each. It blocks and
- * changes nothing. A part without a resource would be created, and so forbids the move.
+ * Walks the parts that an upstream object's controller wants, and finds a resource for each. It
+ * blocks and changes nothing. A part without a resource would be created, and so forbids the move.
  */
 public final class PartSurvey {
   private final Map<String, PartDriver> drivers;
   private final Inheritance inheritance;
-  private final Heir heir;
+  private final UpstreamObject upstreamObject;
   private final long now;
   private final Map<String, PartState> parts = new TreeMap<>();
   private final Map<String, PartOutcome> resources = new HashMap<>();
@@ -41,19 +41,22 @@ public final class PartSurvey {
   private final List<String> problems = new ArrayList<>();
 
   public PartSurvey(
-      Collection<? extends PartDriver> drivers, Inheritance inheritance, Heir heir, Instant now) {
+      Collection<? extends PartDriver> drivers,
+      Inheritance inheritance,
+      UpstreamObject upstreamObject,
+      Instant now) {
     this.drivers =
         drivers.stream().collect(Collectors.toMap(PartDriver::kind, Function.identity()));
     this.inheritance = inheritance;
-    this.heir = heir;
+    this.upstreamObject = upstreamObject;
     this.now = now.toEpochMilli();
   }
 
-  /** The memory of the result is the heir's {@link Parts}, unless there are problems. */
+  /** The memory of the result is the object's {@link Parts}, unless there are problems. */
   public Survey run() {
     try {
-      inheritance.findNamed(heir).forEach(named -> add(named.spec(), named.found()));
-      Optional<String> refusal = heir.refusal().apply(new Parts(parts));
+      inheritance.findNamed(upstreamObject).forEach(named -> add(named.spec(), named.found()));
+      Optional<String> refusal = upstreamObject.refusal().apply(new Parts(parts));
       if (refusal.isPresent()) {
         return Survey.refusal("is refused: " + refusal.get());
       }
@@ -83,7 +86,7 @@ public final class PartSurvey {
 
   private DesiredParts walk() {
     while (true) {
-      DesiredParts desired = heir.desired().apply(new Parts(parts));
+      DesiredParts desired = upstreamObject.desired().apply(new Parts(parts));
       List<PartSpec> next =
           desired.parts().stream()
               .filter(
@@ -105,7 +108,7 @@ public final class PartSurvey {
         spec.adopted()
             ? Inheritance.await(driver.find(attempt))
                 .map(id -> Inheritance.await(driver.configure(attempt, id)))
-            : inheritance.find(heir, attempt, driver);
+            : inheritance.find(upstreamObject, attempt, driver);
     if (found.isPresent()) {
       add(spec, found.get());
     } else if (!inheritance.mayBeMade(spec.kind())) {
@@ -114,7 +117,7 @@ public final class PartSurvey {
               ? "uses %s, which the cloud does not show.\nCheck the target's credentials."
                   .formatted(spec.key())
               : "would create %s: the cloud shows none of cluster %s that is as declared.\nLet upstream repair the cluster."
-                  .formatted(spec.key(), heir.owner().cluster()));
+                  .formatted(spec.key(), upstreamObject.owner().cluster()));
     }
   }
 
@@ -132,7 +135,7 @@ public final class PartSurvey {
     parts.values().stream()
         .filter(part -> desired.part(part.key()).isEmpty() && !part.adopted())
         .forEach(part -> problems.add("would delete %s %s.".formatted(part.key(), part.id())));
-    problems.addAll(inheritance.findOthers(heir, new Parts(parts)));
+    problems.addAll(inheritance.findOthers(upstreamObject, new Parts(parts)));
   }
 
   private void add(PartSpec spec, PartOutcome found) {
@@ -152,13 +155,13 @@ public final class PartSurvey {
             key ->
                 inputs.put(
                     key, new PartRequest.Input(parts.get(key).id(), parts.get(key).attributes())));
-    PartOwner owner = heir.owner();
+    PartOwner owner = upstreamObject.owner();
     return new PartTry(
         new ClusterKey(owner.namespace(), owner.cluster()),
         new PartRequest(
             PartRequest.Verb.ENSURE,
             owner,
-            heir.account(),
+            upstreamObject.account(),
             spec.key(),
             spec.kind(),
             null,

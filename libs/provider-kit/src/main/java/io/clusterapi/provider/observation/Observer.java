@@ -67,7 +67,7 @@ public final class Observer implements WatchRequestListener {
   private BiConsumer<ClusterKey, FailedCall> failedCalls = (cluster, call) -> {};
   private final Map<Group.Key, Group> groups = new HashMap<>();
   private final Map<String, List<Watched>> byOwner = new HashMap<>();
-  private final PackedRequests requests = new PackedRequests();
+  private final CompressedRequests requests = new CompressedRequests();
 
   public Observer(
       Collection<? extends PartDriver> drivers,

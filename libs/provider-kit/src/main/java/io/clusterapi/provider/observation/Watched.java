@@ -2,8 +2,8 @@ package io.clusterapi.provider.observation;
 
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.provider.limit.Urgency;
+import io.clusterapi.provider.observation.CompressedRequests.Packed;
 import io.clusterapi.provider.observation.Group.Lane;
-import io.clusterapi.provider.observation.PackedRequests.Packed;
 import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartWatchRequest;
 import java.util.Comparator;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record Parts(
     Map<String, PartState> parts,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Predecessor predecessor,
+    @JsonInclude(JsonInclude.Include.NON_NULL) PreviousOwner predecessor,
     @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, JsonNode> settings) {
   public static final Parts NONE = new Parts(Map.of());
 
@@ -49,7 +49,7 @@ public record Parts(
         ? this
         : new Parts(
             parts,
-            new Predecessor(removed.getMetadata().getUid(), removed.getMetadata().getName()),
+            new PreviousOwner(removed.getMetadata().getUid(), removed.getMetadata().getName()),
             settings);
   }
 

@@ -9,10 +9,10 @@ import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.PartSurvey;
-import io.clusterapi.provider.lifecycle.Heirs;
+import io.clusterapi.provider.lifecycle.UpstreamObjects;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.smallrye.mutiny.TimeoutException;
 import java.util.List;
@@ -33,21 +33,23 @@ public final class ProviderSurveyor implements Surveyor {
   @Override
   public Survey survey(HasMetadata object, ClusterSnapshot snapshot) {
     try {
-      return Heirs.of(object, service, snapshot)
-          .map(heir -> survey(heir, snapshot))
+      return UpstreamObjects.of(object, service, snapshot)
+          .map(upstreamObject -> survey(upstreamObject, snapshot))
           .orElse(Survey.NOTHING);
-    } catch (Heirs.Unfit unfit) {
+    } catch (UpstreamObjects.Unfit unfit) {
       return Survey.refusal(unfit.getMessage());
     }
   }
 
   /** Reuses stored parts, so a retry after a timeout is quick. */
-  private Survey survey(Heir heir, ClusterSnapshot snapshot) {
+  private Survey survey(UpstreamObject upstreamObject, ClusterSnapshot snapshot) {
     return snapshot
-        .memory(heir.object(), Parts.class)
+        .memory(upstreamObject.object(), Parts.class)
         .map(PartSurvey::describe)
         .orElseGet(
-            () -> new PartSurvey(drivers.all(), drivers.inheritance(), heir, snapshot.now()).run());
+            () ->
+                new PartSurvey(drivers.all(), drivers.inheritance(), upstreamObject, snapshot.now())
+                    .run());
   }
 
   @Override
@@ -58,7 +60,7 @@ public final class ProviderSurveyor implements Surveyor {
 
   @Override
   public List<CloudAccount> ownAccounts() {
-    return drivers.census().ownAccounts().stream()
+    return drivers.hostInventory().ownAccounts().stream()
         .map(account -> new CloudAccount(account.scope(), account.identity()))
         .toList();
   }
@@ -67,7 +69,7 @@ public final class ProviderSurveyor implements Surveyor {
   public CloudSearch search(CloudAccount account) {
     try {
       return new CloudSearch(
-          drivers.census().list(new Account(account.scope(), account.identity())), "");
+          drivers.hostInventory().list(new Account(account.scope(), account.identity())), "");
     } catch (CloudException | OperationFailure | TimeoutException failure) {
       return new CloudSearch(List.of(), PartComparison.explain(failure));
     }

@@ -55,11 +55,11 @@ public final class ResourceApi {
   private final Map<String, Kind> kinds = new LinkedHashMap<>();
   private final Representing representing;
   private final EventLines lines = new EventLines();
-  private final Reading reading;
-  private final Writing writing;
-  private final Deleting deleting;
-  private final Scaling scaling;
-  private final Eventing eventing;
+  private final ReadHandler reading;
+  private final WriteHandler writing;
+  private final DeleteHandler deleting;
+  private final ScaleHandler scaling;
+  private final EventHandler eventing;
   private final Supplier<Duration> outage;
   private final OpenWatches watches = new OpenWatches();
   private final boolean hasQuota;
@@ -123,11 +123,11 @@ public final class ResourceApi {
     this.maxBody = maxBody;
     kinds.forEach(kind -> this.kinds.put(kind.group() + "/" + kind.plural(), kind));
     this.representing = new Representing(rules, clock);
-    this.reading = new Reading(vertx, store, representing);
-    this.writing = new Writing(store, rules, clock);
-    this.deleting = new Deleting(store, rules, guard, reading, representing);
-    this.scaling = new Scaling(store, writing);
-    this.eventing = new Eventing(events, service);
+    this.reading = new ReadHandler(vertx, store, representing);
+    this.writing = new WriteHandler(store, rules, clock);
+    this.deleting = new DeleteHandler(store, rules, guard, reading, representing);
+    this.scaling = new ScaleHandler(store, writing);
+    this.eventing = new EventHandler(events, service);
   }
 
   /** Answers a request under {@code /api}, {@code /apis} or {@code /openapi/v3}. */
@@ -172,7 +172,7 @@ public final class ResourceApi {
         }
         if (watch) {
           WatchConnection.prepare(request);
-          new Watching(vertx, watchCall(call), store, representing, lines, request.response())
+          new WatchStream(vertx, watchCall(call), store, representing, lines, request.response())
               .start(reading, watches);
           return;
         }
@@ -411,7 +411,7 @@ public final class ResourceApi {
     Events.checkReading(request.method().name());
     if (ListOptions.watch(query)) {
       WatchConnection.prepare(request);
-      new EventWatching(vertx, eventing, path, query, request.response())
+      new EventWatchStream(vertx, eventing, path, query, request.response())
           .start(
               Call.number(query, "resourceVersion", 0),
               Call.number(query, "timeoutSeconds", 0),

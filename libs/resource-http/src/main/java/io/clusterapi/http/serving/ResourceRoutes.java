@@ -1,6 +1,6 @@
 package io.clusterapi.http.serving;
 
-import io.clusterapi.http.Duties;
+import io.clusterapi.http.HealthIndicators;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.InternalToken;
 import io.clusterapi.http.OpenWatches;
@@ -105,7 +105,7 @@ public class ResourceRoutes {
       LeaderAddress leader,
       Ownership ownership,
       DeletionGuard guard,
-      Duties duties,
+      HealthIndicators indicators,
       Instance<InternalCall> offered,
       Instance<ExtraResource> extras) {
     ServiceInfo.mount(router, service.name(), version);
@@ -135,7 +135,7 @@ public class ResourceRoutes {
             calls.handle(request);
           } else {
             if (!request.method().equals(HttpMethod.GET)) {
-              duties
+              indicators
                   .delays()
                   .forEach(
                       why ->

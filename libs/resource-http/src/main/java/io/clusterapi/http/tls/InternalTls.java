@@ -1,6 +1,6 @@
 package io.clusterapi.http.tls;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.schemas.WrongSetting;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.vertx.core.Vertx;
@@ -27,7 +27,7 @@ import org.eclipse.microprofile.config.Config;
  * when {@code capi.internal.tls.*} is set, otherwise without.
  */
 @Singleton
-public class InternalTls implements Duty {
+public class InternalTls implements HealthIndicator {
   private static final String PREFIX = "capi.internal.tls.";
   static final String CERTIFICATE = PREFIX + "certificate";
   static final String KEY = PREFIX + "key";

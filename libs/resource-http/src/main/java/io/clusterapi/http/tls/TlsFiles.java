@@ -1,6 +1,6 @@
 package io.clusterapi.http.tls;
 
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.PemFiles;
 import java.io.IOException;
@@ -119,11 +119,11 @@ final class TlsFiles {
     }
   }
 
-  Optional<Duty.Trouble> trouble() {
+  Optional<HealthIndicator.Trouble> trouble() {
     now();
     return unusable
         ? Optional.of(
-            new Duty.Trouble(
+            new HealthIndicator.Trouble(
                 InternalTls.CERTIFICATE,
                 "The service still uses its earlier certificate, because the files of capi.internal.tls.* cannot be used; the log says why. Mend them before a restart."))
         : Optional.empty();

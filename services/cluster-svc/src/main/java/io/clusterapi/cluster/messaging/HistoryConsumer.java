@@ -4,7 +4,7 @@ import io.clusterapi.cluster.history.Change;
 import io.clusterapi.cluster.history.Retention;
 import io.clusterapi.cluster.history.store.HistoryWriter;
 import io.clusterapi.events.ObjectChanged;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.messaging.DeadLetters;
 import io.clusterapi.loop.messaging.Progress;
@@ -35,7 +35,7 @@ import org.jboss.logging.Logger;
  * history takes at most one connection from reconciliations.
  */
 @ApplicationScoped
-public class HistoryConsumer implements Duty {
+public class HistoryConsumer implements HealthIndicator {
   private static final Logger LOG = Logger.getLogger(HistoryConsumer.class);
   private static final Duration FIRST_EXPIRY = Duration.ofMinutes(1);
   private static final Duration EXPIRY_INTERVAL = Duration.ofHours(1);

@@ -15,11 +15,11 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
@@ -51,26 +51,32 @@ public final class AwsInheritance implements Inheritance {
   }
 
   @Override
-  public List<Named> findNamed(Heir heir) {
-    return heir.object() instanceof AWSCluster ? findNetwork(heir) : List.of(findHost(heir));
+  public List<Named> findNamed(UpstreamObject upstreamObject) {
+    return upstreamObject.object() instanceof AWSCluster
+        ? findNetwork(upstreamObject)
+        : List.of(findHost(upstreamObject));
   }
 
-  private Named findHost(Heir heir) {
-    String id = heir.providerId().substring(heir.providerId().lastIndexOf('/') + 1);
-    return findInstance(heir, AwsCalls.filter("instance-id", id))
+  private Named findHost(UpstreamObject upstreamObject) {
+    String id =
+        upstreamObject.providerId().substring(upstreamObject.providerId().lastIndexOf('/') + 1);
+    return findInstance(upstreamObject, AwsCalls.filter("instance-id", id))
         .map(found -> Named.of(PartKinds.KEY_INSTANCE, PartKinds.INSTANCE, found))
         .orElseThrow(
             () ->
                 refusal(
                     "spec.providerID is %s, but AWS shows no such instance of cluster %s. Check the target's credentials, or delete the Machine"
-                        .formatted(heir.providerId(), heir.owner().cluster())));
+                        .formatted(upstreamObject.providerId(), upstreamObject.owner().cluster())));
   }
 
   /** Upstream writes vpc.id for its own networks too. Only the tag tells them from a user's. */
-  private List<Named> findNetwork(Heir heir) {
-    String id = vpcId(heir);
+  private List<Named> findNetwork(UpstreamObject upstreamObject) {
+    String id = vpcId(upstreamObject);
     var vpc =
-        read(heir, "DescribeVpcs", ec2 -> ec2.describeVpcs(r -> r.filters(inVpc(heir))))
+        read(
+                upstreamObject,
+                "DescribeVpcs",
+                ec2 -> ec2.describeVpcs(r -> r.filters(inVpc(upstreamObject))))
             .vpcs()
             .stream()
             .findFirst()
@@ -79,11 +85,11 @@ public final class AwsInheritance implements Inheritance {
                     refusal(
                         "spec.network.vpc.id is \"%s\", but AWS shows no such VPC. Give the target credentials for its account"
                             .formatted(id)));
-    if (!isOwned(heir, vpc.tags())) {
+    if (!isOwned(upstreamObject, vpc.tags())) {
       return List.of();
     }
     String zones =
-        declaredSubnets(heir)
+        declaredSubnets(upstreamObject)
             .map(subnet -> subnet.path("availabilityZone").asText())
             .distinct()
             .sorted()
@@ -102,34 +108,42 @@ public final class AwsInheritance implements Inheritance {
   }
 
   @Override
-  public Optional<PartOutcome> find(Heir heir, PartTry attempt, PartDriver driver) {
+  public Optional<PartOutcome> find(
+      UpstreamObject upstreamObject, PartTry attempt, PartDriver driver) {
     return switch (driver.kind()) {
-      case PartKinds.SUBNET -> findSubnet(heir, attempt.parameters(Params.Subnet.class));
-      case PartKinds.INTERNET_GATEWAY -> findGateway(heir);
-      case PartKinds.ELASTIC_IP -> findAddress(heir, attempt.key());
-      case PartKinds.NAT_GATEWAY -> findNat(heir, attempt);
+      case PartKinds.SUBNET -> findSubnet(upstreamObject, attempt.parameters(Params.Subnet.class));
+      case PartKinds.INTERNET_GATEWAY -> findGateway(upstreamObject);
+      case PartKinds.ELASTIC_IP -> findAddress(upstreamObject, attempt.key());
+      case PartKinds.NAT_GATEWAY -> findNat(upstreamObject, attempt);
       case PartKinds.ROUTE_TABLE ->
-          findRoutes(heir, attempt.input(attempt.parameters(Params.RouteTable.class).subnet()));
+          findRoutes(
+              upstreamObject, attempt.input(attempt.parameters(Params.RouteTable.class).subnet()));
       case PartKinds.SECURITY_GROUP ->
-          findGroup(heir, attempt.parameters(Params.SecurityGroup.class).name());
+          findGroup(upstreamObject, attempt.parameters(Params.SecurityGroup.class).name());
       case PartKinds.INSTANCE ->
           findInstance(
-              heir, inVpc(heir), AwsCalls.filter("tag:Name", heir.owner().cluster() + "-bastion"));
-      case PartKinds.LOAD_BALANCER -> balancer.findNetworkBalancer(heir, attempt);
-      case PartKinds.CLASSIC_LOAD_BALANCER -> balancer.findClassicBalancer(heir);
-      case PartKinds.TARGET_GROUP -> balancer.findTargetGroup(heir, attempt);
+              upstreamObject,
+              inVpc(upstreamObject),
+              AwsCalls.filter("tag:Name", upstreamObject.owner().cluster() + "-bastion"));
+      case PartKinds.LOAD_BALANCER -> balancer.findNetworkBalancer(upstreamObject, attempt);
+      case PartKinds.CLASSIC_LOAD_BALANCER -> balancer.findClassicBalancer(upstreamObject);
+      case PartKinds.TARGET_GROUP -> balancer.findTargetGroup(upstreamObject, attempt);
       default -> Inheritance.findAsUsual(attempt, driver);
     };
   }
 
-  private Optional<PartOutcome> findInstance(Heir heir, Filter... filters) {
-    return read(heir, "DescribeInstances", ec2 -> ec2.describeInstances(r -> r.filters(filters)))
+  private Optional<PartOutcome> findInstance(UpstreamObject upstreamObject, Filter... filters) {
+    return read(
+            upstreamObject,
+            "DescribeInstances",
+            ec2 -> ec2.describeInstances(r -> r.filters(filters)))
         .reservations()
         .stream()
         .flatMap(reservation -> reservation.instances().stream())
         .filter(
             instance ->
-                ALIVE.contains(instance.state().nameAsString()) && isOwned(heir, instance.tags()))
+                ALIVE.contains(instance.state().nameAsString())
+                    && isOwned(upstreamObject, instance.tags()))
         .findFirst()
         .map(AwsInheritance::outcome);
   }
@@ -138,8 +152,11 @@ public final class AwsInheritance implements Inheritance {
     return PartOutcome.ready(instance.instanceId(), InstanceDriver.attributes(instance));
   }
 
-  private Optional<PartOutcome> findSubnet(Heir heir, Params.Subnet wanted) {
-    return read(heir, "DescribeSubnets", ec2 -> ec2.describeSubnets(r -> r.filters(inVpc(heir))))
+  private Optional<PartOutcome> findSubnet(UpstreamObject upstreamObject, Params.Subnet wanted) {
+    return read(
+            upstreamObject,
+            "DescribeSubnets",
+            ec2 -> ec2.describeSubnets(r -> r.filters(inVpc(upstreamObject))))
         .subnets()
         .stream()
         .filter(
@@ -148,7 +165,7 @@ public final class AwsInheritance implements Inheritance {
                     && wanted.zone().equals(subnet.availabilityZone()))
         .filter(
             subnet ->
-                declaredSubnets(heir)
+                declaredSubnets(upstreamObject)
                     .anyMatch(
                         declared ->
                             resourceId(declared).equals(subnet.subnetId())
@@ -167,10 +184,10 @@ public final class AwsInheritance implements Inheritance {
                         Boolean.toString(wanted.isPublic()))));
   }
 
-  private Optional<PartOutcome> findGateway(Heir heir) {
-    Filter attached = AwsCalls.filter("attachment.vpc-id", vpcId(heir));
+  private Optional<PartOutcome> findGateway(UpstreamObject upstreamObject) {
+    Filter attached = AwsCalls.filter("attachment.vpc-id", vpcId(upstreamObject));
     return read(
-            heir,
+            upstreamObject,
             "DescribeInternetGateways",
             ec2 -> ec2.describeInternetGateways(r -> r.filters(attached)))
         .internetGateways()
@@ -180,31 +197,33 @@ public final class AwsInheritance implements Inheritance {
   }
 
   /** All addresses have one name, so the NAT gateway of a zone tells which is that zone's. */
-  private Optional<PartOutcome> findAddress(Heir heir, String key) {
-    return declaredSubnets(heir)
+  private Optional<PartOutcome> findAddress(UpstreamObject upstreamObject, String key) {
+    return declaredSubnets(upstreamObject)
         .filter(
             subnet ->
                 subnet.path("isPublic").asBoolean()
                     && key.equals(PartKinds.address(subnet.path("availabilityZone").asText())))
-        .flatMap(subnet -> findNatIn(heir, resourceId(subnet)).stream())
+        .flatMap(subnet -> findNatIn(upstreamObject, resourceId(subnet)).stream())
         .flatMap(nat -> nat.natGatewayAddresses().stream())
         .map(address -> AwsCalls.filter("allocation-id", address.allocationId()))
         .flatMap(
             filter ->
                 read(
-                    heir, "DescribeAddresses", ec2 -> ec2.describeAddresses(r -> r.filters(filter)))
+                    upstreamObject,
+                    "DescribeAddresses",
+                    ec2 -> ec2.describeAddresses(r -> r.filters(filter)))
                     .addresses()
                     .stream())
-        .filter(address -> isOwned(heir, address.tags()))
+        .filter(address -> isOwned(upstreamObject, address.tags()))
         .findFirst()
         .map(
             address ->
                 PartOutcome.ready(address.allocationId(), Map.of("publicIp", address.publicIp())));
   }
 
-  private Optional<PartOutcome> findNat(Heir heir, PartTry attempt) {
+  private Optional<PartOutcome> findNat(UpstreamObject upstreamObject, PartTry attempt) {
     Params.NatGateway wanted = attempt.parameters(Params.NatGateway.class);
-    return findNatIn(heir, attempt.input(wanted.subnet()))
+    return findNatIn(upstreamObject, attempt.input(wanted.subnet()))
         .map(
             nat ->
                 PartOutcome.ready(
@@ -212,27 +231,29 @@ public final class AwsInheritance implements Inheritance {
                     Map.of("publicIp", attempt.inputAttribute(wanted.address(), "publicIp"))));
   }
 
-  private Optional<NatGateway> findNatIn(Heir heir, String subnet) {
+  private Optional<NatGateway> findNatIn(UpstreamObject upstreamObject, String subnet) {
     return read(
-            heir, "DescribeNatGateways", ec2 -> ec2.describeNatGateways(r -> r.filter(inVpc(heir))))
+            upstreamObject,
+            "DescribeNatGateways",
+            ec2 -> ec2.describeNatGateways(r -> r.filter(inVpc(upstreamObject))))
         .natGateways()
         .stream()
         .filter(
             nat ->
                 subnet.equals(nat.subnetId())
                     && nat.stateAsString().equals("available")
-                    && isOwned(heir, nat.tags()))
+                    && isOwned(upstreamObject, nat.tags()))
         .findFirst();
   }
 
-  private Optional<PartOutcome> findRoutes(Heir heir, String subnet) {
+  private Optional<PartOutcome> findRoutes(UpstreamObject upstreamObject, String subnet) {
     return read(
-            heir,
+            upstreamObject,
             "DescribeRouteTables",
-            ec2 -> ec2.describeRouteTables(r -> r.filters(inVpc(heir))))
+            ec2 -> ec2.describeRouteTables(r -> r.filters(inVpc(upstreamObject))))
         .routeTables()
         .stream()
-        .filter(table -> isOwned(heir, table.tags()))
+        .filter(table -> isOwned(upstreamObject, table.tags()))
         .filter(
             table ->
                 table.associations().size() == 1
@@ -241,33 +262,33 @@ public final class AwsInheritance implements Inheritance {
         .map(table -> PartOutcome.ready(table.routeTableId(), Map.of("subnet", subnet)));
   }
 
-  private Optional<PartOutcome> findGroup(Heir heir, String name) {
+  private Optional<PartOutcome> findGroup(UpstreamObject upstreamObject, String name) {
     return read(
-            heir,
+            upstreamObject,
             "DescribeSecurityGroups",
             ec2 ->
                 ec2.describeSecurityGroups(
-                    r -> r.filters(inVpc(heir), AwsCalls.filter("group-name", name))))
+                    r -> r.filters(inVpc(upstreamObject), AwsCalls.filter("group-name", name))))
         .securityGroups()
         .stream()
-        .filter(group -> isOwned(heir, group.tags()))
+        .filter(group -> isOwned(upstreamObject, group.tags()))
         .findFirst()
         .map(group -> PartOutcome.ready(group.groupId(), Map.of("name", name)));
   }
 
   @Override
-  public List<String> findOthers(Heir heir, Parts parts) {
-    if (!(heir.object() instanceof AWSCluster)) {
+  public List<String> findOthers(UpstreamObject upstreamObject, Parts parts) {
+    if (!(upstreamObject.object() instanceof AWSCluster)) {
       return List.of();
     }
     Set<String> known =
         parts.parts().values().stream().map(PartState::id).collect(Collectors.toSet());
     Stream<String> groups =
-        Mapper.toTree(heir.object())
+        Mapper.toTree(upstreamObject.object())
             .at("/status/networkStatus/securityGroups")
             .valueStream()
             .map(group -> group.path("id").asText());
-    return Stream.concat(declaredSubnets(heir).map(AwsInheritance::resourceId), groups)
+    return Stream.concat(declaredSubnets(upstreamObject).map(AwsInheritance::resourceId), groups)
         .filter(id -> !known.contains(id))
         .map(
             id ->
@@ -283,25 +304,32 @@ public final class AwsInheritance implements Inheritance {
   }
 
   private <R> R read(
-      Heir heir, String action, Function<Ec2AsyncClient, CompletableFuture<R>> call) {
+      UpstreamObject upstreamObject,
+      String action,
+      Function<Ec2AsyncClient, CompletableFuture<R>> call) {
     return await(
-        calls.ec2(heir.account(), AwsCalls.READ, action + " for " + heir.owner().name(), call));
+        calls.ec2(
+            upstreamObject.account(),
+            AwsCalls.READ,
+            action + " for " + upstreamObject.owner().name(),
+            call));
   }
 
-  private static boolean isOwned(Heir heir, List<Tag> tags) {
-    return AwsCalls.tagged(tags, Map.of(AwsTags.ofCluster(heir.owner().cluster()), "owned"));
+  private static boolean isOwned(UpstreamObject upstreamObject, List<Tag> tags) {
+    return AwsCalls.tagged(
+        tags, Map.of(AwsTags.ofCluster(upstreamObject.owner().cluster()), "owned"));
   }
 
-  private static String vpcId(Heir heir) {
-    return Mapper.toTree(heir.object()).at("/spec/network/vpc/id").asText();
+  private static String vpcId(UpstreamObject upstreamObject) {
+    return Mapper.toTree(upstreamObject.object()).at("/spec/network/vpc/id").asText();
   }
 
-  private static Filter inVpc(Heir heir) {
-    return AwsCalls.filter("vpc-id", vpcId(heir));
+  private static Filter inVpc(UpstreamObject upstreamObject) {
+    return AwsCalls.filter("vpc-id", vpcId(upstreamObject));
   }
 
-  private static Stream<JsonNode> declaredSubnets(Heir heir) {
-    return Mapper.toTree(heir.object()).at("/spec/network/subnets").valueStream();
+  private static Stream<JsonNode> declaredSubnets(UpstreamObject upstreamObject) {
+    return Mapper.toTree(upstreamObject.object()).at("/spec/network/subnets").valueStream();
   }
 
   /** In a network of upstream's, id is a name. */

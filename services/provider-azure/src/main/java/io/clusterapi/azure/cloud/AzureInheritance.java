@@ -13,9 +13,9 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.driver.PartTry;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,22 +38,27 @@ public final class AzureInheritance implements Inheritance {
   }
 
   @Override
-  public List<Named> findNamed(Heir heir) {
-    if (heir.providerId().isEmpty()) {
+  public List<Named> findNamed(UpstreamObject upstreamObject) {
+    if (upstreamObject.providerId().isEmpty()) {
       return List.of();
     }
     String id =
-        read(heir.desired().apply(Parts.NONE).part(PartKeys.KEY_MACHINE).orElseThrow().parameters())
+        read(upstreamObject
+                .desired()
+                .apply(Parts.NONE)
+                .part(PartKeys.KEY_MACHINE)
+                .orElseThrow()
+                .parameters())
             .path("id")
             .asText();
     ObjectNode found =
-        heir.providerId().equalsIgnoreCase(SCHEME + id)
-            ? await(calls.find(heir.account(), ArmType.MACHINE, id))
+        upstreamObject.providerId().equalsIgnoreCase(SCHEME + id)
+            ? await(calls.find(upstreamObject.account(), ArmType.MACHINE, id))
             : null;
-    if (found == null || !AzureTags.isOwned(found, heir.owner().cluster())) {
+    if (found == null || !AzureTags.isOwned(found, upstreamObject.owner().cluster())) {
       throw Inheritance.refusal(
           "spec.providerID is %s, but Azure shows no such virtual machine of cluster %s with this object's name. Check the identity, or delete the Machine"
-              .formatted(heir.providerId(), heir.owner().cluster()));
+              .formatted(upstreamObject.providerId(), upstreamObject.owner().cluster()));
     }
     List<Named> named = new ArrayList<>();
     String principal = RoleAssignment.principalOf(found);
@@ -63,7 +68,7 @@ public final class AzureInheritance implements Inheritance {
     JsonNode storage = found.at("/properties/storageProfile");
     // Other disks are volumes of the workload cluster.
     Stream.concat(Stream.of(storage.path("osDisk")), storage.path("dataDisks").valueStream())
-        .filter(disk -> disk.path("name").asText().startsWith(heir.owner().name() + "_"))
+        .filter(disk -> disk.path("name").asText().startsWith(upstreamObject.owner().name() + "_"))
         .filter(
             disk ->
                 !disk.path("deleteOption").asText().equals("Delete")
@@ -79,7 +84,8 @@ public final class AzureInheritance implements Inheritance {
   }
 
   @Override
-  public Optional<PartOutcome> find(Heir heir, PartTry attempt, PartDriver driver) {
+  public Optional<PartOutcome> find(
+      UpstreamObject upstreamObject, PartTry attempt, PartDriver driver) {
     if (!(driver instanceof ArmDriver arm)) {
       return Inheritance.findAsUsual(attempt, driver);
     }
@@ -90,12 +96,12 @@ public final class AzureInheritance implements Inheritance {
     }
     boolean owned =
         arm.type.tagged()
-            ? AzureTags.isOwned(found, heir.owner().cluster())
+            ? AzureTags.isOwned(found, upstreamObject.owner().cluster())
             : arm.ours(attempt, found);
     if (!owned && !arm.mayUse(attempt, found)) {
       throw Inheritance.refusal(
           "%s lacks upstream's tag of cluster %s, and the provider uses no such resource of others"
-              .formatted(id, heir.owner().cluster()));
+              .formatted(id, upstreamObject.owner().cluster()));
     }
     Map<String, String> attributes = new HashMap<>(arm.attributes(found));
     attributes.put(ArmDriver.MANAGED, Boolean.toString(owned));

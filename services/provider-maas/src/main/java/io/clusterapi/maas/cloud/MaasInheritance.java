@@ -10,9 +10,9 @@ import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
 
@@ -25,36 +25,40 @@ public final class MaasInheritance implements Inheritance {
   }
 
   @Override
-  public List<Named> findNamed(Heir heir) {
-    return heir.providerId().isEmpty() ? findName(heir) : List.of(findHost(heir));
+  public List<Named> findNamed(UpstreamObject upstreamObject) {
+    return upstreamObject.providerId().isEmpty()
+        ? findName(upstreamObject)
+        : List.of(findHost(upstreamObject));
   }
 
-  private Named findHost(Heir heir) {
-    String id = heir.providerId().substring(heir.providerId().lastIndexOf('/') + 1);
+  private Named findHost(UpstreamObject upstreamObject) {
+    String id =
+        upstreamObject.providerId().substring(upstreamObject.providerId().lastIndexOf('/') + 1);
     HostView host =
         id.matches("[A-Za-z0-9-]+")
-            ? await(LimitedCalls.absentIfUnknown(read(heir.account(), id)))
+            ? await(LimitedCalls.absentIfUnknown(read(upstreamObject.account(), id)))
             : null;
     if (host == null || !host.state().equals(HostView.DEPLOYED)) {
       throw Inheritance.refusal(
           "spec.providerID is %s, but MAAS shows %s. Give the target the API key of upstream's user, or delete the Machine"
               .formatted(
-                  heir.providerId(), host == null ? "no such machine" : "it as " + host.state()));
+                  upstreamObject.providerId(),
+                  host == null ? "no such machine" : "it as " + host.state()));
     }
     return Named.of(
         PartKinds.KEY_MACHINE, PartKinds.MACHINE, PartOutcome.ready(id, host.attributes()));
   }
 
   /** Upstream reports the name that it keeps. Any other endpoint is the user's. */
-  private List<Named> findName(Heir heir) {
-    String fqdn = Mapper.toTree(heir.object()).at("/status/network/dnsName").asText();
+  private List<Named> findName(UpstreamObject upstreamObject) {
+    String fqdn = Mapper.toTree(upstreamObject.object()).at("/status/network/dnsName").asText();
     if (fqdn.isEmpty()) {
       return List.of();
     }
     JsonNode found =
         await(
                 maas.get(
-                    heir.account(),
+                    upstreamObject.account(),
                     "Listing the name " + fqdn,
                     "dnsresources/",
                     Form.of("fqdn", fqdn)))

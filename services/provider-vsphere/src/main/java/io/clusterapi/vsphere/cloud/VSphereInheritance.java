@@ -5,9 +5,9 @@ import static io.clusterapi.provider.driver.Inheritance.await;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.PartTry;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartRequest;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
 import io.clusterapi.vsphere.cloud.client.Xml;
@@ -32,17 +32,18 @@ public final class VSphereInheritance implements Inheritance {
   }
 
   @Override
-  public List<Named> findNamed(Heir heir) {
-    if (heir.providerId().isEmpty()) {
+  public List<Named> findNamed(UpstreamObject upstreamObject) {
+    if (upstreamObject.providerId().isEmpty()) {
       return List.of();
     }
-    String uuid = heir.providerId().substring(heir.providerId().lastIndexOf('/') + 1);
+    String uuid =
+        upstreamObject.providerId().substring(upstreamObject.providerId().lastIndexOf('/') + 1);
     Xml question = new Xml().text("uuid", uuid).text("vmSearch", true).text("instanceUuid", false);
     VirtualMachine found =
         await(
                 calls
                     .call(
-                        heir.account(),
+                        upstreamObject.account(),
                         VSphereCalls.READ,
                         "FindByUuid",
                         ManagedObject.SEARCH,
@@ -51,12 +52,13 @@ public final class VSphereInheritance implements Inheritance {
                     .flatMap(
                         answer ->
                             read(
-                                heir.account(), answer.child("returnval").map(XmlNode::reference))))
+                                upstreamObject.account(),
+                                answer.child("returnval").map(XmlNode::reference))))
             .orElseThrow(
                 () ->
                     Inheritance.refusal(
                         "spec.providerID is %s, but vCenter shows no virtual machine with this BIOS UUID. Check the target's credentials, or delete the Machine"
-                            .formatted(heir.providerId())));
+                            .formatted(upstreamObject.providerId())));
     return List.of(
         Named.of(
             PartKinds.KEY_MACHINE,

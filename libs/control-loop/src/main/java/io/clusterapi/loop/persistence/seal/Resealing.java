@@ -3,7 +3,7 @@ package io.clusterapi.loop.persistence.seal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.certificates.sealed.SealKeys;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.loop.persistence.seal.SecretSeal.Keys;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
@@ -35,7 +35,7 @@ import org.jboss.logging.Logger;
  * journal entry.
  */
 @Singleton
-public class Resealing implements Duty {
+public class Resealing implements HealthIndicator {
   private static final Logger LOG = Logger.getLogger(Resealing.class);
   private static final int PAGE = 50;
 

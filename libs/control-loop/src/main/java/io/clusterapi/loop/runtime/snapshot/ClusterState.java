@@ -113,14 +113,14 @@ public final class ClusterState {
 
   private final Indexes indexes = new Indexes();
   private final long readAt;
-  private final long tenure;
+  private final long partitionTerm;
 
   public ClusterState(ClusterKey key) {
     this(key, 0, 0);
   }
 
-  private ClusterState(ClusterKey key, long readAt, long tenure) {
-    this.tenure = tenure;
+  private ClusterState(ClusterKey key, long readAt, long partitionTerm) {
+    this.partitionTerm = partitionTerm;
     this.key = key;
     this.readAt = readAt;
   }
@@ -130,10 +130,10 @@ public final class ClusterState {
   }
 
   /**
-   * @param tenure of the cluster before it was read
+   * @param partitionTerm of the cluster before it was read
    */
-  static ClusterState of(ClusterRows.Rows rows, long tenure) {
-    ClusterState state = new ClusterState(rows.key(), rows.revision(), tenure);
+  static ClusterState of(ClusterRows.Rows rows, long partitionTerm) {
+    ClusterState state = new ClusterState(rows.key(), rows.revision(), partitionTerm);
     Map<Class<?>, SortedMap<String, LoadedObject>> objects = new HashMap<>();
     for (var row : rows.objects()) {
       LoadedObject held = LoadedObject.of(row.resource(), row.memory()).packed();
@@ -171,8 +171,8 @@ public final class ClusterState {
     return key;
   }
 
-  public long tenure() {
-    return tenure;
+  public long partitionTerm() {
+    return partitionTerm;
   }
 
   /** Whether the objects were read after this commit. */

@@ -70,12 +70,12 @@ public class ClusterStates {
 
   /** Whether another replica has the cluster. Every replica keeps the shared ones. */
   public boolean isElsewhere(ClusterKey key) {
-    return !key.isShared() && ownership.tenure(key) == Ownership.ELSEWHERE;
+    return !key.isShared() && ownership.partitionTerm(key) == Ownership.ELSEWHERE;
   }
 
   /** Whether the cluster has changed its owner since it was read. */
   public boolean isOutdated(ClusterState state) {
-    return state.tenure() != ownership.tenure(state.key());
+    return state.partitionTerm() != ownership.partitionTerm(state.key());
   }
 
   /** Forgets the clusters that another replica gets. None of them is being reconciled. */
@@ -183,13 +183,13 @@ public class ClusterStates {
   }
 
   private Uni<ClusterState> load(ClusterKey key) {
-    long tenure = ownership.tenure(key);
+    long partitionTerm = ownership.partitionTerm(key);
     return rows.read(key, leftOut)
-        .map(read -> ClusterState.of(read, tenure))
+        .map(read -> ClusterState.of(read, partitionTerm))
         .map(
             fresh -> {
               ClusterState before = held(key);
-              if (before != null && before.tenure() == tenure) {
+              if (before != null && before.partitionTerm() == partitionTerm) {
                 fresh.adoptObservations(before);
                 fresh.adoptOutcomes(before);
               }

@@ -3,7 +3,7 @@ package io.clusterapi.provider.check.planning;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.MachineGroup;
 import io.clusterapi.provider.part.Account;
-import io.clusterapi.provider.part.Draft;
+import io.clusterapi.provider.part.DryRunObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
@@ -13,13 +13,13 @@ import java.util.Optional;
  * @param group empty for the cluster
  * @param newMachines the share of the group's new machines
  */
-public record Site(Draft draft, Optional<MachineGroup> group, int newMachines) {
+public record Site(DryRunObject dryRun, Optional<MachineGroup> group, int newMachines) {
   public HasMetadata object() {
-    return draft.object();
+    return dryRun.object();
   }
 
   public Account account() {
-    return draft.account();
+    return dryRun.account();
   }
 
   /** The user's field for a path in {@link #object}. A machine's fields are in its template. */

@@ -5,7 +5,7 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.check.MachineGroup;
-import io.clusterapi.provider.lifecycle.Drafts;
+import io.clusterapi.provider.lifecycle.DryRunObjects;
 import io.clusterapi.provider.lifecycle.InfraClusterController;
 import io.clusterapi.provider.lifecycle.InfraMachineController;
 import io.clusterapi.provider.lifecycle.InfraPoolController;
@@ -22,8 +22,8 @@ public record Sites(List<Controller<?>> controllers, ClusterSnapshot snapshot) {
       JsonNode reference = cluster.path("spec").path(field);
       if (controllerOf(reference.path("kind").asText()).orElse(null)
           instanceof InfraClusterController<?> clusters) {
-        return Drafts.ofCluster(clusters, reference.path("name").asText(), snapshot)
-            .map(draft -> new Site(draft, Optional.empty(), 0));
+        return DryRunObjects.ofCluster(clusters, reference.path("name").asText(), snapshot)
+            .map(dryRun -> new Site(dryRun, Optional.empty(), 0));
       }
     }
     return Optional.empty();
@@ -39,16 +39,17 @@ public record Sites(List<Controller<?>> controllers, ClusterSnapshot snapshot) {
         controllerOf(group.infrastructureKind().replaceFirst("Template$", "")).orElse(null);
     List<Site> sites = new ArrayList<>();
     if (controller instanceof InfraPoolController<?, ?> pools) {
-      Drafts.ofPool(pools, group, clusterParts, snapshot)
-          .ifPresent(draft -> sites.add(new Site(draft, Optional.of(group), group.newMachines())));
+      DryRunObjects.ofPool(pools, group, clusterParts, snapshot)
+          .ifPresent(
+              dryRun -> sites.add(new Site(dryRun, Optional.of(group), group.newMachines())));
     } else if (controller instanceof InfraMachineController<?, ?, ?> machines) {
       List<String> named = group.controlPlane() ? controlPlaneDomains : group.failureDomains();
       List<String> domains = named.isEmpty() ? List.of("") : named.stream().sorted().toList();
       int used = Math.min(domains.size(), Math.max(1, group.newMachines()));
       for (int i = 0; i < used; i++) {
         int share = group.newMachines() / used + (i < group.newMachines() % used ? 1 : 0);
-        Drafts.ofMachine(machines, group, domains.get(i), clusterParts, snapshot)
-            .ifPresent(draft -> sites.add(new Site(draft, Optional.of(group), share)));
+        DryRunObjects.ofMachine(machines, group, domains.get(i), clusterParts, snapshot)
+            .ifPresent(dryRun -> sites.add(new Site(dryRun, Optional.of(group), share)));
       }
     }
     return sites;

@@ -118,7 +118,8 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
             snapshot);
     Set<String> uids =
         scope.machines().stream().map(ControlPlaneMachine::uid).collect(Collectors.toSet());
-    scope.remember(scope.memory().keepingMachines(uids).withRunning(scope.admittance().running()));
+    scope.remember(
+        scope.memory().keepingMachines(uids).withRunning(scope.replacementGate().running()));
     scope.gate().writeReport(controlPlane);
     UpToDate.deadlines(scope.permitted(), scope.machines())
         .filter(at -> scope.now().isBefore(at))
@@ -181,11 +182,11 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
 
   /** The gate explains its own holds. */
   private static void explainHold(ControlPlaneScope scope) {
-    Obstacle hold = scope.admittance().findHold().orElse(null);
+    Obstacle hold = scope.replacementGate().findHold().orElse(null);
     if (hold == Obstacle.NoSnapshot) {
       scope.upgradeHolds().addAll(UpgradeSnapshots.order(scope));
     } else if (hold == Obstacle.Downgrade) {
-      String running = scope.admittance().running().version();
+      String running = scope.replacementGate().running().version();
       scope
           .upgradeHolds()
           .add(

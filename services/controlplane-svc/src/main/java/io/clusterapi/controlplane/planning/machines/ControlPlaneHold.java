@@ -115,7 +115,7 @@ public final class ControlPlaneHold {
    * The condition RollingOut. It says so if certificates override a hold, and an event does too.
    */
   public static Condition show(Condition rollingOut, ControlPlaneScope scope) {
-    if (scope.gate() == RolloutGate.OPEN && scope.admittance().admitsEdit()) {
+    if (scope.gate() == RolloutGate.OPEN && scope.replacementGate().admitsEdit()) {
       return rollingOut;
     }
     UpToDate certificates = scope.upToDate().only(UpToDate.EXPIRING::equals);

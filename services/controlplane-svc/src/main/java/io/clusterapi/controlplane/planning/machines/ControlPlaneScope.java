@@ -29,7 +29,7 @@ public final class ControlPlaneScope
     extends PlanningScope<KubeadmControlPlane, ControlPlaneMemory> {
   private final KnownCluster cluster;
   private final List<ControlPlaneMachine> machines;
-  private final Admittance admittance;
+  private final ReplacementGate replacementGate;
   private final MachineAdoption adoption;
   private final List<String> blockers = new ArrayList<>();
   private final List<String> upgradeHolds = new ArrayList<>();
@@ -47,8 +47,8 @@ public final class ControlPlaneScope
     super(controlPlane, snapshot, ControlPlaneMemory.class, ControlPlaneMemory.NOTHING);
     this.cluster = cluster;
     this.machines = ControlPlaneMachine.all(controlPlane, memory(), snapshot);
-    this.admittance =
-        new Admittance(controlPlane, cluster, memory(), machines, lacksSnapshot, snapshot);
+    this.replacementGate =
+        new ReplacementGate(controlPlane, cluster, memory(), machines, lacksSnapshot, snapshot);
     this.adoption =
         MachineAdoption.of(controlPlane, initialized() || cluster.initialized(), snapshot);
   }
@@ -78,28 +78,28 @@ public final class ControlPlaneScope
   }
 
   public RolloutGate gate() {
-    return admittance.gate();
+    return replacementGate.gate();
   }
 
-  public Admittance admittance() {
-    return admittance;
+  public ReplacementGate replacementGate() {
+    return replacementGate;
   }
 
   /** The control plane as new Machines get it. While it is held, that is a copy. */
   public KubeadmControlPlane permitted() {
-    return admittance.permitted();
+    return replacementGate.permitted();
   }
 
   /** Which Machines match the spec, whether or not it is held. */
   public UpToDate declared() {
-    return admittance.declared();
+    return replacementGate.declared();
   }
 
   /**
    * Which Machines may stay. A Machine stays while the arbiter holds the cause of its replacement.
    */
   public UpToDate upToDate() {
-    return admittance.upToDate();
+    return replacementGate.upToDate();
   }
 
   /** Whether the cluster was initialized, at any time. */

@@ -102,7 +102,7 @@ public final class Defragmentation {
     return etcd.members().size() >= MIN_MEMBERS
         && etcd.key().equals(EtcdWatch.key(scope.machines(), purpose(scope)))
         && EtcdWatch.purpose(scope).equals(purpose(scope))
-        && scope.admittance().findHold().filter(Obstacle.NoSnapshot::equals).isEmpty()
+        && scope.replacementGate().findHold().filter(Obstacle.NoSnapshot::equals).isEmpty()
         && Remediation.marked(scope).isEmpty()
         && Preflight.blockers(Optional.empty(), Optional.of(etcd), scope).isEmpty()
         && scope.snapshot().all(EtcdSnapshot.class).stream()

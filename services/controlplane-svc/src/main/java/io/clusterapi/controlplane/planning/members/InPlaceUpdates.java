@@ -74,7 +74,7 @@ public final class InPlaceUpdates {
       ControlPlaneMachine machine, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     long upToDate = scope.machines().stream().filter(scope.upToDate()::test).count();
     if (!isEligible(machine, scope)
-        || !scope.admittance().admitsEdit()
+        || !scope.replacementGate().admitsEdit()
         || machine.deleting()
         || upToDate >= ControlPlaneSpecs.replicas(scope.object())
         || etcd.flatMap(

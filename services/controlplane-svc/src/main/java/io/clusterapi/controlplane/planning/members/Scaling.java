@@ -95,7 +95,7 @@ public final class Scaling {
         !up && (outdated || scope.machines().size() > ControlPlaneSpecs.replicas(scope.object()));
     if (!up && !down) {
       if (scope.connected()) {
-        if (scope.admittance().admitsEdit()) {
+        if (scope.replacementGate().admitsEdit()) {
           KubeProxySync.plan(scope);
           CoreDnsSync.plan(scope);
         }

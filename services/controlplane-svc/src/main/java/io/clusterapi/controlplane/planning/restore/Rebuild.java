@@ -37,7 +37,7 @@ public final class Rebuild {
     }
     String name = Metadata.name(restore.get());
     if (!scope.memory().restores().contains(name)) {
-      RunningSpec checked = RunningSpec.copyOf(scope.admittance().specToBoot(restore.get()));
+      RunningSpec checked = RunningSpec.copyOf(scope.replacementGate().specToBoot(restore.get()));
       scope.remember(scope.memory().withRunning(checked));
     }
     scope

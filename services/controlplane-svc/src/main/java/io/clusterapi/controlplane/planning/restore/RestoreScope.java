@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.controlplane.bootstrap.RestoreScript;
 import io.clusterapi.controlplane.planning.cluster.KnownCluster;
 import io.clusterapi.controlplane.planning.cluster.Requests;
-import io.clusterapi.controlplane.planning.machines.Admittance;
+import io.clusterapi.controlplane.planning.machines.ReplacementGate;
 import io.clusterapi.controlplane.planning.snapshot.EtcdSnapshots;
 import io.clusterapi.controlplane.planning.snapshot.UpgradeSnapshots;
 import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
@@ -96,8 +96,8 @@ final class RestoreScope extends PlanningScope<EtcdRestore, RestoreMemory> {
 
   /** The control plane as the new Machine will get it. */
   KubeadmControlPlane specToBoot() {
-    Admittance admittance =
-        new Admittance(
+    ReplacementGate replacementGate =
+        new ReplacementGate(
             controlPlane(),
             cluster(),
             controlPlaneMemory(),
@@ -105,8 +105,8 @@ final class RestoreScope extends PlanningScope<EtcdRestore, RestoreMemory> {
             () -> UpgradeSnapshots.isMissing(controlPlane(), cluster(), snapshot()),
             snapshot());
     return memory().phase() == Phase.Checking
-        ? admittance.specToBoot(object())
-        : admittance.permitted();
+        ? replacementGate.specToBoot(object())
+        : replacementGate.permitted();
   }
 
   /** The arbiter's answer; empty if the restore may go on. */

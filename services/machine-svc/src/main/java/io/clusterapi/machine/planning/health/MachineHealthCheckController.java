@@ -10,11 +10,11 @@ import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.machine.planning.machine.ControlPlaneHold;
 import io.clusterapi.machine.planning.machine.MachineConditions;
 import io.clusterapi.machine.planning.machine.MachineIndexes;
 import io.clusterapi.machine.planning.machine.MachineSummary;
 import io.clusterapi.machine.planning.machine.Machines;
+import io.clusterapi.machine.planning.machine.MemberDeletionGuard;
 import io.clusterapi.machine.planning.set.Remediation;
 import io.clusterapi.machine.planning.state.ClusterSummary;
 import io.clusterapi.machine.planning.state.Labels;
@@ -140,7 +140,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       } else if (health.due() != null) {
         scope.wakeAt(health.due());
       } else if (node.isPresent()
-          && (!Objects.isDeleting(machine) || ControlPlaneHold.holds(machine))) {
+          && (!Objects.isDeleting(machine) || MemberDeletionGuard.holds(machine))) {
         healthy.add(machine);
       }
     }

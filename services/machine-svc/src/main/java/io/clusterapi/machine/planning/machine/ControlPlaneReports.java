@@ -45,7 +45,7 @@ final class ControlPlaneReports {
       conditions = Conditions.remove(conditions, OWNER_REMEDIATED);
     }
     for (ReportedCondition reported : report.get().getConditions()) {
-      if (reported.getType().equals(ControlPlaneHold.DELETING)) {
+      if (reported.getType().equals(MemberDeletionGuard.DELETING)) {
         continue;
       }
       // Only a health check begins a remediation. The report may be older than the end of that

@@ -67,7 +67,7 @@ public final class MachineDeletion {
       complete(scope, Note.of(MachineReason.Duplicate, "host and Node stay with Machine %s", name));
       return;
     }
-    if (ControlPlaneHold.plan(othersStay(scope), scope)) {
+    if (MemberDeletionGuard.plan(othersStay(scope), scope)) {
       return;
     }
     rememberNode(scope);

@@ -102,12 +102,12 @@ class ControlPlaneReportsTest {
 
     hold();
     assertThat(Conditions.message(conditions(), "Deleting")).isEqualTo("it is the last");
-    assertThat(ControlPlaneHold.holds(world.machine("m"))).isTrue();
+    assertThat(MemberDeletionGuard.holds(world.machine("m"))).isTrue();
     assertThat(world.machine("m").getStatus().deletion.nodeDrainStartTime).isNull();
 
     tell(List.of(), reported("EtcdPodHealthy", ConditionStatus.FALSE, "Deleting"));
     assertThat(Conditions.reason(conditions(), "Deleting")).isEqualTo("DrainingNode");
-    assertThat(ControlPlaneHold.holds(world.machine("m"))).isFalse();
+    assertThat(MemberDeletionGuard.holds(world.machine("m"))).isFalse();
 
     hold();
     assertThat(world.machine("m").getStatus().deletion.nodeDrainStartTime).isNull();

@@ -12,8 +12,8 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.Inheritance;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOutcome;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.smallrye.mutiny.Uni;
 import java.util.Map;
 import java.util.Optional;
@@ -31,14 +31,16 @@ public final class UpstreamBalancer {
     this.calls = calls;
   }
 
-  public Optional<PartOutcome> findNetworkBalancer(Heir heir, PartTry attempt) {
+  public Optional<PartOutcome> findNetworkBalancer(UpstreamObject upstreamObject, PartTry attempt) {
     boolean primary = Balancer.ofPart(attempt.key()) == Balancer.PRIMARY;
-    JsonNode spec = Mapper.toTree(heir.object()).path("spec");
+    JsonNode spec = Mapper.toTree(upstreamObject.object()).path("spec");
     String name =
-        primary ? name(heir) : spec.at("/secondaryControlPlaneLoadBalancer/name").asText();
+        primary
+            ? name(upstreamObject)
+            : spec.at("/secondaryControlPlaneLoadBalancer/name").asText();
     return ifKnown(
             calls.elb(
-                heir.account(),
+                upstreamObject.account(),
                 AwsCalls.READ,
                 "DescribeLoadBalancers " + name,
                 elb -> elb.describeLoadBalancers(r -> r.names(name))))
@@ -46,9 +48,9 @@ public final class UpstreamBalancer {
         .filter(
             found ->
                 (primary
-                        ? isEndpoint(heir, found.dnsName())
+                        ? isEndpoint(upstreamObject, found.dnsName())
                         : spec.at("/network/vpc/id").asText().equals(found.vpcId()))
-                    && ownsNetworkBalancer(heir, found.loadBalancerArn()))
+                    && ownsNetworkBalancer(upstreamObject, found.loadBalancerArn()))
         .findFirst()
         .map(
             found ->
@@ -56,32 +58,32 @@ public final class UpstreamBalancer {
                     found.loadBalancerArn(), Map.of("dnsName", found.dnsName(), "name", name)));
   }
 
-  private boolean ownsNetworkBalancer(Heir heir, String arn) {
+  private boolean ownsNetworkBalancer(UpstreamObject upstreamObject, String arn) {
     return ifKnown(
             calls.elb(
-                heir.account(),
+                upstreamObject.account(),
                 AwsCalls.READ,
                 "DescribeTags of " + arn,
                 elb -> elb.describeTags(r -> r.resourceArns(arn))))
         .flatMap(answer -> answer.tagDescriptions().stream())
         .flatMap(description -> description.tags().stream())
-        .anyMatch(tag -> isOwnerTag(heir, tag.key(), tag.value()));
+        .anyMatch(tag -> isOwnerTag(upstreamObject, tag.key(), tag.value()));
   }
 
   /** The group's name ends in random characters, so its listener tells which it is. */
-  public Optional<PartOutcome> findTargetGroup(Heir heir, PartTry attempt) {
+  public Optional<PartOutcome> findTargetGroup(UpstreamObject upstreamObject, PartTry attempt) {
     boolean ofApi =
         attempt.key().equals(Balancer.ofPart(attempt.key()).key(PartKinds.KEY_TARGET_GROUP));
     int port =
         ofApi
-            ? Mapper.toTree(heir.object()).at("/spec/controlPlaneEndpoint/port").asInt()
+            ? Mapper.toTree(upstreamObject.object()).at("/spec/controlPlaneEndpoint/port").asInt()
             : attempt.parameters(Params.TargetGroup.class).port();
-    return findNetworkBalancer(heir, attempt).stream()
+    return findNetworkBalancer(upstreamObject, attempt).stream()
         .flatMap(
             found ->
                 ifKnown(
                     calls.elb(
-                        heir.account(),
+                        upstreamObject.account(),
                         AwsCalls.READ,
                         "DescribeListeners of " + found.id(),
                         elb -> elb.describeListeners(r -> r.loadBalancerArn(found.id())))))
@@ -93,35 +95,40 @@ public final class UpstreamBalancer {
         .map(action -> PartOutcome.ready(action.targetGroupArn(), Map.of()));
   }
 
-  public Optional<PartOutcome> findClassicBalancer(Heir heir) {
-    String name = name(heir);
+  public Optional<PartOutcome> findClassicBalancer(UpstreamObject upstreamObject) {
+    String name = name(upstreamObject);
     return ifKnown(
             calls.classic(
-                heir.account(),
+                upstreamObject.account(),
                 AwsCalls.READ,
                 "DescribeLoadBalancers " + name,
                 elb -> elb.describeLoadBalancers(r -> r.loadBalancerNames(name))))
         .flatMap(answer -> answer.loadBalancerDescriptions().stream())
-        .filter(found -> isEndpoint(heir, found.dnsName()) && ownsClassicBalancer(heir, name))
+        .filter(
+            found ->
+                isEndpoint(upstreamObject, found.dnsName())
+                    && ownsClassicBalancer(upstreamObject, name))
         .findFirst()
         .map(found -> PartOutcome.ready(name, Map.of("dnsName", found.dnsName(), "name", name)));
   }
 
-  private boolean ownsClassicBalancer(Heir heir, String name) {
+  private boolean ownsClassicBalancer(UpstreamObject upstreamObject, String name) {
     return ifKnown(
             calls.classic(
-                heir.account(),
+                upstreamObject.account(),
                 AwsCalls.READ,
                 "DescribeTags of " + name,
                 elb -> elb.describeTags(r -> r.loadBalancerNames(name))))
         .flatMap(answer -> answer.tagDescriptions().stream())
         .flatMap(description -> description.tags().stream())
-        .anyMatch(tag -> isOwnerTag(heir, tag.key(), tag.value()));
+        .anyMatch(tag -> isOwnerTag(upstreamObject, tag.key(), tag.value()));
   }
 
-  private static String name(Heir heir) {
+  private static String name(UpstreamObject upstreamObject) {
     String name =
-        Mapper.toTree(heir.object()).at("/status/networkStatus/apiServerElb/name").asText();
+        Mapper.toTree(upstreamObject.object())
+            .at("/status/networkStatus/apiServerElb/name")
+            .asText();
     if (name.isEmpty()) {
       throw Inheritance.refusal(
           "status.networkStatus.apiServerElb.name is empty. Let upstream report its load balancer");
@@ -129,15 +136,15 @@ public final class UpstreamBalancer {
     return name;
   }
 
-  private static boolean isEndpoint(Heir heir, String address) {
-    return Mapper.toTree(heir.object())
+  private static boolean isEndpoint(UpstreamObject upstreamObject, String address) {
+    return Mapper.toTree(upstreamObject.object())
         .at("/spec/controlPlaneEndpoint/host")
         .asText()
         .equalsIgnoreCase(address);
   }
 
-  private static boolean isOwnerTag(Heir heir, String key, String value) {
-    return key.equals(AwsTags.ofCluster(heir.owner().cluster())) && "owned".equals(value);
+  private static boolean isOwnerTag(UpstreamObject upstreamObject, String key, String value) {
+    return key.equals(AwsTags.ofCluster(upstreamObject.owner().cluster())) && "owned".equals(value);
   }
 
   private static <R> Stream<R> ifKnown(Uni<R> call) {

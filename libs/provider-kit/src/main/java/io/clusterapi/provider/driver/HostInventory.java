@@ -9,7 +9,7 @@ import java.util.List;
  * that it does not know.
  */
 @FunctionalInterface
-public interface Census {
+public interface HostInventory {
   /** Blocks, and changes nothing. It leaves out hosts that have ended. */
   List<Marked> list(Account account);
 

@@ -4,7 +4,7 @@ import static io.clusterapi.provider.driver.Inheritance.await;
 
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
-import io.clusterapi.provider.driver.Census;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.vsphere.cloud.client.ManagedObject;
 import io.clusterapi.vsphere.cloud.client.Properties;
@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the virtual machines of all datacenters whose advanced options name an owner. */
-public final class VSphereCensus implements Census {
+public final class VSphereHostInventory implements HostInventory {
   private static final String TEMPLATE = "config.template";
   private static final List<String> PATHS =
       List.of(Properties.NAME, TEMPLATE, "config.instanceUuid", "config.extraConfig");
@@ -29,7 +29,7 @@ public final class VSphereCensus implements Census {
   private final VSphereCalls calls;
   private final Clock clock;
 
-  public VSphereCensus(VSphereCalls calls, Clock clock) {
+  public VSphereHostInventory(VSphereCalls calls, Clock clock) {
     this.calls = calls;
     this.clock = clock;
   }
@@ -51,7 +51,7 @@ public final class VSphereCensus implements Census {
       List<ManagedObject> some = machines.subList(from, Math.min(machines.size(), from + AT_ONCE));
       await(calls.properties(account, some, PATHS)).stream()
           .filter(one -> !one.text(TEMPLATE).equals("true"))
-          .map(VSphereCensus::describe)
+          .map(VSphereHostInventory::describe)
           .filter(one -> !one.mark().isEmpty())
           .forEach(found::add);
     }

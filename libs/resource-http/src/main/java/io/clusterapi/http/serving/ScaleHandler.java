@@ -14,11 +14,11 @@ import io.smallrye.mutiny.Uni;
 import java.util.List;
 
 /** The {@code /scale} subresource: {@code autoscaling/v1 Scale} over a kind's replica fields. */
-final class Scaling {
+final class ScaleHandler {
   private final ResourceStore store;
-  private final Writing writing;
+  private final WriteHandler writing;
 
-  Scaling(ResourceStore store, Writing writing) {
+  ScaleHandler(ResourceStore store, WriteHandler writing) {
     this.store = store;
     this.writing = writing;
   }
@@ -48,11 +48,12 @@ final class Scaling {
         call,
         shown ->
             switch (type) {
-              case Writing.JSON_PATCH -> Patches.json(shown, patch);
-              case Writing.MERGE_PATCH, Writing.STRATEGIC_PATCH -> Patches.merge(shown, patch);
+              case WriteHandler.JSON_PATCH -> Patches.json(shown, patch);
+              case WriteHandler.MERGE_PATCH, WriteHandler.STRATEGIC_PATCH ->
+                  Patches.merge(shown, patch);
               default ->
                   throw ApiFailure.unsupportedMediaType(
-                      type, Writing.JSON_PATCH + ", " + Writing.MERGE_PATCH);
+                      type, WriteHandler.JSON_PATCH + ", " + WriteHandler.MERGE_PATCH);
             },
         20);
   }
@@ -81,7 +82,7 @@ final class Scaling {
               writing.ownership(call).record(live, next, call.manager(), "scale", writing.now());
               return next;
             },
-            Writing.note(ApiReason.Scaled, call),
+            WriteHandler.note(ApiReason.Scaled, call),
             attempts)
         .chain(answer -> call.dryRun() ? Uni.createFrom().item(dry(kind, answer)) : get(call));
   }

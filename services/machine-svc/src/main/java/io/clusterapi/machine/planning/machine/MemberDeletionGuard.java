@@ -17,12 +17,12 @@ import java.util.Set;
  * either the condition Deleting with its reasons, or it stops reporting the Machine's Pods as
  * healthy. Until then it has not seen the deletion, and no drain may begin.
  */
-public final class ControlPlaneHold {
+public final class MemberDeletionGuard {
   static final String DELETING = "Deleting";
 
   private static final Set<String> PODS = Set.of("APIServerPodHealthy", "EtcdPodHealthy");
 
-  private ControlPlaneHold() {}
+  private MemberDeletionGuard() {}
 
   /**
    * Returns true while the deletion must wait. The hold ends with the control plane's hook.
@@ -43,7 +43,7 @@ public final class ControlPlaneHold {
     if (hold.isPresent()) {
       MachineConditions.setDeleting(
           machine, scope.now(), MachineReason.WaitingForReplacement, hold.get().getMessage());
-    } else if (reported.stream().anyMatch(ControlPlaneHold::isHealthyPod)) {
+    } else if (reported.stream().anyMatch(MemberDeletionGuard::isHealthyPod)) {
       MachineConditions.setDeleting(
           machine,
           scope.now(),

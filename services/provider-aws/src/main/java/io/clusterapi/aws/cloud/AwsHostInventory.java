@@ -6,7 +6,7 @@ import io.clusterapi.aws.cloud.client.AwsCalls;
 import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
-import io.clusterapi.provider.driver.Census;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +16,12 @@ import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
 /** Lists the instances and VPCs of a region that have an owner's tag. */
-public final class AwsCensus implements Census {
+public final class AwsHostInventory implements HostInventory {
   private static final int PAGE = 1_000;
 
   private final AwsCalls calls;
 
-  public AwsCensus(AwsCalls calls) {
+  public AwsHostInventory(AwsCalls calls) {
     this.calls = calls;
   }
 

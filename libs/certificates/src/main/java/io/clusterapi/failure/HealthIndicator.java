@@ -4,9 +4,9 @@ import java.util.Optional;
 
 /**
  * A job without which a service is not healthy. The service's health check asks each bean of this
- * type. No object of a tenant may put a duty into trouble.
+ * type. No object of a tenant may put such a job into trouble.
  */
-public interface Duty {
+public interface HealthIndicator {
   /**
    * Why a job is not done.
    *
@@ -19,7 +19,7 @@ public interface Duty {
   /** Empty while the job is done. It answers from memory or from a local file. */
   Optional<Trouble> trouble();
 
-  /** Whether changes wait while this duty is in trouble. Their writers then get a warning. */
+  /** Whether changes wait while this job is in trouble. Their writers then get a warning. */
   default boolean delaysChanges() {
     return false;
   }

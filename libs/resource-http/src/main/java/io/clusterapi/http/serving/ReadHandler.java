@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** Get and list. */
-final class Reading {
+final class ReadHandler {
   /**
    * With a selector a page of the client may need many objects of the store; it is read in bits of
    * this size.
@@ -46,7 +46,7 @@ final class Reading {
   private final ResourceStore store;
   private final Representing representing;
 
-  Reading(Vertx vertx, ResourceStore store, Representing representing) {
+  ReadHandler(Vertx vertx, ResourceStore store, Representing representing) {
     this.vertx = vertx;
     this.store = store;
     this.representing = representing;

@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The right to act, for as long as PostgreSQL cannot have freed the locks of a session. */
-final class Permit {
+final class LockLease {
   /**
    * An answer of the server stands for this long. The server frees a lock a second later at the
    * earliest.
@@ -43,7 +43,7 @@ final class Permit {
     return Duration.ofNanos(System.nanoTime() - trustedUntil);
   }
 
-  /** Completes when the permit is valid. */
+  /** Completes when the lease is valid. */
   Uni<Void> await() {
     if (isValid()) {
       return Uni.createFrom().voidItem();

@@ -7,7 +7,7 @@ import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
-import io.clusterapi.provider.driver.Census;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /**
  * Lists the virtual machines, scale sets and networks of a subscription that have an owner's tag.
  */
-public final class AzureCensus implements Census {
+public final class AzureHostInventory implements HostInventory {
   private final ArmCalls calls;
 
-  public AzureCensus(ArmCalls calls) {
+  public AzureHostInventory(ArmCalls calls) {
     this.calls = calls;
   }
 
@@ -33,7 +33,7 @@ public final class AzureCensus implements Census {
             found ->
                 found.path("tags").has(AzureTags.OWNER_UID)
                     && !ArmDriver.state(found).equals("Deleting"))
-        .map(AzureCensus::describe)
+        .map(AzureHostInventory::describe)
         .toList();
   }
 

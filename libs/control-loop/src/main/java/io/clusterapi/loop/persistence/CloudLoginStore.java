@@ -15,10 +15,10 @@ import java.util.List;
  * by themselves. An id is {@code login ACCOUNT ID MARK MILLIS REFUSED TENANT}.
  */
 @Singleton
-public class StoredLogins implements LoginLog {
+public class CloudLoginStore implements LoginLog {
   private final Pool pool;
 
-  public StoredLogins(Pool pool) {
+  public CloudLoginStore(Pool pool) {
     this.pool = pool;
   }
 

@@ -5,17 +5,17 @@ import static io.clusterapi.provider.driver.Inheritance.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
-import io.clusterapi.provider.driver.Census;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
 /** Lists the machines whose owner data name an owner. */
-public final class MaasCensus implements Census {
+public final class MaasHostInventory implements HostInventory {
   private final MaasClient maas;
   private final Account own;
 
-  public MaasCensus(MaasClient maas, Account own) {
+  public MaasHostInventory(MaasClient maas, Account own) {
     this.maas = maas;
     this.own = own;
   }
@@ -31,7 +31,7 @@ public final class MaasCensus implements Census {
     return StreamSupport.stream(machines.spliterator(), false)
         .map(HostView::new)
         .filter(host -> !host.owner().isEmpty() && !host.leaving() && !HostView.free(host.state()))
-        .map(MaasCensus::describe)
+        .map(MaasHostInventory::describe)
         .toList();
   }
 

@@ -1,7 +1,7 @@
 package io.clusterapi.http;
 
 import io.clusterapi.certificates.ReloadedFiles;
-import io.clusterapi.failure.Duty;
+import io.clusterapi.failure.HealthIndicator;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.All;
@@ -14,12 +14,13 @@ import org.eclipse.microprofile.config.Config;
 /** The jobs of this process, and the files that it reads again when they change. */
 @Startup
 @Singleton
-public class Duties {
-  private final List<Duty> duties;
+public class HealthIndicators {
+  private final List<HealthIndicator> indicators;
   private final Config config;
 
-  public Duties(@All List<Duty> duties, Config config, MeterRegistry metrics) {
-    this.duties = duties;
+  public HealthIndicators(
+      @All List<HealthIndicator> indicators, Config config, MeterRegistry metrics) {
+    this.indicators = indicators;
     this.config = config;
     Gauge.builder("capi.health.troubles", () -> troubles().size())
         .description("Jobs that this process cannot do; /q/health says why")
@@ -28,16 +29,16 @@ public class Duties {
 
   /** Why a change that the service stores now would not take effect. */
   public List<String> delays() {
-    return duties.stream()
-        .filter(Duty::delaysChanges)
-        .flatMap(duty -> duty.trouble().stream())
-        .map(Duty.Trouble::text)
+    return indicators.stream()
+        .filter(HealthIndicator::delaysChanges)
+        .flatMap(indicator -> indicator.trouble().stream())
+        .map(HealthIndicator.Trouble::text)
         .toList();
   }
 
-  List<Duty.Trouble> troubles() {
+  List<HealthIndicator.Trouble> troubles() {
     return Stream.concat(
-            duties.stream().flatMap(duty -> duty.trouble().stream()),
+            indicators.stream().flatMap(indicator -> indicator.trouble().stream()),
             ReloadedFiles.troubles(key -> config.getOptionalValue(key, String.class)).stream())
         .toList();
   }

@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Answers reads of the Events about this service's objects; the gateway puts them together. */
-final class Eventing {
+final class EventHandler {
   /** Kubernetes files events about objects outside namespaces here. */
   private static final String NAMESPACE_OF_CLUSTER_SCOPED = "default";
 
@@ -38,7 +38,7 @@ final class Eventing {
   /**
    * @param service what reports the events, such as {@code machine-svc}
    */
-  Eventing(EventLog log, String service) {
+  EventHandler(EventLog log, String service) {
     this.log = log;
     this.service = service;
   }

@@ -4,4 +4,4 @@ package io.clusterapi.provider.part;
  * The removed object that made the resources which another has adopted (ADR 0056). The resources
  * keep its marks and names, since not every cloud can change them.
  */
-public record Predecessor(String uid, String name) {}
+public record PreviousOwner(String uid, String name) {}

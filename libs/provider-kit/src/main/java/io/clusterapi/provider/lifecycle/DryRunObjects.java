@@ -10,7 +10,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.check.MachineGroup;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
-import io.clusterapi.provider.part.Draft;
+import io.clusterapi.provider.part.DryRunObject;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.Parts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -21,19 +21,19 @@ import java.util.Optional;
  * Puts the rules of a provider's controllers into the form that a check needs. Each method is empty
  * if the snapshot lacks an object that it needs.
  */
-public final class Drafts {
+public final class DryRunObjects {
   private static final String BOOTSTRAP_DATA = "bootstrap-data";
 
-  private Drafts() {}
+  private DryRunObjects() {}
 
-  public static <C extends HasMetadata> Optional<Draft> ofCluster(
+  public static <C extends HasMetadata> Optional<DryRunObject> ofCluster(
       InfraClusterController<C> controller, String name, ClusterSnapshot snapshot) {
     ClusterDesired cluster = snapshot.view(ClusterDesired.class).orElseThrow();
     return snapshot
         .sharedNamed(controller.type(), name)
         .map(
             object ->
-                new Draft(
+                new DryRunObject(
                     object,
                     PartOwner.of(object, controller.nameInCloud(object, snapshot)),
                     controller.account(object, snapshot),
@@ -46,7 +46,7 @@ public final class Drafts {
 
   /** One machine of a group, in one failure domain. */
   public static <M extends HasMetadata, T extends HasMetadata, C extends HasMetadata>
-      Optional<Draft> ofMachine(
+      Optional<DryRunObject> ofMachine(
           InfraMachineController<M, T, C> controller,
           MachineGroup group,
           String failureDomain,
@@ -73,7 +73,7 @@ public final class Drafts {
             false);
     HostContext<C> context = new HostContext<>(cluster, clusterParts, request, snapshot.cluster());
     return Optional.of(
-        new Draft(
+        new DryRunObject(
             object,
             PartOwner.of(object, snapshot.cluster()),
             controller.account(object, cluster, snapshot),
@@ -103,7 +103,7 @@ public final class Drafts {
   }
 
   /** A pool with one instance. */
-  public static <P extends HasMetadata, C extends HasMetadata> Optional<Draft> ofPool(
+  public static <P extends HasMetadata, C extends HasMetadata> Optional<DryRunObject> ofPool(
       InfraPoolController<P, C> controller,
       MachineGroup group,
       Parts clusterParts,
@@ -118,7 +118,7 @@ public final class Drafts {
         new PoolContext<>(
             cluster.get(), clusterParts, request(group, snapshot), snapshot.cluster());
     return Optional.of(
-        new Draft(
+        new DryRunObject(
             object,
             PartOwner.of(object, snapshot.cluster()),
             controller.account(cluster.get(), snapshot),

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of what clients send, as in Kubernetes. */
-class WritingTest {
+class WriteHandlerTest {
   private static final String IDENTITIES =
       "/apis/infrastructure.cluster.x-k8s.io/v1beta2/awsclusterstaticidentities";
   private static final String DEPLOYMENTS =
@@ -40,8 +40,8 @@ class WritingTest {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
   private final InMemoryStore store = new InMemoryStore();
-  private final Writing writing =
-      new Writing(
+  private final WriteHandler writing =
+      new WriteHandler(
           store,
           new ModelRules(),
           Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC));
@@ -83,14 +83,14 @@ class WritingTest {
             return Uni.createFrom().item(object).emitOn(afterReading::add);
           }
         };
-    Writing racing = new Writing(store, slow, Clock.systemUTC());
+    WriteHandler racing = new WriteHandler(store, slow, Clock.systemUTC());
     List<CompletableFuture<Answer>> answers = new ArrayList<>();
 
     for (int i = 0; i < 200; i++) {
       answers.add(
           racing
               .patch(
-                  call(CONFIG_MAPS + "/a", "one", Writing.MERGE_PATCH),
+                  call(CONFIG_MAPS + "/a", "one", WriteHandler.MERGE_PATCH),
                   bytes("{\"data\":{\"k%d\":\"x\"}}".formatted(i)))
               .subscribeAsCompletionStage());
     }
@@ -249,7 +249,7 @@ class WritingTest {
     String inOlderVersion = md.replace("v1beta2", "v1beta1");
     done(
         writing.patch(
-            call(inOlderVersion, "two", Writing.MERGE_PATCH),
+            call(inOlderVersion, "two", WriteHandler.MERGE_PATCH),
             bytes("{\"spec\":{\"replicas\":4}}")));
     ObjectNode patched = store.find(kind, "default", "md").await().indefinitely().get().object();
     ObjectNode leftOut = patched.deepCopy();
@@ -278,8 +278,8 @@ class WritingTest {
             return new Features(List.of(Feature.field(2, "MachineDeployment", "spec.paused")));
           }
         };
-    Writing gated = new Writing(store, newer, Clock.systemUTC());
-    Call apply = call(DEPLOYMENTS + "/md", "one", Writing.APPLY_PATCH);
+    WriteHandler gated = new WriteHandler(store, newer, Clock.systemUTC());
+    Call apply = call(DEPLOYMENTS + "/md", "one", WriteHandler.APPLY_PATCH);
     done(gated.patch(apply, bytes(DEPLOYMENT.formatted(1, ""))));
 
     assertThatThrownBy(
@@ -299,7 +299,7 @@ class WritingTest {
   }
 
   private ObjectNode apply(String path, String manager, String body) {
-    return done(writing.patch(call(path, manager, Writing.APPLY_PATCH), bytes(body)));
+    return done(writing.patch(call(path, manager, WriteHandler.APPLY_PATCH), bytes(body)));
   }
 
   private static ObjectNode done(Uni<Answer> answer) {

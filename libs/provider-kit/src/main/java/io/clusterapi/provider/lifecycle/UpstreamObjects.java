@@ -5,17 +5,17 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.ServiceDefinition;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
-import io.clusterapi.provider.part.Heir;
 import io.clusterapi.provider.part.PartOwner;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.provider.part.UpstreamObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
 /** Puts the rules of a provider's controllers into the form that a survey needs. */
-public final class Heirs {
-  private Heirs() {}
+public final class UpstreamObjects {
+  private UpstreamObjects() {}
 
-  /** An object has no heir for this reason. */
+  /** An object cannot be taken over for this reason. */
   public static final class Unfit extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -29,7 +29,7 @@ public final class Heirs {
    *
    * @throws Unfit when the object lacks its Cluster, its Machine or its providerID
    */
-  public static Optional<Heir> of(
+  public static Optional<UpstreamObject> of(
       HasMetadata object, ServiceDefinition service, ClusterSnapshot snapshot) {
     for (Controller<?> controller : service.controllers()) {
       if (!controller.type().isInstance(object)) {
@@ -46,7 +46,7 @@ public final class Heirs {
     return Optional.empty();
   }
 
-  private static <C extends HasMetadata> Heir ofCluster(
+  private static <C extends HasMetadata> UpstreamObject ofCluster(
       InfraClusterController<C> controller, HasMetadata given, ClusterSnapshot snapshot) {
     C object = controller.type().cast(given);
     ClusterDesired cluster =
@@ -57,7 +57,7 @@ public final class Heirs {
                 () ->
                     new Unfit(
                         "is not owned by its Cluster.\nLet upstream set metadata.ownerReferences."));
-    return new Heir(
+    return new UpstreamObject(
         object,
         PartOwner.of(object, snapshot.cluster()),
         controller.account(object, snapshot),
@@ -69,7 +69,7 @@ public final class Heirs {
                 .map(InfraClusterController.Refusal::message));
   }
 
-  private static <M extends HasMetadata, C extends HasMetadata> Heir ofMachine(
+  private static <M extends HasMetadata, C extends HasMetadata> UpstreamObject ofMachine(
       InfraMachineController<M, ?, C> controller, HasMetadata given, ClusterSnapshot snapshot) {
     M object = controller.type().cast(given);
     String providerId = InfraContract.providerId(object);
@@ -92,7 +92,7 @@ public final class Heirs {
     }
     HostContext<C> context =
         new HostContext<>(cluster, clusterParts.orElse(Parts.NONE), request, snapshot.cluster());
-    return new Heir(
+    return new UpstreamObject(
         object,
         PartOwner.of(object, snapshot.cluster()),
         controller.account(object, cluster, snapshot),

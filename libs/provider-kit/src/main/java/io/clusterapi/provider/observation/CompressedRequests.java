@@ -17,7 +17,7 @@ import java.util.Map;
  * Packs watch requests, since a part may be in use for years. The same part of two clusters differs
  * in little more than names and identifiers, so a request is compressed against an earlier one.
  */
-final class PackedRequests {
+final class CompressedRequests {
   private static final int MOST_SAMPLES = 500;
   private static final int MOST_SAMPLE_BYTES = 4096;
   private static final int NO_TEXT = -1;

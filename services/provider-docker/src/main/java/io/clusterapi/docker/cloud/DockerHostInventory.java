@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.docker.engine.Engine;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
-import io.clusterapi.provider.driver.Census;
+import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import java.util.List;
 
 /** Lists the containers that have an owner's label. */
-public final class DockerCensus implements Census {
+public final class DockerHostInventory implements HostInventory {
   private final Engine engine;
 
-  public DockerCensus(Engine engine) {
+  public DockerHostInventory(Engine engine) {
     this.engine = engine;
   }
 
@@ -25,7 +25,9 @@ public final class DockerCensus implements Census {
 
   @Override
   public List<Marked> list(Account account) {
-    return await(engine.listContainers(Labels.OWNER)).stream().map(DockerCensus::describe).toList();
+    return await(engine.listContainers(Labels.OWNER)).stream()
+        .map(DockerHostInventory::describe)
+        .toList();
   }
 
   private static Marked describe(JsonNode container) {

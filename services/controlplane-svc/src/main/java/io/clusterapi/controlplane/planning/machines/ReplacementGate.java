@@ -30,7 +30,7 @@ import java.util.function.BooleanSupplier;
  * Asks the {@link Arbiter} which Machines a control plane may replace, and from which spec it
  * builds new ones.
  */
-public final class Admittance {
+public final class ReplacementGate {
   /** A held rollout would have renewed the certificates, so a hold must not outlast them. */
   private static final int LAST_DAYS = 7;
 
@@ -45,7 +45,7 @@ public final class Admittance {
   /**
    * @param lacksSnapshot whether a schedule still wants its snapshot before the declared version
    */
-  public Admittance(
+  public ReplacementGate(
       KubeadmControlPlane controlPlane,
       KnownCluster cluster,
       ControlPlaneMemory memory,

@@ -27,8 +27,8 @@ import org.jboss.logging.Logger;
  *
  * <p>Everything runs on the event loop of the connection.
  */
-final class Watching implements Flow.Subscriber<ResourceChange> {
-  private static final Logger LOG = Logger.getLogger(Watching.class);
+final class WatchStream implements Flow.Subscriber<ResourceChange> {
+  private static final Logger LOG = Logger.getLogger(WatchStream.class);
 
   private static final long BOOKMARK_MILLIS = 30_000;
 
@@ -56,7 +56,7 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
   private boolean ended;
   private Runnable forget = () -> {};
 
-  Watching(
+  WatchStream(
       Vertx vertx,
       Call call,
       ResourceStore store,
@@ -79,7 +79,7 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
    * Begins with the current objects when no resource version, or 0, is asked for, unless the client
    * says that it wants none of them.
    */
-  void start(Reading reading, OpenWatches watches) {
+  void start(ReadHandler reading, OpenWatches watches) {
     long from = call.number("resourceVersion", 0);
     boolean initialEvents = call.flag("sendInitialEvents");
     boolean onlyNews = !initialEvents && call.query().containsKey("sendInitialEvents");
@@ -128,7 +128,7 @@ final class Watching implements Flow.Subscriber<ResourceChange> {
     }
   }
 
-  private void initial(Reading.Found found, boolean markEnd) {
+  private void initial(ReadHandler.Found found, boolean markEnd) {
     if (ended) {
       return;
     }

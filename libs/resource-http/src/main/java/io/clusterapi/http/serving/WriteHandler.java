@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Create, replace and patch of objects and of their status. */
-public final class Writing {
+public final class WriteHandler {
   /** How often a patch that names no resource version is computed anew after losing a race. */
   private static final int PATCH_ATTEMPTS = 20;
 
@@ -45,7 +45,7 @@ public final class Writing {
   private final Clock clock;
   private final KeyedQueue<List<String>> retries = new KeyedQueue<>();
 
-  public Writing(ResourceStore store, ObjectRules rules, Clock clock) {
+  public WriteHandler(ResourceStore store, ObjectRules rules, Clock clock) {
     this.store = store;
     this.rules = rules;
     this.clock = clock;

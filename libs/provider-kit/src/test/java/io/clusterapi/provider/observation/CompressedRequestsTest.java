@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class PackedRequestsTest {
+class CompressedRequestsTest {
   private static final Account ACCOUNT = new Account("here", "default");
 
-  private final PackedRequests requests = new PackedRequests();
+  private final CompressedRequests requests = new CompressedRequests();
   private final Random random = new Random(1);
 
   @Test

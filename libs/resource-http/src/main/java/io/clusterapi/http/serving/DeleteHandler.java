@@ -17,20 +17,20 @@ import java.util.List;
 import java.util.Map;
 
 /** Deletes objects, one by name or all that a selector finds. */
-final class Deleting {
+final class DeleteHandler {
   private static final int ATTEMPTS = 20;
 
   private final ResourceStore store;
   private final ObjectRules rules;
   private final DeletionGuard guard;
-  private final Reading reading;
+  private final ReadHandler reading;
   private final Representing representing;
 
-  Deleting(
+  DeleteHandler(
       ResourceStore store,
       ObjectRules rules,
       DeletionGuard guard,
-      Reading reading,
+      ReadHandler reading,
       Representing representing) {
     this.store = store;
     this.rules = rules;
@@ -122,7 +122,7 @@ final class Deleting {
                         .replace(
                             live,
                             Holds.release(live.object()),
-                            List.of(Writing.note(ApiReason.DeletionRequested, call)))
+                            List.of(WriteHandler.note(ApiReason.DeletionRequested, call)))
                         .map(StoredResource::object);
                   }
                   if (isDeleting(live) && options.propagation == Propagation.BACKGROUND) {
@@ -155,7 +155,7 @@ final class Deleting {
                     : store.delete(
                         last,
                         options.propagation,
-                        List.of(Writing.note(ApiReason.DeletionRequested, call))))
+                        List.of(WriteHandler.note(ApiReason.DeletionRequested, call))))
         .map(StoredResource::object);
   }
 

@@ -25,13 +25,13 @@ import java.util.Set;
  *
  * <p>Everything runs on the event loop of the connection.
  */
-final class EventWatching {
+final class EventWatchStream {
   private static final long BOOKMARK_MILLIS = 30_000;
   private static final long DEFAULT_SECONDS = 45 * 60;
 
   private final Vertx vertx;
   private final Context context;
-  private final Eventing eventing;
+  private final EventHandler eventing;
   private final ApiPath path;
   private final FieldSelector fields;
   private final LabelSelector labels;
@@ -46,9 +46,9 @@ final class EventWatching {
   private long bookmarkTimer;
   private long endTimer;
 
-  EventWatching(
+  EventWatchStream(
       Vertx vertx,
-      Eventing eventing,
+      EventHandler eventing,
       ApiPath path,
       Map<String, String> query,
       HttpServerResponse response) {
@@ -58,7 +58,7 @@ final class EventWatching {
     this.path = path;
     this.fields = Events.selector(path.group(), query.get("fieldSelector"));
     this.labels = LabelSelector.parse(query.get("labelSelector"));
-    this.namespaces = Eventing.stored(path);
+    this.namespaces = EventHandler.stored(path);
     this.response = response;
   }
 
