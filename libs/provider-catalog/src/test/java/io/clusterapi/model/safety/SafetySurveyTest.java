@@ -29,6 +29,7 @@ class SafetySurveyTest {
   @Test
   void aGuardedClusterIsSafe() {
     fleet.putSnapshot("s2", Duration.ofHours(5));
+    fleet.put("Machine/booting", "spec: {clusterName: shop}");
 
     SafetyReport report = fleet.report();
 
@@ -68,6 +69,10 @@ class SafetySurveyTest {
       Machine/m1 | status: {certificatesExpiryDate: '2027-01-24T09:00:00Z'} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rollout restart kcp/cp -n retail
       KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-01T00:00:00Z'}} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl rotate cluster shop -n retail --targets EtcdCA
       Cluster/shop | status: {conditions: [{type: Available, status: 'False'}]} | Safe | NotAvailable | 20m 1h yes - - 331d - | clusterctl describe cluster shop -n retail
+      Machine/m2 | {spec: {clusterName: shop}, status: {nodeRef: {name: m2}}} | Unknown | CertificatesUnknown | 20m 1h yes - - unknown - | clusterctl describe cluster shop -n retail
+      KubeadmControlPlane/cp | spec: {version: v1.34.0} | Unknown | EtcdutlMissing | 20m 1h yes - - 331d - | kubectl edit kubeadmcontrolplane cp -n retail
+      EtcdRestore/r | {spec: {clusterName: shop, clusterUID: u1}, status: {phase: Checking}} | Warning | RestoreRuns | 20m 1h yes - - 331d restore | clusterctl describe cluster shop -n retail
+      EtcdRestore/r | {spec: {clusterName: shop, clusterUID: u1}, status: {phase: Booting}} | Unsafe | RestoreRuns | 20m 1h yes - - 331d restore | clusterctl describe cluster shop -n retail
       Cluster/shop | spec: {paused: true} | Warning | Paused | 20m 1h yes - - 331d paused | clusterctl describe cluster shop -n retail
       Cluster/shop | metadata: {annotations: {operations.clusterapi.io/rollout-state: '{"change":{"id":"c"},"waiting":{"reason":"WaitingForWindow","message":"waits"}}'}} | Safe | ChangeHeld | 20m 1h yes - - 331d window | clusterctl describe cluster shop -n retail
       """)
@@ -115,6 +120,8 @@ class SafetySurveyTest {
   @Test
   void endedOrdersAndThoseOfAnEarlierClusterDoNotCount() {
     fleet.put("DeletionRequest/d", "spec: {clusterName: shop, clusterUID: earlier}");
+    fleet.put("EtcdRestore/a", "spec: {clusterName: shop, clusterUID: earlier}");
+    fleet.put("EtcdRestore/b", "{spec: {clusterName: shop}, status: {finishedAt: then}}");
     fleet.put("CredentialRotation/a", "spec: {clusterName: shop, clusterUID: earlier}");
     fleet.put("CredentialRotation/b", "{spec: {clusterName: shop}, status: {finishedAt: then}}");
 
@@ -129,6 +136,7 @@ class SafetySurveyTest {
     "Machine, 20m 1h yes - - unknown -",
     "DeletionRequest, 20m 1h yes unknown - 331d -",
     "CredentialRotation, 20m 1h yes - unknown 331d -",
+    "EtcdRestore, 20m 1h yes - - 331d unknown",
     "MaintenanceWindow, 20m 1h yes - - 331d -",
     "RolloutPolicy, 20m 1h yes - - 331d -"
   })
@@ -198,7 +206,7 @@ class SafetySurveyTest {
 
     SafetyReport report = SafetySurvey.run(large, List.of(""), "", SafetyLimits.DEFAULT, NOW);
 
-    assertThat(large.lists).hasSize(11).doesNotHaveDuplicates();
+    assertThat(large.lists).hasSize(12).doesNotHaveDuplicates();
     assertThat(large.served).hasSizeGreaterThan(3_000 * 35);
     assertThat(large.keptAtTheEnd).as("objects of earlier pages").isLessThanOrEqualTo(500);
     assertThat(report.summary()).isEqualTo("3000 clusters: 1 unsafe, 2999 safe.");

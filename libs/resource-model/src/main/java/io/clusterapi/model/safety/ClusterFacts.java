@@ -35,11 +35,19 @@ final class ClusterFacts {
     }
   }
 
+  record Restore(String name, String phase, Progress progress) {
+    boolean hasNoControlPlane() {
+      return phase.equals("RemovingMachines") || phase.equals("Booting");
+    }
+  }
+
   /**
    * @param snapshotReason of the condition EtcdSnapshotsCurrent; empty without it
    * @param snapshotProblem the message of that condition; null unless it is false
+   * @param missingEtcdutl why its image of etcd cannot restore; null if it can
    */
-  record ControlPlane(boolean externalEtcd, String snapshotReason, String snapshotProblem) {}
+  record ControlPlane(
+      boolean externalEtcd, String snapshotReason, String snapshotProblem, String missingEtcdutl) {}
 
   final String namespace;
   final String name;
@@ -59,7 +67,11 @@ final class ClusterFacts {
   Schedule schedule;
   Deletion deletion;
   Rotation rotation;
+  Restore restore;
   CertificateEnd certificate;
+
+  /** A joined Machine whose certificates have no known end. */
+  String undatedMachine;
 
   ClusterFacts(JsonNode cluster) {
     namespace = ClusterGuards.namespace(cluster);
@@ -101,12 +113,19 @@ final class ClusterFacts {
             current.path("reason").asText(),
             current.path("status").asText().equals(Conditions.FALSE)
                 ? current.path("message").asText()
-                : null);
+                : null,
+            EtcdImages.findMissingEtcdutl(plane).orElse(null));
     CertificateEnd.ofControlPlane(plane).forEach(this::addCertificate);
   }
 
   void addMachine(JsonNode machine) {
-    CertificateEnd.ofMachine(machine).forEach(this::addCertificate);
+    Optional<CertificateEnd> end = CertificateEnd.ofMachine(machine).findFirst();
+    end.ifPresent(this::addCertificate);
+    if (end.isEmpty()
+        && machine.path("status").has("nodeRef")
+        && !ClusterGuards.isDeleting(machine)) {
+      undatedMachine = ClusterGuards.name(machine);
+    }
   }
 
   private void addCertificate(CertificateEnd found) {
@@ -154,6 +173,19 @@ final class ClusterFacts {
       return other.progress().isStalled();
     }
     return one.at() != null && (other.at() == null || one.at().isBefore(other.at()));
+  }
+
+  /** A restore that has removed the control plane counts before any other. */
+  void addRestore(JsonNode found) {
+    if (ClusterGuards.isOrderFor(found, uid)
+        && ClusterGuards.isUnfinished(found)
+        && (restore == null || !restore.hasNoControlPlane())) {
+      restore =
+          new Restore(
+              ClusterGuards.name(found),
+              found.at("/status/phase").asText(),
+              Progress.among(Conditions.read(found)));
+    }
   }
 
   /** At most one rotation has begun. The others wait for it. */

@@ -30,8 +30,8 @@ public final class ClusterGuards {
     return order.at("/spec/clusterUID").asText(clusterUid).equals(clusterUid);
   }
 
-  public static boolean isUnfinished(JsonNode rotation) {
-    return !rotation.path("status").has("finishedAt");
+  public static boolean isUnfinished(JsonNode order) {
+    return !order.path("status").has("finishedAt");
   }
 
   static boolean isDeleting(JsonNode object) {

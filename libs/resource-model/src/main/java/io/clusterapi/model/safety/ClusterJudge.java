@@ -10,6 +10,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.CredentialRotationSpec;
 import io.clusterapi.model.operations.DeletionRequest;
+import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.operations.EtcdSnapshotScheduleSpec;
@@ -117,12 +118,24 @@ final class ClusterJudge {
     String age = formatSpan(snapshotAge());
     Verdict verdict =
         snapshotAge().compareTo(around.limits().snapshotAge()) <= 0
-            ? Safe
+            ? checkRestorable()
             : findLackOfSnapshot(
                 "SnapshotTooOld",
                 "Its newest readable snapshot is %s old, and the limit is %s."
                     .formatted(age, formatSpan(around.limits().snapshotAge())));
     return new Cell(verdict, age, cluster.snapshot.name(), cluster.snapshot.takenAt());
+  }
+
+  /** The host may have its own etcdutl, which the plane cannot know. */
+  private Verdict checkRestorable() {
+    if (cluster.controlPlane == null) {
+      return Unknown;
+    }
+    String problem = cluster.controlPlane.missingEtcdutl();
+    String edit =
+        "kubectl edit kubeadmcontrolplane %s -n %s"
+            .formatted(cluster.controlPlaneName, cluster.namespace);
+    return problem == null ? Safe : find(Unknown, "EtcdutlMissing", problem, edit);
   }
 
   private Cell checkMissingSnapshot() {
@@ -295,6 +308,12 @@ final class ClusterJudge {
     if (partial && !tooShort) {
       return UNKNOWN;
     }
+    if (cluster.undatedMachine != null && !tooShort) {
+      String why =
+          "The plane has not read when the certificates of Machine %s end, so it cannot renew them in time."
+              .formatted(cluster.undatedMachine);
+      return cell(find(Unknown, "CertificatesUnknown", why, describe()), UNKNOWN.text());
+    }
     Verdict verdict = Safe;
     if (tooShort || left.compareTo(CERTIFICATE_WARNING) < 0) {
       verdict =
@@ -319,10 +338,31 @@ final class ClusterJudge {
     return target == null ? describe() : command("rotate cluster") + " --targets " + target;
   }
 
+  private Cell checkRestore(ClusterFacts.Restore restore) {
+    boolean down = restore.hasNoControlPlane();
+    String why =
+        "EtcdRestore %s %s. %s"
+            .formatted(
+                restore.name(),
+                down ? "is replacing its control plane" : "is unfinished",
+                restore.progress().message());
+    return new Cell(
+        find(down ? Unsafe : Warning, "RestoreRuns", why, describe()),
+        "restore",
+        restore.name(),
+        null);
+  }
+
   private Cell checkHold() {
+    if (cluster.restore != null) {
+      return checkRestore(cluster.restore);
+    }
     if (cluster.paused) {
       String why = "It is paused, so it gets no snapshots, repairs or new certificates.";
       return cell(find(Warning, "Paused", why, describe()), "paused");
+    }
+    if (cluster.usesKubeadm() && isUnread(EtcdRestore.class)) {
+      return UNKNOWN;
     }
     if (cluster.heldChange.isEmpty()) {
       return NOTHING;

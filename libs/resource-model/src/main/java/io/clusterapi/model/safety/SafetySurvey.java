@@ -17,6 +17,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineHealthCheck;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.DeletionRequest;
+import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.operations.MaintenanceWindow;
@@ -122,6 +123,7 @@ public final class SafetySurvey {
     list(KubeadmControlPlane.class, "", this::addControlPlane);
     listByCluster(DeletionRequest.class, "", ClusterFacts::addDeletion);
     listByCluster(CredentialRotation.class, "", ClusterFacts::addRotation);
+    listByCluster(EtcdRestore.class, "", ClusterFacts::addRestore);
     listByCluster(
         MachineHealthCheck.class,
         "",

@@ -1,57 +1,27 @@
 package io.clusterapi.controlplane.planning.restore;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.controlplane.planning.cluster.Metadata;
-import io.clusterapi.controlplane.planning.cluster.Versions;
 import io.clusterapi.controlplane.planning.machines.NewMachineQuestion;
 import io.clusterapi.controlplane.planning.state.Restores;
 import io.clusterapi.controlplane.planning.state.RunningSpec;
 import io.clusterapi.loop.plan.Operation;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.operations.EtcdRestoreSpec;
 import io.clusterapi.model.operations.Progress;
+import io.clusterapi.model.safety.EtcdImages;
 import io.clusterapi.planning.ChildNames;
 import java.util.Optional;
-import org.semver4j.Semver;
 
 /** Whether the Machine that follows the old control plane can start, and can restore etcd. */
 final class NewMachineChecks {
-  private static final String IMAGE_TAG =
-      "spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.imageTag";
-
   private NewMachineChecks() {}
 
-  /**
-   * etcdctl cannot restore since etcd 3.6, and Kubernetes' image has etcdutl only since 3.6.5.
-   * kubeadm takes 3.6.4 in v1.34.0 and v1.34.1.
-   */
   static Optional<Progress> findMissingEtcdutl(RestoreScope scope) {
-    KubeadmControlPlane next = scope.specToBoot();
-    String version = next.getSpec().version;
-    String tag = Mapper.toTree(next).at("/" + IMAGE_TAG.replace('.', '/')).asText();
-    boolean missing = tag.isEmpty() ? isEarly(version, 1, 34, 2) : isEarly(tag, 3, 6, 5);
-    if (!missing || scope.waives(EtcdRestoreSpec.ETCDUTL)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Progress.stalled(
-            "EtcdutlMissing",
-            ("KubeadmControlPlane %s would run %s, whose image lacks etcdutl and cannot restore a"
-                        + " snapshot. Set %s to 3.6.5-0 or newer, or use a host that has etcdutl. %s")
-                    .formatted(
-                        Metadata.name(next),
-                        tag.isEmpty() ? "the etcd of Kubernetes " + version : "etcd " + tag,
-                        IMAGE_TAG,
-                        Restores.describeWaiver(EtcdRestoreSpec.ETCDUTL))
-                + describeHeldEdit(scope)));
-  }
-
-  /** Whether the version is an earlier patch of the same minor version. */
-  private static boolean isEarly(String version, int major, int minor, int patch) {
-    Semver found = Versions.of(version);
-    return found.getMajor() == major && found.getMinor() == minor && found.getPatch() < patch;
+    return EtcdImages.findMissingEtcdutl(Mapper.toTree(scope.specToBoot()))
+        .filter(problem -> !scope.waives(EtcdRestoreSpec.ETCDUTL))
+        .map(problem -> problem + " " + Restores.describeWaiver(EtcdRestoreSpec.ETCDUTL))
+        .map(problem -> Progress.stalled("EtcdutlMissing", problem + describeHeldEdit(scope)));
   }
 
   /**
