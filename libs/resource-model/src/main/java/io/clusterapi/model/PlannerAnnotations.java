@@ -20,6 +20,7 @@ public final class PlannerAnnotations {
           StageMember.ANNOTATION,
           InPlaceMarks.UPDATER,
           EtcdRestore.SNAPSHOT_TIME,
+          EtcdRestore.VERSION,
           EtcdSnapshotSchedule.IN_FORCE,
           CredentialRotation.STEP,
           CredentialRotation.BEGUN,

@@ -34,8 +34,8 @@ public class EtcdRestore extends CustomResource<EtcdRestoreSpec, EtcdRestoreStat
   public static final String SNAPSHOT_TIME = "operations.clusterapi.io/restored-to";
 
   /**
-   * A control plane has this annotation while an unfinished restore names a version. A topology may
-   * go back to that version.
+   * A control plane has this annotation while an unfinished restore names an older version. A
+   * change to that version is an undo, and needs no permit.
    */
   public static final String VERSION = "operations.clusterapi.io/restore-version";
 

@@ -4,6 +4,7 @@ import io.clusterapi.controlplane.planning.certificates.KubeconfigUpkeep;
 import io.clusterapi.controlplane.planning.cluster.ControlPlaneReason;
 import io.clusterapi.controlplane.planning.cluster.Labels;
 import io.clusterapi.controlplane.planning.cluster.Metadata;
+import io.clusterapi.controlplane.planning.cluster.Versions;
 import io.clusterapi.controlplane.planning.machines.ControlPlaneScope;
 import io.clusterapi.controlplane.planning.machines.MachineRequests;
 import io.clusterapi.controlplane.planning.machines.UpToDate;
@@ -20,6 +21,8 @@ import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.planning.Note;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.semver4j.Semver;
 
 /** A control plane's part of a restore: it deletes all Machines, creates one, and does no more. */
 public final class Rebuild {
@@ -29,7 +32,7 @@ public final class Rebuild {
   public static boolean plan(ControlPlaneScope scope) {
     Optional<EtcdRestore> restore = Restores.findRunning(scope.cluster(), scope.snapshot());
     annotate(EtcdRestore.IN_PROGRESS, restore.map(Metadata::name).orElse(null), scope);
-    annotate(EtcdRestore.VERSION, findNamedVersion(scope).orElse(null), scope);
+    annotate(EtcdRestore.VERSION, findUndoVersion(scope).orElse(null), scope);
     if (restore.isEmpty()) {
       int count = scope.memory().restores().size();
       annotate(EtcdRestore.COUNT, count == 0 ? null : Integer.toString(count), scope);
@@ -85,11 +88,27 @@ public final class Rebuild {
     }
   }
 
-  private static Optional<String> findNamedVersion(ControlPlaneScope scope) {
+  private static Optional<String> findUndoVersion(ControlPlaneScope scope) {
     return EtcdSnapshots.unfinishedRestores(scope.snapshot())
         .filter(restore -> restore.getSpec().clusterUID.equals(scope.cluster().uid()))
         .max(Restores.BY_AGE)
-        .map(restore -> restore.getSpec().version);
+        .map(restore -> restore.getSpec().version)
+        // An undo stays one after it has removed the newer version.
+        .filter(
+            version ->
+                version.equals(Metadata.annotations(scope.object()).get(EtcdRestore.VERSION))
+                    || leadsBack(version, scope));
+  }
+
+  /** Whether the cluster has reached this version, and the spec or a Machine has a newer one. */
+  private static boolean leadsBack(String version, ControlPlaneScope scope) {
+    Semver named = Versions.of(version);
+    return !named.isGreaterThan(Versions.of(scope.replacementGate().running().version()))
+        && Stream.concat(
+                Stream.of(scope.object().getSpec().version),
+                scope.machines().stream().map(ControlPlaneMachine::version))
+            .map(Versions::of)
+            .anyMatch(named::isLowerThan);
   }
 
   private static void annotate(String key, String value, ControlPlaneScope scope) {

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** While an edit is held, restores, repairs and renewals build the spec that runs. */
 class RunningSpecTest extends HoldFixture {
@@ -96,8 +98,25 @@ class RunningSpecTest extends HoldFixture {
     assertThat(Metadata.annotations(cluster.controlPlane()))
         .containsEntry(EtcdRestore.VERSION, "v1.35.3");
 
+    cluster.stalled.add(Restores.AWAIT_KUBELETS);
     declare("v1.35.3", "cp");
+    assertThat(Metadata.annotations(cluster.controlPlane()))
+        .containsEntry(EtcdRestore.VERSION, "v1.35.3");
+    resume();
     assertThat(running()).hasSize(3).containsOnly(OLD);
+    assertThat(Metadata.annotations(cluster.controlPlane())).doesNotContainKey(EtcdRestore.VERSION);
+  }
+
+  /** cluster-svc lets each change to the published version pass its policy. */
+  @ParameterizedTest
+  @CsvSource({"v1.36.0, v1.36.0", "v1.36.0, v1.35.4", "v1.35.3, v1.36.0", "v1.35.3, v1.35.3"})
+  void aRestoreThatLeadsToNoOlderVersionIsNoUndo(String declared, String named) {
+    tell(ClusterRollout.IDLE);
+    declare(declared, "next");
+    cluster.stalled.add(Restores.COPY);
+
+    restore(", version: " + named);
+
     assertThat(Metadata.annotations(cluster.controlPlane())).doesNotContainKey(EtcdRestore.VERSION);
   }
 
