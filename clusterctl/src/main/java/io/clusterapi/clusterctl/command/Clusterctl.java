@@ -24,10 +24,13 @@ import io.clusterapi.clusterctl.command.stack.Setup;
 import io.clusterapi.clusterctl.command.stack.Version;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.topology.proposal.ProposalRefused;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -43,31 +46,35 @@ import picocli.CommandLine.Spec;
 public final class Clusterctl implements Runnable {
 
   private static final String DEBUG = "CLUSTERCTL_DEBUG";
-  private static final List<Class<?>> COMMANDS =
+
+  /** A heading of the help, and its commands. */
+  private record Task(String heading, List<Class<?>> commands) {}
+
+  private static final List<Task> TASKS =
       List.of(
-          Generate.class,
-          Check.class,
-          Get.class,
-          Describe.class,
-          GatherBundle.class,
-          Delete.class,
-          Rollout.class,
-          Snapshot.class,
-          Rotate.class,
-          PrintCredential.class,
-          Topology.class,
-          Bootstrap.class,
-          Setup.class,
-          Alpha.class,
-          Version.class,
-          Completion.class,
-          Config.class,
-          Convert.class,
-          Init.class,
-          MoveCommand.class,
-          BackupCommand.class,
-          RestoreCommand.class,
-          Upgrade.class);
+          new Task(
+              "Create clusters",
+              List.of(Generate.class, Check.class, Topology.class, Convert.class)),
+          new Task("Inspect clusters", List.of(Get.class, Describe.class, GatherBundle.class)),
+          new Task(
+              "Change and protect clusters",
+              List.of(Upgrade.class, Rollout.class, Snapshot.class, Rotate.class, Delete.class)),
+          new Task(
+              "Run the management plane",
+              List.of(
+                  Init.class,
+                  Bootstrap.class,
+                  Setup.class,
+                  Config.class,
+                  MoveCommand.class,
+                  BackupCommand.class,
+                  RestoreCommand.class)),
+          new Task(
+              "Other commands",
+              List.of(PrintCredential.class, Completion.class, Version.class, Alpha.class)));
+
+  private static final List<Class<?>> COMMANDS =
+      TASKS.stream().flatMap(task -> task.commands().stream()).toList();
 
   @Spec private CommandSpec spec;
 
@@ -113,6 +120,8 @@ public final class Clusterctl implements Runnable {
   private static CommandLine commandLine(Terminal terminal, List<Class<?>> commands) {
     CommandLine line = new CommandLine(Clusterctl.class, new Factory(terminal));
     commands.forEach(line::addSubcommand);
+    line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Clusterctl::listByTask);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setColorScheme(
@@ -144,6 +153,19 @@ public final class Clusterctl implements Runnable {
           return ExitCodes.FAILED;
         });
     return line;
+  }
+
+  private static String listByTask(CommandLine.Help help) {
+    StringBuilder text = new StringBuilder();
+    for (Task task : TASKS) {
+      Map<String, CommandLine.Help> commands = new LinkedHashMap<>(help.subcommands());
+      commands
+          .values()
+          .removeIf(
+              command -> !task.commands().contains(command.commandSpec().userObject().getClass()));
+      text.append(help.createHeading("%n%s:%n", task.heading())).append(help.commandList(commands));
+    }
+    return text.toString();
   }
 
   /** Refuses options before a subcommand: it would ignore them, even {@code --kubeconfig}. */
