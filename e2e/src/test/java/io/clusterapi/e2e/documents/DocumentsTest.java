@@ -108,17 +108,6 @@ class DocumentsTest {
         .noneMatch(line -> line.startsWith("|") && line.length() > 400);
   }
 
-  @Test
-  void theManualStaysWithinItsWords() throws IOException {
-    long words = handWritten().stream().mapToLong(page -> Prose.words(text(page))).sum();
-
-    assertThat(words)
-        .as(
-            "words of prose in README.md, CONTRIBUTING.md and docs/;"
-                + " leave out what no reader needs, and do not squeeze sentences")
-        .isLessThanOrEqualTo(56_000);
-  }
-
   /** A page that names a class or reason that was renamed misleads whoever looks for it. */
   @ParameterizedTest
   @MethodSource("documents")

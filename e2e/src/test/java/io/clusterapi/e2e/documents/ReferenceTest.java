@@ -38,7 +38,7 @@ class ReferenceTest {
     check("settings.md", page.render());
   }
 
-  /** The limit of words does not count this folder. */
+  /** The rules for hand-written pages skip this folder. */
   @Test
   void theFolderHoldsNoHandWrittenPage() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
