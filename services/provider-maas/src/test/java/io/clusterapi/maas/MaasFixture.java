@@ -171,6 +171,12 @@ final class MaasFixture implements ProviderFixture {
     return List.of("maas:AllocateMachine", "maas:ListMachines");
   }
 
+  /** The client repeats a PUT or a DELETE three times, so fewer faults never fail a try. */
+  @Override
+  public int callsWithinTry() {
+    return 4;
+  }
+
   @Override
   public Map<BrokenProvider, String> needless() {
     return Map.of(BrokenProvider.NO_STABLE_TOKEN, "no call of MAAS takes a token");
