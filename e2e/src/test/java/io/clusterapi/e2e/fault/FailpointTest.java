@@ -2,9 +2,13 @@ package io.clusterapi.e2e.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.e2e.stack.CloudLedger.Entry;
+import io.clusterapi.e2e.stack.Invariants;
+import io.clusterapi.e2e.stack.MachineLives;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
+import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Row F1b: a service dies exactly between two steps, at every failpoint once in a cluster's life;
- * in the long lane twenty times, on all providers.
+ * in the long lane twenty times, on all providers. The cluster grows and shrinks meanwhile, and the
+ * cloud has just what it needs.
  */
 @Tag("ci")
 @Simulated
@@ -50,10 +55,13 @@ class FailpointTest {
 
       deaths.at(Failpoint.INTENT_SAVED, provider, 1, cluster::apply);
       deaths.at(Failpoint.CLOUD_CALLED, provider, 1, () -> {});
+      new Nemesis(run).killAndRestart(Component.GATEWAY);
       cluster.awaitReached();
+      assertCloudHasJust(cluster, 1, 1);
       deaths.at(Failpoint.COMMITTED, Component.MACHINE, 3, () -> cluster.scale(3, 2));
       deaths.at(Failpoint.PUBLISHED, Component.CONTROL_PLANE, 3, () -> {});
       cluster.awaitReached();
+      assertCloudHasJust(cluster, 3, 2);
       // With a wish of its own: by now all may be done, and then there are no facts to store.
       deaths.at(Failpoint.FACT_STORED, Component.CLUSTER, 3, () -> cluster.scale(3, 3));
       cluster.awaitReached();
@@ -61,11 +69,44 @@ class FailpointTest {
       cluster.awaitReached();
       deaths.at(Failpoint.MEMBER_REMOVED, Component.CONTROL_PLANE, 1, () -> cluster.scale(1, 1));
       run.converge(Settings.patience(), cluster);
+      assertCloudHasJust(cluster, 1, 1);
+      assertThat(machineLives(cluster.cluster())).as("Machines ever declared").hasSize(6);
       deaths.at(Failpoint.FINALIZER_REMOVED, provider, 2, cluster::delete);
       cluster.awaitGone();
       run.awaitQuiet();
       assertThat(deaths.reached()).containsOnlyKeys(Failpoint.values());
     }
+  }
+
+  /** Only the ledger of AWS names the Machine and the role of each host. */
+  private void assertCloudHasJust(FaultCluster cluster, int controlPlane, int workers) {
+    if (!cluster.infrastructure().equals("aws")) {
+      return;
+    }
+    String name = cluster.name();
+    List<Entry> instances = stack.ledger().live(name, "instance");
+    assertThat(instances)
+        .hasSize(controlPlane + workers)
+        .extracting(Entry::name)
+        .containsExactlyInAnyOrderElementsOf(
+            cluster.cluster().machines().stream()
+                .map(machine -> machine.at("/metadata/name").asText())
+                .toList());
+    assertThat(instances).filteredOn(Entry::role, "control-plane").hasSize(controlPlane);
+    assertThat(stack.ledger().live(name, "vpc")).hasSize(1);
+    assertThat(stack.ledger().live(name, "load-balancer")).hasSize(1);
+    assertThat(stack.ledger().live(name, "etcd-member")).hasSize(controlPlane);
+    assertThat(stack.ledger().history(name, "etcd-member"))
+        .last()
+        .returns(controlPlane, Entry::voters);
+
+    List<Entry> history = stack.ledger().history(name);
+    Invariants.oneInstancePerMachine(history);
+    Invariants.instancesOnlyOfDeclaredMachines(history, machineLives(cluster.cluster()));
+  }
+
+  private Map<String, MachineLives.Life> machineLives(TestCluster cluster) {
+    return MachineLives.of(stack.events().records(), cluster.namespace(), cluster.name());
   }
 
   /** Lets services die at failpoints and counts that they came there. */
