@@ -1,4 +1,4 @@
-# Two EKS clusters for EksUpgradeTest. The first has a class, the second has pools of both kinds and a Fargate profile.
+# Two EKS clusters for EksUpgradeTest. The first has a class, the second has IPv6, pools of both kinds and a Fargate profile.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: ClusterClass
 metadata: {name: eks}
@@ -65,7 +65,11 @@ spec: {}
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: AWSManagedControlPlane
 metadata: {name: eks-pooled}
-spec: {region: eu-central-1, version: "1.34"}
+spec:
+  region: eu-central-1
+  version: "1.34"
+  network: {vpc: {availabilityZoneUsageLimit: 2, ipv6: {}}}
+  addons: [{name: vpc-cni, version: v1.19.2-eksbuild.1}]
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachinePool

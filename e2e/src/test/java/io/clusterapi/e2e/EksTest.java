@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Leaks;
 import io.clusterapi.e2e.stack.Simulated;
@@ -22,9 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * The EKS cluster of the manual, through all services: it gets a worker, upgrades, moves and goes.
- */
+/** The EKS cluster of the manual, through all services: it gets a worker, upgrades and goes. */
 @Tag("ci")
 @Simulated
 class EksTest {
@@ -66,7 +63,7 @@ class EksTest {
 
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
-  void aClusterUpgradesMovesAndGoesAndItsTokenStaysInside() throws Exception {
+  void aClusterUpgradesAndGoesAndItsTokenStaysInside() throws Exception {
     TestCluster cluster = new TestCluster(stack, NAME, NAME);
     String page = Files.readString(Path.of(System.getProperty("capi.root"), "docs/guide/eks.md"));
     for (ManifestObject object :
@@ -99,26 +96,11 @@ class EksTest {
     assertThat(leaks.inRecords(stack.events().records())).as("in Kafka").isEmpty();
     assertThat(leaks.inFiles(stack.local().options().state().logs())).as("in logs").isEmpty();
 
-    try (Stack second = stack.secondPlane()) {
-      var printed =
-          new ClassCluster(stack, cluster)
-              .clusterctl(
-                  Map.of(),
-                  "",
-                  "move",
-                  "-n",
-                  NAME,
-                  "--to-kubeconfig",
-                  second.local().kubeconfig().toString());
-      assertThat(printed.code()).as(printed.err()).isZero();
-      TestCluster moved = new TestCluster(second, NAME, NAME);
-      moved.scaleWorkers(2);
-      moved.awaitReady(0, 2).delete();
-      moved.awaitGone();
-      assertThat(second.api().list("v1", "Secret", NAME, "").items()).isEmpty();
-      assertThat(second.api().list(TestCluster.BOOTSTRAP, "NodeadmConfig", NAME, "").items())
-          .isEmpty();
-    }
+    cluster.delete();
+    cluster.awaitGone();
+    assertThat(stack.api().list("v1", "Secret", NAME, "").items()).isEmpty();
+    assertThat(stack.api().list(TestCluster.BOOTSTRAP, "NodeadmConfig", NAME, "").items())
+        .isEmpty();
     assertThat(stack.ledger().history(NAME, "eks-cluster"))
         .extracting(CloudLedger.Entry::action)
         .containsExactly("create", "delete");

@@ -15,6 +15,7 @@ import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** clusterctl upgrades, describes and moves EKS clusters with a class and with pools. */
 @Tag("ci")
@@ -32,6 +34,8 @@ class EksUpgradeTest {
   private static final String POOLED = "eks-pooled";
 
   private final Stack stack;
+
+  @TempDir private Path folder;
 
   EksUpgradeTest(Stack stack) {
     this.stack = stack;
@@ -63,8 +67,13 @@ class EksUpgradeTest {
         .contains(
             "AWSManagedControlPlane", "/own, v1.35.3", "/managed, v1.35.3", "AWSFargateProfile");
 
+    List<CloudLedger.Entry> before = listLive();
+    assertThat(before)
+        .extracting(CloudLedger.Entry::type)
+        .contains("eks-node-group", "eks-fargate-profile", "egress-only-internet-gateway");
+    moveThroughAnArchive();
+
     try (Stack second = stack.secondPlane()) {
-      List<CloudLedger.Entry> before = listLive();
       clusterctl("move", "--to-kubeconfig=" + second.local().kubeconfig());
       awaitWorkers(second, CLASSY, 1);
       awaitWorkers(second, POOLED, 2);
@@ -82,7 +91,24 @@ class EksUpgradeTest {
       classy.awaitNothingLeft();
       new ClassCluster(second, pooled).awaitNothingLeft();
       assertThat(listLive()).isEmpty();
+      assertThat(second.api().names("v1", "Secret", NAMESPACE)).isEmpty();
+      assertThat(second.api().names(TestCluster.BOOTSTRAP, "NodeadmConfig", NAMESPACE)).isEmpty();
+      assertThat(second.api().names(TestCluster.AWS, "AWSFargateProfile", NAMESPACE)).isEmpty();
     }
+    for (String name : List.of(CLASSY, POOLED)) {
+      assertThat(stack.ledger().history(name, "eks-cluster"))
+          .extracting(CloudLedger.Entry::action)
+          .containsExactly("create", "delete");
+    }
+  }
+
+  private void moveThroughAnArchive() throws InterruptedException {
+    Path archive = folder.resolve("archive");
+    clusterctl("move", "--to-directory=" + archive, "--remove-from-source");
+    assertThat(stack.api().names(TestCluster.AWS, "AWSFargateProfile", NAMESPACE)).isEmpty();
+    clusterctl("move", "--from-directory=" + archive);
+    awaitWorkers(stack, CLASSY, 1);
+    awaitWorkers(stack, POOLED, 2);
   }
 
   private void apply() throws IOException {
@@ -122,7 +148,7 @@ class EksUpgradeTest {
     ClassCluster.Printed printed =
         new ClassCluster(stack, new TestCluster(stack, NAMESPACE, CLASSY))
             .clusterctl(
-                Map.of(),
+                Map.of("CLUSTERCTL_PASSPHRASE", "a passphrase for the test"),
                 "",
                 Stream.concat(Stream.of(arguments), Stream.of("-n", NAMESPACE))
                     .toArray(String[]::new));

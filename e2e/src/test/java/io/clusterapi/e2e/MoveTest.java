@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.ClassCluster;
+import io.clusterapi.e2e.stack.CloudLedger;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EndpointAddresses;
 import io.clusterapi.e2e.stack.Settings;
@@ -16,6 +19,9 @@ import io.clusterapi.local.LedgerReader;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
+import io.clusterapi.model.manifest.Limits;
+import io.clusterapi.model.manifest.ManifestObject;
+import io.clusterapi.model.manifest.Manifests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -34,7 +41,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code clusterctl move} between two management planes that share the simulated clouds. */
+/**
+ * {@code clusterctl move} between two management planes that share the simulated clouds. One
+ * cluster on AWS and one on Azure also have the pool of the manual.
+ */
 @Simulated
 @Tag("ci")
 class MoveTest {
@@ -48,6 +58,10 @@ class MoveTest {
   private final Random random = Settings.random("move");
   private final List<String> names = new ArrayList<>();
   private final List<Bundle> bundles = new ArrayList<>();
+
+  /** The name of the cluster with a pool, by cloud. */
+  private final Map<String, String> pooled = new TreeMap<>();
+
   @TempDir private Path folder;
   private Stack source;
   private Stack target;
@@ -90,7 +104,9 @@ class MoveTest {
       assertThat(objects(source)).isEqualTo(objects);
       assertThat(ledgerAtRest()).as("the clouds' ledger").isEqualTo(atRest);
 
-      scaleAndDelete();
+      scale();
+      rollThePool(pooled.get("azure"));
+      delete();
       assertThat(ledger(true))
           .extracting(entry -> entry.path("id"))
           .isSubsetOf(foreign.stream().map(entry -> entry.path("id")).toList());
@@ -106,9 +122,25 @@ class MoveTest {
           new Recipe(cloud, NAMESPACE, names.get(i), Recipe.KUBERNETES, 1, 1)
               .bundle(List.of(Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next()))));
       bundles.get(i).apply(source.api(), line -> {});
+      if (List.of("aws", "azure").contains(cloud) && !pooled.containsKey(cloud)) {
+        addPool(cloud, names.get(i));
+      }
     }
     succeeds(move());
     moved();
+  }
+
+  private void addPool(String cloud, String name) throws IOException {
+    pooled.put(cloud, name);
+    for (ManifestObject object :
+        Manifests.read(MachinePoolTest.example(cloud, name), Limits.DEFAULT)) {
+      ObjectNode tree = object.tree();
+      tree.withObject("/metadata").put("namespace", NAMESPACE);
+      if (tree.path("kind").asText().equals("MachinePool")) {
+        tree.withObject("/spec").put("replicas", 1);
+      }
+      source.api().apply(tree);
+    }
   }
 
   private void abortAMove() throws Exception {
@@ -166,22 +198,47 @@ class MoveTest {
   private void moveOneClusterThereAndBack() throws Exception {
     String name = names.get(0);
     succeeds(move("--cluster", name));
-    new TestCluster(target, NAMESPACE, name).awaitReady(1, 1);
+    new TestCluster(target, NAMESPACE, name).awaitReady(1, workers(name, 1));
     assertThat(source.api().names(TestCluster.CORE, "Cluster", NAMESPACE))
         .containsExactlyInAnyOrderElementsOf(names.subList(1, names.size()));
     succeeds(
         clusterctl(
             target,
             List.of("--cluster", name, "--to-kubeconfig", source.local().kubeconfig().toString())));
-    cluster(name).awaitReady(1, 1);
+    cluster(name).awaitReady(1, workers(name, 1));
   }
 
   /** This needs the keys of the clusters and what the providers remember of each part. */
-  private void scaleAndDelete() throws InterruptedException {
+  private void scale() throws InterruptedException {
     names.forEach(name -> cluster(name).scaleWorkers(2));
-    for (String name : names) {
-      cluster(name).awaitReady(1, 2).delete();
+    for (String name : pooled.values()) {
+      cluster(name).scale(TestCluster.CORE, "MachinePool", pool(name), 2);
     }
+    for (String name : names) {
+      cluster(name).awaitReady(1, workers(name, 2));
+    }
+    for (String name : pooled.values()) {
+      assertThat(hostActions(name)).as("the hosts of " + name).hasSize(5).containsOnly("create");
+    }
+  }
+
+  private void rollThePool(String name) throws InterruptedException {
+    int before = hostActions(name).size();
+    List<String> old = poolMachines(name);
+    assertThat(old).hasSize(2);
+    ObjectNode patch = ClassCluster.yaml("{spec: {preKubeadmCommands: [echo changed]}}");
+    source.api().patch(TestCluster.BOOTSTRAP, "KubeadmConfig", NAMESPACE, pool(name), patch);
+    cluster(name)
+        .await(
+            "only new Machines in the pool",
+            () -> poolMachines(name).stream().noneMatch(old::contains));
+    cluster(name).awaitReady(1, workers(name, 2));
+    assertThat(hostActions(name).stream().skip(before))
+        .containsExactlyInAnyOrder("create", "create", "delete", "delete");
+  }
+
+  private void delete() throws InterruptedException {
+    names.forEach(name -> cluster(name).delete());
     for (String name : names) {
       cluster(name).awaitGone();
     }
@@ -194,12 +251,37 @@ class MoveTest {
     source = target;
     target = left;
     for (String name : names) {
-      cluster(name).awaitReady(1, 1);
+      cluster(name).awaitReady(1, workers(name, 1));
     }
   }
 
   private TestCluster cluster(String name) {
     return new TestCluster(source, NAMESPACE, name);
+  }
+
+  /** A cluster's workers, if its MachineDeployment and its pool each have so many replicas. */
+  private int workers(String name, int replicas) {
+    return pooled.containsValue(name) ? 2 * replicas : replicas;
+  }
+
+  private static String pool(String name) {
+    return name + "-mp-0";
+  }
+
+  private List<String> poolMachines(String name) {
+    return cluster(name).machines().stream()
+        .filter(machine -> machine.at("/metadata/labels").has("cluster.x-k8s.io/pool-name"))
+        .map(machine -> machine.at("/metadata/uid").asText())
+        .toList();
+  }
+
+  /** Each start and end of a host of a cluster on AWS or Azure. */
+  private List<String> hostActions(String name) {
+    return first.ledger().history(name).stream()
+        .filter(entry -> entry.isInstance() || entry.type().matches("(?i).*/virtualMachines"))
+        .filter(entry -> entry.isCreate() || entry.isDelete())
+        .map(CloudLedger.Entry::action)
+        .toList();
   }
 
   private static void assertEmpty(Stack plane) throws SQLException {
@@ -218,12 +300,12 @@ class MoveTest {
         .isEmpty();
   }
 
-  /** Each object with its UID, generation, age and owners. */
+  /** Each object with its UID, generation, age, owners and provider ID. */
   private static List<String> objects(Stack plane) throws SQLException {
     return rows(
         plane,
         "select concat_ws(' ', kind, name, uid, m->'generation', m->'creationTimestamp',"
-            + " m->'ownerReferences') from %s.resource,"
+            + " m->'ownerReferences', object::jsonb#>'{spec,providerID}') from %s.resource,"
             + " lateral (select object::jsonb->'metadata' as m) as metadata"
             + HERE);
   }

@@ -3,24 +3,16 @@ package io.clusterapi.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.e2e.stack.ClassCluster;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.ClusterProgress;
-import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * An EKS cluster with IPv6, a node group and a Fargate profile moves through an archive, and goes
- * on.
- */
+/** An EKS cluster with IPv6, a node group and a Fargate profile shrinks and goes. */
 @Simulated
 @Tag("ci")
 class NodeGroupTest {
@@ -80,15 +72,13 @@ class NodeGroupTest {
   private final Stack stack;
   private final TestCluster cluster;
 
-  @TempDir private Path folder;
-
   NodeGroupTest(Stack stack) {
     this.stack = stack;
     this.cluster = new TestCluster(stack, NAME, NAME);
   }
 
   @Test
-  void itMovesUnchangedThenShrinksAndLeavesNothing() throws InterruptedException {
+  void itShrinksAndLeavesNothing() throws InterruptedException {
     Bundle bundle = Bundle.read(MANIFEST, variable -> Optional.empty());
     bundle.apply(stack.api(), line -> {});
     try {
@@ -96,15 +86,8 @@ class NodeGroupTest {
       cluster.await(
           "a ready profile",
           () -> profile().filter(found -> found.at("/status/ready").asBoolean()).isPresent());
-      var before = stack.ledger().live(NAME);
-      assertThat(before.toString())
+      assertThat(stack.ledger().live(NAME).toString())
           .contains("eks-node-group", "eks-fargate-profile", "egress-only-internet-gateway");
-
-      move("--to-directory=" + folder.resolve("archive"), "--remove-from-source");
-      assertThat(profile()).isEmpty();
-      move("--from-directory=" + folder.resolve("archive"));
-      awaitWorkers(2);
-      assertThat(stack.ledger().live(NAME)).isEqualTo(before);
 
       cluster.scale(TestCluster.CORE, "MachinePool", NAME, 1);
       awaitWorkers(1);
@@ -130,16 +113,5 @@ class NodeGroupTest {
                     .map(ClusterProgress::of)
                     .filter(progress -> progress.available() && progress.workers() == count)
                     .isPresent());
-  }
-
-  private void move(String... options) {
-    var printed =
-        new ClassCluster(stack, cluster)
-            .clusterctl(
-                Map.of("CLUSTERCTL_PASSPHRASE", "a passphrase for the test"),
-                "",
-                Stream.concat(Stream.of("move", "-n", NAME), Stream.of(options))
-                    .toArray(String[]::new));
-    assertThat(printed.code()).as(printed.err()).isZero();
   }
 }
