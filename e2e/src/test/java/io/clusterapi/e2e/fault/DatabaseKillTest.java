@@ -21,17 +21,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row F4: PostgreSQL is killed under eight writers. What was answered is there, what was refused is
- * not, and nobody is told anything but to try again.
+ * Row F4: PostgreSQL is stopped, and then killed under eight writers. What was answered is there,
+ * what was refused is not, and nobody is told anything but to try again.
  */
 @Tag("ci")
 @OnTheStack
 class DatabaseKillTest {
   private static final int WRITERS = 8;
+  private static final String CLUSTERS = "/apis/cluster.x-k8s.io/v1beta2/clusters";
+
+  /** After this time of an outage, answers have no Retry-After. */
+  private static final Duration SHORT_OUTAGE = Duration.ofSeconds(10);
 
   private final Stack stack;
 
@@ -39,11 +44,21 @@ class DatabaseKillTest {
     this.stack = stack;
   }
 
+  /** Later classes use the same stack. */
+  @AfterEach
+  void bringTheDatabaseBack() {
+    if (!stack.local().isAlive(Component.POSTGRES)) {
+      stack.local().startService(Component.POSTGRES);
+    }
+    awaitAnswer(CLUSTERS);
+  }
+
   @Test
   void noAcknowledgedWriteIsLostWhenTheDatabaseDies() throws Exception {
     try (Recording run = Recording.start(stack, "F4", FaultSettings.seed())) {
       Nemesis nemesis = new Nemesis(run);
       Writers writers = new Writers(run);
+      refusesEachRequestWithoutTheDatabase(run, writers);
       ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
       try {
         List<Future<Void>> running = new ArrayList<>();
@@ -56,8 +71,12 @@ class DatabaseKillTest {
           nemesis.killAndRestart(Component.POSTGRES);
           Instant back = Instant.now();
           writers.awaitAccepted(1);
-          run.measure("pool healed", Duration.ofSeconds(5), Duration.between(back, Instant.now()));
+          if (Settings.thorough()) {
+            run.measure(
+                "pool healed", Duration.ofSeconds(5), Duration.between(back, Instant.now()));
+          }
         }
+        writers.awaitAccepted(WRITERS * 2);
         writers.stop();
         for (Future<Void> each : running) {
           each.get(Settings.patience().toSeconds(), TimeUnit.SECONDS);
@@ -69,6 +88,44 @@ class DatabaseKillTest {
       writers.judge();
       run.awaitQuiet();
     }
+  }
+
+  private void refusesEachRequestWithoutTheDatabase(Recording run, Writers writers)
+      throws Exception {
+    String maps = writers.maps;
+    String counter = maps + "/counter";
+    Instant since = Instant.now();
+    run.fault("stop", Component.POSTGRES.id(), () -> stack.local().stop(Component.POSTGRES));
+    for (String path : List.of(counter, maps, maps + "?labelSelector=a", CLUSTERS)) {
+      assertUnavailable(stack.http().get(path), since);
+    }
+    assertUnavailable(
+        stack.http().send("POST", maps, "application/json", writers.map("refused", 0, null)),
+        since);
+    assertUnavailable(stack.http().send("DELETE", counter, "application/json", ""), since);
+
+    bringTheDatabaseBack();
+    assertThat(awaitAnswer(counter).code()).as("after a refused deletion").isEqualTo(200);
+    assertThat(awaitAnswer(maps + "/refused").code()).as("after a refused creation").isEqualTo(404);
+  }
+
+  private static void assertUnavailable(Answer answer, Instant since) {
+    assertThat(answer.code()).as(answer.text()).isEqualTo(503);
+    assertThat(answer.json().path("kind").asText()).isEqualTo("Status");
+    String message = answer.json().path("message").asText();
+    assertThat(message).contains("database", "try again").doesNotContain("Exception");
+    if (message.contains("when it is back")) {
+      assertThat(Duration.between(since, Instant.now())).as(message).isGreaterThan(SHORT_OUTAGE);
+    } else {
+      assertThat(answer.retryAfter())
+          .hasValueSatisfying(after -> assertThat(after).containsOnlyDigits());
+    }
+  }
+
+  private Answer awaitAnswer(String path) {
+    return Awaitility.await("an answer to " + path)
+        .atMost(Settings.patience())
+        .until(() -> stack.http().get(path), answer -> answer.code() != 503);
   }
 
   /**
