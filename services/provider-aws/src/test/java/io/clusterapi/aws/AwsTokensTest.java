@@ -6,6 +6,9 @@ import io.clusterapi.aws.planning.AwsTags;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.provider.contract.BrokenProvider;
+import io.clusterapi.provider.contract.ContractMutations;
+import io.clusterapi.provider.contract.Family;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.driver.Absences;
@@ -48,6 +51,14 @@ class AwsTokensTest extends OnSimulator<AwsFixture> {
     ec2().terminateInstances(r -> r.instanceIds(id)).join();
     untilSaid(run, id, "was terminated, but not by this provider");
     assertThat(count("instance")).isEqualTo(1);
+  }
+
+  /** Only AWS takes tokens, so the mutation test on MAAS cannot show this. */
+  @org.junit.jupiter.api.Tag("ci")
+  @Test
+  void theContractFailsAMutantWithANewTokenForEachTry() throws Throwable {
+    ContractMutations.assertNoticed(
+        new AwsFixture(), Family.LOST_ANSWERS_AND_STALE_READS, BrokenProvider.NO_STABLE_TOKEN);
   }
 
   private ProviderRun withAWorker() {

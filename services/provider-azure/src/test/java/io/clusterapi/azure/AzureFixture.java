@@ -22,7 +22,6 @@ import io.clusterapi.model.infrastructure.azure.AzureClusterIdentity;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
 import io.clusterapi.model.schema.FieldValidation;
-import io.clusterapi.provider.contract.BrokenProvider;
 import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -44,7 +43,6 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Azure for the contract suite. */
@@ -296,12 +294,6 @@ class AzureFixture implements PoolFixture {
   @Override
   public List<String> hostCalls() {
     return List.of("compute:PUT virtualMachines", "compute:GET virtualMachines");
-  }
-
-  @Override
-  public Map<BrokenProvider, String> needless() {
-    String same = "a PUT of the same name is the same resource";
-    return Map.of(BrokenProvider.NO_STABLE_TOKEN, same, BrokenProvider.TRUSTS_SILENCE, same);
   }
 
   /** A real token lasts an hour; here it ends with the password. */

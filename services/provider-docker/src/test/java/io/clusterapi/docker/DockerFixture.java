@@ -13,7 +13,6 @@ import io.clusterapi.model.infrastructure.docker.DevMachinePoolSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineSpec;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplate;
 import io.clusterapi.model.infrastructure.docker.DevMachineTemplateSpec;
-import io.clusterapi.provider.contract.BrokenProvider;
 import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.PoolFixture;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -234,13 +233,6 @@ final class DockerFixture implements PoolFixture {
   @Override
   public List<String> hostCalls() {
     return List.of("docker:CreateContainer", "docker:ListContainers", "docker:ReadContainer");
-  }
-
-  @Override
-  public Map<BrokenProvider, String> needless() {
-    return Map.of(
-        BrokenProvider.NO_STABLE_TOKEN, "no call of the engine takes a token",
-        BrokenProvider.TRUSTS_SILENCE, "the engine refuses a second resource of one name");
   }
 
   /** An engine has no credentials; the provider has its address or not. */

@@ -9,7 +9,6 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereMachineSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplate;
 import io.clusterapi.model.infrastructure.vsphere.VSphereMachineTemplateSpec;
 import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec;
-import io.clusterapi.provider.contract.BrokenProvider;
 import io.clusterapi.provider.contract.LoginFixture;
 import io.clusterapi.provider.contract.ProviderFixture;
 import io.clusterapi.provider.contract.ProviderRun;
@@ -42,7 +41,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -271,16 +269,6 @@ class VSphereFixture implements ProviderFixture {
   @Override
   public Set<String> constants() {
     return Set.of("vsphere:RetrieveServiceContent", "vsphere:Login", "vsphere:FindByInventoryPath");
-  }
-
-  @Override
-  public Map<BrokenProvider, String> needless() {
-    String refused = "vCenter refuses a second virtual machine of a name in a folder";
-    return Map.of(
-        BrokenProvider.NO_STABLE_TOKEN,
-        "no call of vCenter takes a token",
-        BrokenProvider.TRUSTS_SILENCE,
-        refused);
   }
 
   @Override

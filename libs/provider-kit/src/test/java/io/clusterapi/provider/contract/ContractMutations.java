@@ -17,13 +17,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
- * Tests the contract suite itself: each family of cases fails for a provider that lacks one of the
- * tested protections, and passes for the intact one. A provider's test subclasses this with its
- * fixture.
+ * A mutation test of the contract suite: each family of cases fails for a provider that lacks one
+ * of the tested protections, and passes for the intact one. All providers share the cases, so only
+ * MAAS runs this.
  */
 @Tag("ci")
 @TestInstance(Lifecycle.PER_CLASS)
-public abstract class ContractNotices {
+public abstract class ContractMutations {
   /** How many cases of a family are tried before one must fail. */
   private static final int TRIED = 3;
 
@@ -34,7 +34,7 @@ public abstract class ContractNotices {
   private final Clouds clouds;
   private final ContractCases intact;
 
-  protected ContractNotices(ProviderFixture fixture) {
+  protected ContractMutations(ProviderFixture fixture) {
     this.fixture = fixture;
     this.clouds = new Clouds(fixture);
     // The intact provider gets the same patience as the broken ones, so that patience cannot make
@@ -46,6 +46,20 @@ public abstract class ContractNotices {
   void stop() {
     clouds.close();
     fixture.close();
+  }
+
+  /**
+   * Tests one mutant on another cloud, for a protection that MAAS does not need. Closes the
+   * fixture.
+   */
+  public static void assertNoticed(ProviderFixture fixture, Family family, BrokenProvider broken)
+      throws Throwable {
+    ContractMutations mutations = new ContractMutations(fixture) {};
+    try {
+      mutations.notices(family, broken);
+    } finally {
+      mutations.stop();
+    }
   }
 
   /** A family, and a protection whose absence its cases must notice. */
